@@ -3,6 +3,7 @@ import type { ColourTest } from './cluster/catalog/note-index.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { ApiError } from './errors.ts';
 import type { Client, Handlers } from './server/rpc.ts';
+import { previewStep } from './visitors/links/sharing-preview.ts';
 import type { Visits } from './visitors/visits.ts';
 
 /** Implements the methods of `src/api/notes/tags.ts`. */
@@ -12,11 +13,17 @@ export function tagHandlers(
 ): Pick<Handlers, keyof TagResults> {
   /** A colour that a link shares is always a tag, so that people see what visitors get. */
   const colourTest = (colours = true): ColourTest => {
-    const shared = new Set(parts().sharing.links.forTags().map(({ tag }) => tag));
+    const shared = new Set(
+      parts()
+        .sharing.links.forTags()
+        .map(({ tag }) => tag),
+    );
     return (tag) => colours || shared.has(tag);
   };
   return {
-    'tags.list': async ({ colours, notes }) => ({ tags: await parts().noteIndex.tags(colourTest(colours), notes && new Set(notes)) }),
+    'tags.list': async ({ colours, notes }) => ({
+      tags: await parts().noteIndex.tags(colourTest(colours), notes && new Set(notes)),
+    }),
     'tags.tree': ({ withinMs = Infinity, colours }) => parts().noteIndex.tree(withinMs, colourTest(colours)),
     'tags.notes': async ({ tag, colours }) => {
       const { noteIndex } = parts();
@@ -27,6 +34,14 @@ export function tagHandlers(
       const result = await tagEditor.edit({ type: 'add', tag }, notes, progressTo(client));
       // Some notes may have had the tag already, unfinished.
       await sharing.ownEdits.shareNow(notes, tag);
+      return result;
+    },
+    'tags.move': async ({ tag, to, notes, shareMore = false }, client) => {
+      const { tagEditor, sharing } = parts();
+      const step = { type: 'move-tag', tag, to, notes } as const;
+      if (!shareMore && (await previewStep(parts(), step)).notes.length > 0) throw sharesMoreError();
+      const result = await tagEditor.edit({ type: 'move', tag, to }, notes, progressTo(client));
+      await sharing.ownEdits.shareNow(notes, to);
       return result;
     },
     'tags.rename': async ({ tag, to, shareMore = false }, client) => {

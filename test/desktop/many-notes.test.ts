@@ -1,8 +1,9 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
-import { checkScreen } from './support/appearance.ts';
+import { captureScreen, checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
@@ -46,7 +47,7 @@ describe('a person who keeps many notes in order', () => {
     await titles().toEqual(['Ideas', 'Budget']);
     await app.createNote('Bills');
     await app.page.locator('[data-testid=editor]:focus').pressSequentially('Rent');
-    await app.untilText('Rent\n\n#money');
+    await app.untilText('Rent\n\n#money\n');
 
     await tag('money').press('F2');
     await app.get('tag-name').fill('2024');
@@ -55,7 +56,7 @@ describe('a person who keeps many notes in order', () => {
     await app.get('tag-name').fill('#TRIP/spain');
     await checkScreen(app, 'merge-tags');
     await app.page.getByRole('button', { name: 'Merge' }).click();
-    await app.untilText('Rent\n\n#Trip/spain');
+    await app.untilText('Rent\n\n#Trip/spain\n');
     await tag('trip/spain').filter({ hasText: '4' }).waitFor();
     await titles().toHaveLength(4);
     await app.get('toast-action').click();
@@ -63,9 +64,53 @@ describe('a person who keeps many notes in order', () => {
 
     await tag('money').click({ button: 'right' });
     await choose('Remove from all notes');
-    await app.untilText('Rent');
+    await app.untilText('Rent\n');
     await app.get('tag-item').filter({ hasText: 'Without a tag' }).click();
     await titles().toEqual(['Bills', 'Ideas', 'Budget']);
+  });
+
+  it('moves notes and tags with the mouse and the keyboard, and undoes that after the page has loaded again', async () => {
+    const { keyboard } = app.page;
+    const count = (key: string, notes: number) =>
+      tag(key)
+        .filter({ hasText: String(notes) })
+        .waitFor();
+    async function askByKeys(opener: Locator, item: string, name: string): Promise<void> {
+      await opener.press('Shift+F10');
+      await app.get(item).press('Enter');
+      await app.get('tag-name').fill(name);
+    }
+    await write('Poster', '---\ntitle: Q1: plans\ntags: [money]\n---\nLetters in #1a1a1a');
+    await count('money', 2);
+    await tag('money').click();
+    await row('Poster').click();
+    await app.page.locator('.cm-broken-property', { hasText: 'Q1' }).waitFor();
+    expect(await tag('1a1a1a').count()).toBe(0);
+
+    await keyboard.down(process.platform === 'darwin' ? 'Alt' : 'Control');
+    await row('Poster').dragTo(tag('trip'));
+    await keyboard.up(process.platform === 'darwin' ? 'Alt' : 'Control');
+    await count('trip', 3);
+    await row('Budget').dragTo(tag('trip'));
+    await count('trip', 4);
+    await titles().toEqual(['Poster']);
+
+    await askByKeys(row('Poster'), 'take-tag', 'trip');
+    await keyboard.press('Enter');
+    await count('trip', 3);
+    await askByKeys(row('Poster'), 'move-to-tag', 'art');
+    await captureScreen(app, 'move-to-tag');
+    await app.get('tag-name').press('Enter');
+    await tag('art').dragTo(tag('trip'));
+    await askByKeys(tag('trip/art'), 'nest-tag', '');
+    await keyboard.press('Enter');
+    await app.page.getByText('Renamed to #art').waitFor();
+
+    await app.reload();
+    await tag('art').waitFor();
+    await app.get('list-menu').click();
+    await app.get('undo-tags').click();
+    await count('trip', 4);
   });
 
   it('sorts by title, and tags, exports and deletes the selected notes', async () => {

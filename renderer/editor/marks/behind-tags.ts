@@ -32,7 +32,8 @@ const arrival = StateField.define<'typed' | 'jumped' | 'other'>({
 const newLine = EditorState.transactionFilter.of((transaction) => {
   const { startState: state, newDoc } = transaction;
   const end = state.doc.length;
-  if (state.field(arrival) !== 'jumped' || !isTextKey(transaction) || state.selection.main.from < end) return transaction;
+  if (state.field(arrival) !== 'jumped' || !isTextKey(transaction) || state.selection.main.from < end)
+    return transaction;
   const { from, text } = state.doc.lineAt(end);
   const isGlued = newDoc.sliceString(from, end) === text && /\S/.test(newDoc.sliceString(end, end + 1));
   if (!isGlued || !/\S$/.test(text) || !isLineOfTags(text) || isInCode(state, end)) return transaction;
@@ -48,7 +49,9 @@ function noteJump(view: EditorView, way: 'key' | 'click'): false {
 export const behindTags: Extension = [
   arrival,
   newLine,
-  keymap.of([{ key: 'Mod-End' }, { mac: 'Cmd-ArrowDown' }].map((key) => ({ ...key, run: (view) => noteJump(view, 'key') }))),
+  keymap.of(
+    [{ key: 'Mod-End' }, { mac: 'Cmd-ArrowDown' }].map((key) => ({ ...key, run: (view) => noteJump(view, 'key') })),
+  ),
   EditorView.domEventHandlers({
     mousedown: ({ clientY }, view) =>
       clientY > view.documentTop + view.lineBlockAt(view.state.doc.length).bottom && noteJump(view, 'click'),

@@ -45,7 +45,9 @@ function visibleVersions({ state: { doc }, viewport }: EditorView): TwoVersions[
   const found: TwoVersions[] = [];
   let { number } = doc.lineAt(viewport.from);
   for (const text of doc.iterLines(number, doc.lineAt(viewport.to).number + 1)) {
-    const versions = text.startsWith(quoteMark) ? (versionsAt(doc, doc.line(number)) ?? propertyVersionsAt(doc, doc.line(number))) : null;
+    const versions = text.startsWith(quoteMark)
+      ? (versionsAt(doc, doc.line(number)) ?? propertyVersionsAt(doc, doc.line(number)))
+      : null;
     if (versions !== null) found.push(versions);
     number += 1;
   }

@@ -93,6 +93,7 @@ export const sharingEn = {
       `People outside the group would get ${list(titles.map((title) => `“${title}”`))}. Undo cannot take back what they have read.`,
     actions: {
       'add-tag': 'Add and share',
+      'move-tag': 'Move and share',
       'rename-tag': 'Rename and share',
       'undo-tags': 'Undo and share',
       'restore-version': 'Restore and share',

@@ -83,6 +83,7 @@ export const sharingZhCN: typeof sharingEn = {
     },
     actions: {
       'add-tag': '添加并分享',
+      'move-tag': '移动并分享',
       'rename-tag': '重命名并分享',
       'undo-tags': '撤销并分享',
       'restore-version': '恢复并分享',

@@ -19,7 +19,7 @@
   }
 
   function removeTags(): void {
-    for (const tag of tags) void app.tags.removeFrom(tag, note);
+    for (const tag of tags) void app.tags.removeFrom(tag, [note]);
     ondone();
   }
 </script>

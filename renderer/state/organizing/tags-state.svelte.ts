@@ -1,7 +1,7 @@
 import { SvelteSet } from 'svelte/reactivity';
 import type { Results, SharingStep, TagBranch, TagChange, TagProgress } from '../../../src/api/contract.ts';
 import type { TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
-import { isWithin, renamedTag } from '../../../src/notes/markdown/tags/tag-names.ts';
+import { isWithin, nestedTag, renamedTag } from '../../../src/notes/markdown/tags/tag-names.ts';
 import { withParentTags, tagKey } from '../../../src/notes/text/tags-and-links.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
@@ -11,18 +11,15 @@ import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 import type { ListFilter } from '../notes/list-filter.svelte.ts';
 import { NoteQuery } from '../notes/note-query.svelte.ts';
 import type { SharesState } from '../notes/shares-state.svelte.ts';
+import { keepChange, keptChange, type UndoableChange } from './last-change.ts';
 import { lastTree, rememberTree } from './last-tree.ts';
 import { allBranches } from './tag-rows.ts';
 
 /** A dialog that asks for the name of a tag. */
 export type TagQuestion =
-  { readonly type: 'add'; readonly notes: readonly string[] } | { readonly type: 'rename'; readonly branch: TagBranch };
-
-interface UndoableChange {
-  readonly change: string;
-  /** The tag that the list showed before and after the change. */
-  readonly shown: { readonly before: string | null; readonly after: string | null };
-}
+  | { readonly type: 'add' | 'remove'; readonly notes: readonly string[] }
+  | { readonly type: 'move'; readonly notes: readonly string[]; readonly tag: string }
+  | { readonly type: 'rename' | 'nest'; readonly branch: TagBranch };
 
 const firstTreeMs = 600;
 
@@ -86,6 +83,7 @@ export class TagsState {
     for (const tag of Array.isArray(unfolded) ? unfolded : []) this.#unfolded.add(String(tag));
     this.#isFolded = remembered(groupKey('tree-folded')) === true;
     this.#lastTree = lastTree();
+    this.#last = keptChange();
     this.#tree = new NoteQuery(this.#connection, () => this.#askForTree());
   }
 
@@ -124,6 +122,20 @@ export class TagsState {
     await this.#finish(running, { type: 'add', tag }, (count) => i18n.messages.tags.added(tag, count));
   }
 
+  async move(tag: string, to: string, notes: readonly string[]): Promise<void> {
+    const move = { tag, to, notes: [...notes] };
+    const consent = await this.#consentTo({ type: 'move-tag', ...move });
+    if (consent === 'refused') return;
+    const running = this.#connection.call('tags.move', { ...move, shareMore: consent === 'given' });
+    await this.#finish(running, null, (count) => i18n.messages.tags.moved(to, count));
+  }
+
+  /** Puts a tag inside another one. `parent` null: at the top of the tree. */
+  async nest(tag: string, parent: string | null): Promise<void> {
+    for (const above of withParentTags(parent === null ? [] : [tagKey(parent)])) this.setUnfolded(above, true);
+    await this.rename(tag, nestedTag(tag, parent));
+  }
+
   async rename(tag: string, to: string): Promise<void> {
     const consent = await this.#consentTo({ type: 'rename-tag', tag, to });
     if (consent === 'refused') return;
@@ -137,8 +149,8 @@ export class TagsState {
     await this.#finish(running, { type: 'remove', tag }, (count) => i18n.messages.tags.removed(tag, count));
   }
 
-  async removeFrom(tag: string, note: string): Promise<void> {
-    const running = this.#connection.call('tags.remove', { tag, notes: [note] });
+  async removeFrom(tag: string, notes: readonly string[]): Promise<void> {
+    const running = this.#connection.call('tags.remove', { tag, notes: [...notes] });
     await this.#finish(running, null, (count) => i18n.messages.tags.removed(tag, count));
   }
 
@@ -150,6 +162,7 @@ export class TagsState {
       this.#last ??= { change, shown };
       return;
     }
+    keepChange(this.#last);
     const result = await this.#awaitChange(this.#connection.call('tags.undo', { change }));
     if (result === null) return;
     if (this.#filter.tag === shown.after) this.#showInstead(shown.before);
@@ -171,6 +184,7 @@ export class TagsState {
     const shown = { before: this.#filter.tag, after: shownAfter(this.#filter.tag, edit) };
     this.#showInstead(shown.after);
     if (result.changed > 0) this.#last = { change: result.change, shown };
+    keepChange(this.#last);
     const undo = { label: i18n.messages.window.undo, run: (): void => void this.undo() };
     this.#toast.show(outcomeOf(result, sentence), result.changed > 0 ? undo : null);
   }

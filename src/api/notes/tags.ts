@@ -18,6 +18,8 @@ export const tagMethods = {
   /** Returns the notes with a tag, last changed first. Null: the notes without any tag. */
   'tags.notes': z.object({ tag: tag.nullable(), colours }).strict(),
   'tags.add': z.object({ tag, notes }).strict(),
+  /** Takes a tag and its children from notes, and gives them `to`. Fails with `shares-more` like `tags.rename`. */
+  'tags.move': z.object({ tag, to: tag, notes, shareMore: z.boolean().optional() }).strict(),
   /**
    * Renames a tag and its children in all notes. If `to` exists, the two are merged. Fails with `shares-more` if a link of any member
    * would then share more notes (`visits.previewRename`), unless `shareMore` is true.
@@ -35,6 +37,7 @@ export interface TagResults {
   'tags.tree': { tags: readonly TagBranch[]; untagged: number; isComplete: boolean };
   'tags.notes': { notes: readonly string[] };
   'tags.add': TagChange;
+  'tags.move': TagChange;
   'tags.rename': TagChange;
   'tags.remove': TagChange;
   'tags.undo': TagChange;

@@ -27,6 +27,8 @@ const notes = z.array(noteId).max(100_000);
 const sharingStep = z.discriminatedUnion('type', [
   /** `tags.add` */
   z.object({ type: z.literal('add-tag'), tag, notes }).strict(),
+  /** `tags.move` */
+  z.object({ type: z.literal('move-tag'), tag, to: tag, notes }).strict(),
   /** `tags.rename` */
   z.object({ type: z.literal('rename-tag'), tag, to: tag }).strict(),
   /** `tags.undo` */

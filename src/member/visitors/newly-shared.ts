@@ -29,6 +29,7 @@ export function namingSharedNotes(handlers: Handlers, lifecycle: Pick<Lifecycle,
     'bin.restore': naming(handlers['bin.restore']),
     'history.restore': naming(handlers['history.restore']),
     'tags.add': naming(handlers['tags.add']),
+    'tags.move': naming(handlers['tags.move']),
     'tags.rename': naming(handlers['tags.rename']),
     'tags.undo': naming(handlers['tags.undo']),
   };

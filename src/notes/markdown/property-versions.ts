@@ -20,11 +20,20 @@ export function propertyVersionsAt(text: Text, heading: Line): TwoVersions | nul
   const { properties = [] } = frontMatterOf(text.sliceString(0, Math.min(heading.from, maxFrontMatterLength))) ?? {};
   const first = properties.find((property) => property.name === name);
   if (first === undefined) return null;
-  return { from: text.lineAt(first.from).from, firstTo: first.to, quotesAbove: '', heading, ...quoteBelow(text, heading) };
+  return {
+    from: text.lineAt(first.from).from,
+    firstTo: first.to,
+    quotesAbove: '',
+    heading,
+    ...quoteBelow(text, heading),
+  };
 }
 
 /** A property has one value. So with `both`, the second version stays as text. */
 export function keepPropertyVersion(versions: TwoVersions, choice: VersionChoice): Splice[] {
   if (choice !== 'second') return [keepVersion(versions, choice)];
-  return [{ from: versions.from, to: versions.firstTo, insert: versions.second.join('\n') }, keepVersion(versions, 'first')];
+  return [
+    { from: versions.from, to: versions.firstTo, insert: versions.second.join('\n') },
+    keepVersion(versions, 'first'),
+  ];
 }

@@ -40,7 +40,11 @@ export interface TwoVersions {
 export type VersionChoice = 'first' | 'second' | 'both';
 
 /** `first`: the number of lines of the first version, or the name of its property. */
-export function quoteVersion(lines: readonly string[], { name, time }: VersionAuthor, first: number | string): string[] {
+export function quoteVersion(
+  lines: readonly string[],
+  { name, time }: VersionAuthor,
+  first: number | string,
+): string[] {
   const pointer = typeof first === 'string' ? ` (↑ ${first})` : ` (↑${first})`;
   const heading = `**${name.trim()} · ${time}**${first === 1 ? '' : pointer}`;
   return [...[heading, ...lines].map((line) => quoteMark + line), ''];

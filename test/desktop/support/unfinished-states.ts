@@ -151,6 +151,10 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
   },
   'the dialog that renames a tag': field(({ app }) => app.page.locator('[data-tag=money]').press('F2')),
+  'the dialog that removes a tag from a note': field(async (scene) => {
+    await scene.row.click({ button: 'right' });
+    await click('take-tag')(scene);
+  }),
   'the dialog of templates': field(click('list-menu', 'from-template', 'title-from-template')),
   'the dialog that exports': dialog(click('menu-button', 'export-note', 'format-html')),
   'the dialog that copies to another group': dialog(click('menu-button', 'copy-to')),

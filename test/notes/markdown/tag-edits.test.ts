@@ -57,7 +57,10 @@ it.each([
   ['#food #trip #sun #trip/spain', '#food #sun'],
   ['- [ ] #trip Pack\n- [ ] Book #trip\n- [ ] #trip', '- [ ] trip Pack\n- [ ] Book trip\n- [ ] trip'],
   ['**#trip**\nText', '**trip**\nText'],
-  ["#trip is near. #trip's map, #trip 3 times, #trip (gate 4)", "trip is near. trip's map, trip 3 times, trip (gate 4)"],
+  [
+    "#trip is near. #trip's map, #trip 3 times, #trip (gate 4)",
+    "trip is near. trip's map, trip 3 times, trip (gate 4)",
+  ],
   ['| a |\n| - |\n| #trip |\n\n#trip\n===', '| a |\n| - |\n| trip |\n\ntrip\n==='],
   ['去#旅行#trip 玩\n#旅行、#trip', '去#旅行 trip 玩\n#旅行'],
   ['Tags: #trip, #food, #trip/spain', 'Tags: #food'],
@@ -89,6 +92,17 @@ it.each([
   ['Our #Trip', 'Our #Trip'],
 ])('adding a tag turns %j into %j', (before, after) => {
   expect(edited(before, { type: 'add', tag: 'trip' })).toBe(after);
+});
+
+it.each([
+  ['Text\n\n#food #trip/spain #trip #sun\n', 'home', 'Text\n\n#food #home #sun\n'],
+  ['Text\n\n#trip', 'home', 'Text\n\n#home\n'],
+  ['Our #trip was long.', 'home', 'Our trip was long.\n\n#home\n'],
+  ['#trip #home/garden', 'home', '#home/garden'],
+  ['#trip #trip/spain/food', 'trip/spain', '#trip/spain/food'],
+  [withProperties('tags: [a, trip]'), 'trip/spain', withProperties('tags: [a, trip/spain]')],
+])('a move of %j to %s gives %j', (before, to, after) => {
+  expect(edited(before, { type: 'move', tag: 'trip', to })).toBe(after);
 });
 
 it.each([

@@ -103,6 +103,21 @@ describe('a colleague', () => {
   });
 });
 
+it('a move to a shared tag needs consent, and a move away from it closes the note', async () => {
+  const { office, time, bo, mia, offer, call } = await sharedWork();
+  const note = await office.createNote('Tents\n\n#home\n', 'Plan');
+  await time.pass(1_000);
+  const move = { tag: 'home', to: 'work/new', notes: [note] };
+  expect((await call(bo, 'visits.preview', { step: { type: 'move-tag', ...move } })).notes).toEqual([
+    { note, title: 'Plan' },
+  ]);
+  await expect(call(bo, 'tags.move', move)).rejects.toMatchObject({ code: 'shares-more' });
+  expect(await call(bo, 'tags.move', { ...move, shareMore: true })).toMatchObject({ changed: 1, shared: [note] });
+  await call(bo, 'tags.move', { tag: 'work', to: 'home', notes: [offer] });
+  await time.pass(2_000);
+  expect(mia.titles).toEqual(['Plan']);
+});
+
 it('a link of release 1aaf3fc keeps its notes after the update, and gains none by the new reading until its host agrees', async () => {
   const { office, time, ana, bo, mia, call, restart } = await sharedWork();
   const broken = '---\ntitle: Q1: bonuses\ntags: [work]\n---\n';

@@ -1,51 +1,56 @@
-<!-- Asks for the new name of a tag, or for the tag to add to notes. The work then goes on in the sidebar. -->
+<!-- Asks for the name of a tag. The work then goes on in the sidebar. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { isWithin, isWritableTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
   import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { TagQuestion } from '../../../state/organizing/tags-state.svelte.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import { tagForm } from './tag-forms.ts';
 
   let props: { question: TagQuestion } = $props();
   const question = untrack(() => props.question);
-  const old = question.type === 'rename' ? question.branch : null;
-  const { tags } = useApp();
+  const { tags, listFilter, connection } = useApp();
   const t = $derived(i18n.messages.tags);
   const id = $props.id();
   const mostSuggestions = 8;
   let input: HTMLInputElement;
-  let typed = $state(old?.name ?? '');
+  let typed = $state(untrack(firstName));
   let hasTried = $state(false);
+  let present = $state.raw<readonly string[] | null>(null);
 
   /** Spaces become hyphens, as in the tags of imported folders. */
   const name = $derived(typed.trim().replace(/^#/, '').replace(/\s+/g, '-'));
-  const isValid = $derived(isWritableTag(name));
-  const others = $derived(tags.branches.filter(({ tag }) => old === null || !isWithin(tag, old.tag)));
-  const merged = $derived(old === null ? undefined : others.find(({ tag }) => tag === tagKey(name)));
-  const suggestions = $derived(others.filter(({ tag }) => tag.includes(tagKey(name))).slice(0, mostSuggestions));
-  const hint = $derived.by(() => {
-    if (old === null) return t.nestingHint;
-    return merged === undefined ? t.renameHint(old.notes) : t.mergeHint(merged.name, old.notes);
-  });
-  const isRefused = $derived(hasTried && !isValid);
+  const form = $derived(tagForm(question, name, tags, present));
+  const suggestions = $derived(form.choices.filter(({ tag }) => tag.includes(tagKey(name))).slice(0, mostSuggestions));
+  const refusal = $derived(hasTried ? form.refusal : null);
 
   $effect(() => input.select());
+  // Without an answer, the dialog has no suggestions.
+  if (question.type === 'remove') readTagsOf(question.notes).catch(() => undefined);
+
+  function firstName(): string {
+    if (question.type === 'rename') return question.branch.name;
+    return question.type === 'remove' ? (listFilter.tag ?? '') : '';
+  }
+
+  async function readTagsOf(notes: readonly string[]): Promise<void> {
+    present = (await connection.call('tags.list', { notes: [...notes] })).tags.map(({ tag }) => tag);
+  }
 
   function confirm(): void {
     hasTried = true;
-    if (!isValid) return input.focus();
+    const { run } = form;
+    if (form.refusal !== null) return input.focus();
     input.closest('dialog')?.close();
-    if (question.type === 'add') void tags.add(name, question.notes);
-    else void tags.rename(question.branch.name, merged?.name ?? name);
+    void run();
   }
 </script>
 
 <ConfirmDialog
-  title={question.type === 'add' ? t.addTitle(question.notes.length) : t.renameTitle(question.branch.name)}
-  confirmLabel={old === null ? t.addAction : merged === undefined ? t.renameAction : t.mergeAction}
+  title={form.title}
+  confirmLabel={form.action}
   action={new Action()}
   danger={false}
   onconfirm={confirm}
@@ -61,7 +66,7 @@
       autocomplete="off"
       spellcheck="false"
       list="{id}-tags"
-      aria-invalid={isRefused}
+      aria-invalid={refusal !== null}
       aria-describedby="{id}-hint"
       data-testid="tag-name"
       bind:this={input}
@@ -71,5 +76,5 @@
       {#each suggestions as branch (branch.tag)}<option value={branch.name}></option>{/each}
     </datalist>
   </div>
-  <p id="{id}-hint" class:error={isRefused} aria-live="polite">{isRefused ? t.invalid : hint}</p>
+  <p id="{id}-hint" class:error={refusal !== null} aria-live="polite">{refusal ?? form.hint}</p>
 </ConfirmDialog>

@@ -11,7 +11,7 @@
   import { hasModKey, isShortcut } from '../../../ui/input/shortcuts.ts';
   import { menuPlaceOf, type MenuPlace } from '../../../ui/menus/menu-keys.ts';
   import { command } from '../../commands/commands.ts';
-  import { dragNotes } from './dragged-notes.ts';
+  import { beginDrag } from './dragging.ts';
   import ListBar from './ListBar.svelte';
   import NoteMenu from './NoteMenu.svelte';
   import NoteRow from './NoteRow.svelte';
@@ -176,7 +176,7 @@
               tabindex={note === tabStop ? 0 : -1}
               aria-pressed={isChoosing ? shown.chosen.has(note) : undefined}
               draggable="true"
-              ondragstart={(event: DragEvent) => dragNotes(event, meant(note))}
+              ondragstart={(event: DragEvent) => beginDrag(event, 'notes', meant(note))}
               onfocus={() => (focused = note)}
               onblur={() => (focused = isChoosing ? note : null)}
               onkeydown={(event: KeyboardEvent & { currentTarget: HTMLElement }) => keydown(event, note)}

@@ -22,6 +22,21 @@
   <button type="button" role="menuitem" onclick={() => (app.tags.question = { type: 'add', notes })}
     ><Icon name="tag" />{t.tags.add}</button
   >
+  {#if app.listFilter.tag !== null}
+    {@const { tag } = app.listFilter}
+    <button
+      type="button"
+      role="menuitem"
+      data-testid="move-to-tag"
+      onclick={() => (app.tags.question = { type: 'move', notes, tag })}><Icon name="folder" />{t.tags.move}</button
+    >
+  {/if}
+  <button
+    type="button"
+    role="menuitem"
+    data-testid="take-tag"
+    onclick={() => (app.tags.question = { type: 'remove', notes })}><Icon name="close" />{t.tags.take}</button
+  >
   {#if isOne}
     <CommandItem id="duplicate" {notes} />
     <hr />

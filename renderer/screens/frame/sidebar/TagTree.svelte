@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { TagBranch } from '../../../../src/api/contract.ts';
+  import { isWithin, nestedTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
   import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -11,7 +12,7 @@
   import { rowAfterKey } from '../../../ui/input/list-keys.ts';
   import ContextMenu from '../../../ui/menus/ContextMenu.svelte';
   import { menuPlaceOf, type MenuPlace } from '../../../ui/menus/menu-keys.ts';
-  import { carriesNotes, droppedNotes } from './dragged-notes.ts';
+  import { beginDrag, carries, droppedNotes, onlyAdds } from './dragging.ts';
 
   interface TreeRow {
     /** The key of the tag, or `allNotes` or `untagged`. */
@@ -22,6 +23,11 @@
     readonly branch: TagBranch | null;
     /** Undefined: the row has no children. */
     readonly isUnfolded: boolean | undefined;
+  }
+
+  interface Drop {
+    readonly effect: 'move' | 'copy';
+    readonly run: () => Promise<void>;
   }
 
   /** No tag has a space. */
@@ -37,6 +43,7 @@
   let rowCount = $state(rowsPerPage);
   let focused = $state<string | null>(null);
   let dropTarget = $state<string | null>(null);
+  let dragged: TagBranch | null = null;
   let menu = $state.raw<{ place: MenuPlace; branch: TagBranch } | null>(null);
 
   const noteCount = $derived(app.notes.notes?.length ?? 0);
@@ -80,10 +87,10 @@
     const isInTree = isFocusFree() || tree?.contains(document.activeElement) === true;
     if (isInTree && focused === renamed.from) void reveal(renamed.to).then((row) => row?.focus());
   });
-  // A tag unfolds while notes are held over it.
+  // A tag unfolds while something is held over it.
   $effect(() => {
     const tag = dropTarget;
-    if (tag === null) return undefined;
+    if (tag === null || tag === allNotes) return undefined;
     const timer = setTimeout(() => tags.setUnfolded(tag, true), 700);
     return () => clearTimeout(timer);
   });
@@ -140,17 +147,38 @@
     return [...below, ...above].find(({ label }) => tagKey(label).startsWith(tagKey(key)));
   }
 
-  function dragOver(event: DragEvent, { branch }: TreeRow): void {
-    if (branch === null || !carriesNotes(event)) return;
-    event.preventDefault();
-    dropTarget = branch.tag;
+  function dragStart(event: DragEvent, { branch }: TreeRow): void {
+    dragged = branch;
+    if (branch !== null) beginDrag(event, 'tag', [branch.name]);
   }
 
-  function drop(event: DragEvent, { branch }: TreeRow): void {
-    dropTarget = null;
-    if (branch === null || !carriesNotes(event)) return;
+  /** Returns what a drop on a row would do, or null. Notes leave the tag whose list they come from. */
+  function dropOn(event: DragEvent, { id, branch }: TreeRow): Drop | null {
+    const [moved, from] = [dragged, app.listFilter.tag];
+    if (moved !== null && carries(event, 'tag')) {
+      const parent = branch?.name ?? null;
+      const staysAsItIs = tagKey(nestedTag(moved.name, parent)) === moved.tag;
+      if (id === untagged || staysAsItIs || isWithin(id, moved.tag)) return null;
+      return { effect: 'move', run: () => tags.nest(moved.name, parent) };
+    }
+    if (branch === null || !carries(event, 'notes') || id === shownId) return null;
+    if (from === null || onlyAdds(event))
+      return { effect: 'copy', run: () => tags.add(branch.name, droppedNotes(event)) };
+    return { effect: 'move', run: () => tags.move(from, branch.name, droppedNotes(event)) };
+  }
+
+  function dragOver(event: DragEvent, row: TreeRow): void {
+    const effect = dropOn(event, row)?.effect;
+    if (effect === undefined || event.dataTransfer === null) return;
     event.preventDefault();
-    void tags.add(branch.name, droppedNotes(event));
+    event.dataTransfer.dropEffect = effect;
+    dropTarget = row.id;
+  }
+
+  function drop(event: DragEvent, row: TreeRow): void {
+    dropTarget = null;
+    event.preventDefault();
+    void dropOn(event, row)?.run();
   }
 </script>
 
@@ -185,6 +213,8 @@
           const place = { x: event.clientX, y: event.clientY };
           menu = row.branch && { place, branch: row.branch };
         }}
+        draggable={row.branch !== null}
+        ondragstart={(event) => dragStart(event, row)}
         ondragover={(event) => dragOver(event, row)}
         ondragleave={() => (dropTarget = null)}
         ondrop={(event) => drop(event, row)}
@@ -211,6 +241,12 @@
     <ContextMenu label="#{branch.name}" {...place} onclose={() => (menu = null)}>
       <button type="button" role="menuitem" onclick={() => (tags.question = { type: 'rename', branch })}
         ><Icon name="pen" />{t.tags.rename}<kbd>F2</kbd></button
+      >
+      <button
+        type="button"
+        role="menuitem"
+        data-testid="nest-tag"
+        onclick={() => (tags.question = { type: 'nest', branch })}><Icon name="folder" />{t.tags.nest}</button
       >
       <button
         type="button"

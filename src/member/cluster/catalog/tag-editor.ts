@@ -45,7 +45,7 @@ const notesPerWrite = 8;
 const commitWaitMs = 500;
 const undoableChanges = 10;
 
-/** Adds, renames and removes a tag in many notes. The edits merge with typing and with drafts. */
+/** Adds, moves, renames and removes a tag in many notes. The edits merge with typing and with drafts. */
 export class TagEditor {
   readonly #options: TagEditorOptions;
   readonly #queue = new SerialQueue();
@@ -108,7 +108,7 @@ export class TagEditor {
     const { clock, documents, notes } = this.#options;
     const base = (documents.local(note) ?? notes.document(note))?.text ?? Text.empty;
     const changes = await runInSlices(clock, tagChanges(base, edit), sliceMs, {});
-    return { note, base, changes, isMechanical: edit.type !== 'add' };
+    return { note, base, changes, isMechanical: edit.type === 'rename' || edit.type === 'remove' };
   }
 
   /** Reads and changes the note in one turn, so that no keystroke comes between. */

@@ -47,6 +47,8 @@ async function notesAfter(parts: ClusterParts, step: SharingStep): Promise<NoteA
   switch (step.type) {
     case 'add-tag':
       return [...new Set(step.notes)].flatMap((note) => changed(parts, note, [tagKey(step.tag)]));
+    case 'move-tag':
+      return [...new Set(step.notes)].flatMap((note) => changed(parts, note, [tagKey(step.to)]));
     case 'rename-tag':
       return afterRenaming(parts, step.tag, step.to);
     case 'undo-tags':

@@ -1,4 +1,4 @@
-/** Adds, renames and removes a tag in the text of one note. Each edit touches as little as it can, so that it merges with typing. */
+/** Adds, moves, renames and removes a tag in the text of one note. Each edit touches as little as it can, so that it merges with typing. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { criticMarksIn } from '../../text/critic-marks.ts';
 import type { Splice } from '../../text/splices.ts';
@@ -10,11 +10,14 @@ import { isWithin, renamedTag } from './tag-names.ts';
 import { removalSplices } from './tag-removal.ts';
 import { writtenTags, type WrittenTag } from './written-tags.ts';
 
-/** `rename` and `remove` include the children of `tag`. A rename to a tag that exists merges the two. */
+/**
+ * All but `add` include the children of `tag`. A rename to a tag that exists merges the two. A move is a removal and an addition, so
+ * it changes no word: `We love #Lisbon` does not become `We love #Porto`.
+ */
 export type TagEdit =
   | { readonly type: 'add'; readonly tag: string }
   | { readonly type: 'remove'; readonly tag: string }
-  | { readonly type: 'rename'; readonly tag: string; readonly to: string };
+  | { readonly type: 'rename' | 'move'; readonly tag: string; readonly to: string };
 
 /** Returns the names of a note's tags after an edit. */
 export function tagsAfter(names: readonly string[], edit: TagEdit): string[] {
@@ -25,7 +28,16 @@ export function tagsAfter(names: readonly string[], edit: TagEdit): string[] {
       return names.filter((name) => !isWithin(name, edit.tag));
     case 'rename':
       return names.map((name) => renamedTag(name, edit.tag, edit.to));
+    case 'move': {
+      const kept = names.filter((name) => !isLeftBehind(name, edit.tag, edit.to));
+      return kept.some((name) => isWithin(name, edit.to)) ? kept : [...kept, edit.to];
+    }
   }
+}
+
+/** A note that moves from `trip` to `trip/spain` keeps `trip/spain/food`. */
+function isLeftBehind(name: string, from: string, to: string): boolean {
+  return isWithin(name, from) && !(isWithin(to, from) && isWithin(name, to));
 }
 
 /** Returns null if the result would not have exactly the wanted tags, for example because a name would be too long. */
@@ -61,7 +73,20 @@ function* splicesFor(text: string, tags: readonly WrittenTag[], edit: TagEdit): 
       return removalSplices(text, placed, ({ name }) => isWithin(name, edit.tag));
     case 'rename':
       return renames(text, placed, edit.tag, edit.to);
+    case 'move':
+      return yield* moves(text, placed, edit.tag, edit.to);
   }
+}
+
+/** The new tag takes the place of the first old one that is no word. */
+function* moves(text: string, tags: readonly PlacedTag[], from: string, to: string): Generator<void, Splice[]> {
+  const goes = ({ name }: PlacedTag): boolean => isLeftBehind(name, from, to);
+  if (tags.some((tag) => !goes(tag) && isWithin(tag.name, to))) return removalSplices(text, tags, goes);
+  const replaced = tags.find((tag) => goes(tag) && !tag.isWord);
+  const removals = removalSplices(text, tags, (tag) => goes(tag) && tag !== replaced);
+  if (replaced === undefined) return [...removals, joinLastTags(text, tags, to) ?? (yield* tagParagraph(text, to))];
+  const renamed = replaceLevels(text, replaced, Infinity, to);
+  return [...renamed, ...removals, insertion(replaced.to, lineEndAt(text, replaced.to))];
 }
 
 /** A note that ends with a line of tags gets the next one in that line. */
@@ -80,8 +105,7 @@ function renames(text: string, tags: readonly PlacedTag[], from: string, to: str
   const entryOf = (tag: PlacedTag, name: string): string =>
     `${tag.isProperty ? 0 : lines.lineAt(tag.from).number} ${tagKey(name)}`;
   const staying = new Set(tags.filter(({ name }) => !isWithin(name, from)).map((tag) => entryOf(tag, tag.name)));
-  const isTwice = (tag: PlacedTag): boolean =>
-    staying.has(entryOf(tag, renamedTag(tag.name, from, to))) && !tag.isWord;
+  const isTwice = (tag: PlacedTag): boolean => staying.has(entryOf(tag, renamedTag(tag.name, from, to))) && !tag.isWord;
   const affected = tags.filter(({ name }) => isWithin(name, from));
   const renamed = affected.filter((tag) => !isTwice(tag));
   return [

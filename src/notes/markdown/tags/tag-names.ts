@@ -30,6 +30,12 @@ function levelsBelow(name: string, parent: string): string {
   return levels.map((level) => `/${level}`).join('');
 }
 
+/** Returns the name that a tag has inside another one: `trip/spain` becomes `old/spain`. `parent` null: at the top. */
+export function nestedTag(name: string, parent: string | null): string {
+  const level = name.slice(name.lastIndexOf('/') + 1);
+  return parent === null ? level : `${parent}/${level}`;
+}
+
 /** Returns the name of a tag after `from` was renamed: `trip/spain` becomes `travel/spain`. Other tags stay. */
 export function renamedTag(name: string, from: string, to: string): string {
   return isWithin(name, from) ? to + levelsBelow(name, from) : name;

@@ -15,7 +15,11 @@ export function removalSplices(text: string, tags: readonly PlacedTag[], goes: (
     if (tag.isWord) {
       // In `#旅行#计划`, the second word would continue the first tag.
       const before = tags[index - 1];
-      hashes.push({ from: tag.from - 1, to: tag.from, insert: before?.to === tag.from - 1 && !goes(before) ? ' ' : '' });
+      hashes.push({
+        from: tag.from - 1,
+        to: tag.from,
+        insert: before?.to === tag.from - 1 && !goes(before) ? ' ' : '',
+      });
       continue;
     }
     const whole = withOwnMarks(text, tag);

@@ -33,7 +33,12 @@ interface Context {
 }
 
 /** Returns the passages. The host of each has its result afterwards. `properties`: these lines are never a paragraph, a split or a join. */
-export function settlePassages(alignment: AlignedLines, properties: readonly LinePlace[], sign: Signer, effort: Effort): Passage[] {
+export function settlePassages(
+  alignment: AlignedLines,
+  properties: readonly LinePlace[],
+  sign: Signer,
+  effort: Effort,
+): Passage[] {
   const { orders, stamp } = alignment;
   const quotes = sides.flatMap((side) =>
     quotesIn(orders[side], (place) => textOn(place, side)).map((quote) => ({ ...quote, side })),

@@ -80,14 +80,19 @@ function settleProperty(alignment: AlignedLines, property: ContestedProperty, cl
     return replaceResult(places, lines);
   }
   if (isWhole) return;
-  replaceResult(places, kept.lines.map((line) => ({ ...line, stamp })));
+  replaceResult(
+    places,
+    kept.lines.map((line) => ({ ...line, stamp })),
+  );
   if (texts[0] === texts[1]) return;
   host.finding = 'two-versions';
   const second = texts[otherSide(first)].split('\n');
   if (isQuoted(second, alignment)) return;
   const quote = other.edit === null ? second : quoteVersion(second, sign(other.edit), kept.name);
   // With the IDs of any other quote, an early merge can be taken back.
-  closing.appended.push(...quote.map((text, i) => ({ id: firstAddedId(other) + 1 + i, text, stamp, edit: other.edit })));
+  closing.appended.push(
+    ...quote.map((text, i) => ({ id: firstAddedId(other) + 1 + i, text, stamp, edit: other.edit })),
+  );
 }
 
 /** A flaw that a side had already is no fault of the merge. */

@@ -38,7 +38,10 @@ it('a colour in running text is a tag for scripts, and a folder only if a note m
   const poster = await writeNote(eva, 'Poster', 'Letters #1A1A1A on #ffeedd80');
   await writeNote(eva, 'Cafe', 'At #cafe24, #facade\n\n#cafe24');
   const folders = async (colours: boolean): Promise<string[]> =>
-    (await eva.call('tags.tree', { colours })).tags.map(({ tag }) => tag).filter((tag) => /^[\da-f]+$/.test(tag)).sort();
+    (await eva.call('tags.tree', { colours })).tags
+      .map(({ tag }) => tag)
+      .filter((tag) => /^[\da-f]+$/.test(tag))
+      .sort();
   expect(await folders(true)).toEqual(['1a1a1a', 'cafe24', 'facade', 'ffeedd80']);
   expect(await folders(false)).toEqual(['cafe24', 'facade']);
   expect((await eva.call('tags.notes', { tag: '1a1a1a' })).notes).toEqual([poster]);

@@ -1,0 +1,82 @@
+/** The words, the rules and the result of each question about a tag. */
+import type { TagBranch } from '../../../../src/api/contract.ts';
+import { isWithin, isWritableTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
+import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
+import type { TagQuestion, TagsState } from '../../../state/organizing/tags-state.svelte.ts';
+import { isMac } from '../../../ui/input/shortcuts.ts';
+
+export interface TagForm {
+  readonly title: string;
+  readonly action: string;
+  readonly hint: string;
+  /** The reason why the typed name is refused, or null. */
+  readonly refusal: string | null;
+  readonly choices: readonly TagBranch[];
+  readonly run: () => Promise<void>;
+}
+
+/** `name`: the typed name. `present`: the keys of the tags that the notes of the question have, or null until they are read. */
+export function tagForm(
+  question: TagQuestion,
+  name: string,
+  tags: TagsState,
+  present: readonly string[] | null,
+): TagForm {
+  const t = i18n.messages.tags;
+  const refusal = isWritableTag(name) ? null : t.invalid;
+  const outside = (parent: string): TagBranch[] => tags.branches.filter(({ tag }) => !isWithin(tag, parent));
+  const existing = tags.branches.find(({ tag }) => tag === tagKey(name))?.name;
+  switch (question.type) {
+    case 'add':
+      return {
+        title: t.addTitle(question.notes.length),
+        action: t.addAction,
+        hint: t.nestingHint,
+        refusal,
+        choices: tags.branches,
+        run: () => tags.add(name, question.notes),
+      };
+    case 'move':
+      return {
+        title: t.moveTitle(question.notes.length, question.tag),
+        action: t.moveAction,
+        hint: t.moveHint(isMac ? '⌥' : 'Ctrl'),
+        refusal,
+        choices: tags.branches.filter(({ tag }) => tag !== tagKey(question.tag)),
+        run: () => tags.move(question.tag, existing ?? name, question.notes),
+      };
+    case 'remove':
+      return {
+        title: t.takeTitle(question.notes.length),
+        action: t.takeAction,
+        hint: t.takeHint,
+        refusal: (present?.includes(tagKey(name)) ?? name !== '') ? null : t.absent,
+        choices: tags.branches.filter(({ tag }) => present?.includes(tag)),
+        run: () => tags.removeFrom(name, question.notes),
+      };
+    case 'rename': {
+      const { branch } = question;
+      const merged = isWithin(name, branch.tag) ? undefined : existing;
+      return {
+        title: t.renameTitle(branch.name),
+        action: merged === undefined ? t.renameAction : t.mergeAction,
+        hint: merged === undefined ? t.renameHint(branch.notes) : t.mergeHint(merged, branch.notes),
+        refusal,
+        choices: outside(branch.tag),
+        run: () => tags.rename(branch.name, merged ?? name),
+      };
+    }
+    case 'nest': {
+      const { branch } = question;
+      return {
+        title: t.nestTitle(branch.name),
+        action: t.moveAction,
+        hint: t.nestHint,
+        refusal: name === '' ? null : isWithin(name, branch.tag) ? t.intoItself : refusal,
+        choices: outside(branch.tag),
+        run: () => tags.nest(branch.name, name === '' ? null : (existing ?? name)),
+      };
+    }
+  }
+}

@@ -1,0 +1,23 @@
+/** Types of their own, so that the editor and other programs ignore a dropped note or tag. */
+const dataTypes = { notes: 'application/x-raftpad-notes', tag: 'application/x-raftpad-tag' } as const;
+
+type Load = keyof typeof dataTypes;
+
+/** `names`: the IDs of notes, or the name of a tag. */
+export function beginDrag({ dataTransfer }: DragEvent, load: Load, names: readonly string[]): void {
+  if (dataTransfer === null) return;
+  dataTransfer.setData(dataTypes[load], names.join(' '));
+  // Each system asks for another effect while a modifier is held.
+  dataTransfer.effectAllowed = 'all';
+}
+
+export function carries({ dataTransfer }: DragEvent, load: Load): boolean {
+  return dataTransfer?.types.includes(dataTypes[load]) === true;
+}
+
+export function droppedNotes({ dataTransfer }: DragEvent): string[] {
+  return dataTransfer?.getData(dataTypes.notes).match(/\S+/g) ?? [];
+}
+
+/** As with files: Ctrl, or Option on a Mac. */
+export const onlyAdds = ({ ctrlKey, altKey }: DragEvent): boolean => ctrlKey || altKey;
