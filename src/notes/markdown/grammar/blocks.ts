@@ -1,5 +1,6 @@
 /** The blocks that notes have in addition to those of CommonMark, except for tables. */
 import type { BlockContext, BlockParser, Element, Line, MarkdownConfig } from '@lezer/markdown';
+import { knownNodes } from './inline-rule.ts';
 import { isInSameContainer, restOf } from './lines.ts';
 
 /** A list counts twice. Deeper lines stay text, so that no reader of the tree overflows the stack. */
@@ -153,11 +154,12 @@ const quotedUnderline: BlockParser = {
 };
 
 export const blockSyntax: MarkdownConfig = {
-  defineNodes: [
-    ...['Task', 'CalloutTitle'].map((name) => ({ name, block: true })),
+  defineNodes: knownNodes(
+    { name: 'Task', block: true },
+    { name: 'CalloutTitle', block: true },
     { name: 'FootnoteDefinition', block: true, composite: continuesFootnote },
-    ...['BlockFormula', 'TaskMarker', 'CalloutMark', 'FootnoteLabel'],
-  ],
+    'BlockFormula', 'TaskMarker', 'CalloutMark', 'FootnoteLabel',
+  ),
   // Markdown between the tags of HTML is formatted. A line that begins with the tag of a block still ends a paragraph.
   remove: ['HTMLBlock'],
   parseBlock: [

@@ -11,7 +11,7 @@ import {
   signaturePattern,
   type CriticMark,
 } from '../../text/critic-marks.ts';
-import { childrenOf } from './inline-rule.ts';
+import { childrenOf, knownNodes } from './inline-rule.ts';
 import { codePattern } from './literals.ts';
 
 const markOrCode = new RegExp(String.raw`${codePattern.source}|\\\x60|${criticPattern}`, 'g');
@@ -26,7 +26,7 @@ export function criticSyntax(inner: MarkdownParser): MarkdownConfig {
     return context.end;
   };
   return {
-    defineNodes: ['PassageMark', 'CriticComment'],
+    defineNodes: knownNodes('PassageMark', 'CriticComment'),
     parseInline: [{ name: 'CriticMarkup', before: 'NoteInline', parse }],
   };
 }

@@ -1,11 +1,12 @@
 /** Code between fences. Replaces the rule of Lezer, which leaves the indentation of the fence in each line of the code. */
 import type { BlockContext, Element, Line, MarkdownConfig } from '@lezer/markdown';
+import { knownNodes } from './inline-rule.ts';
 import { isInSameContainer, restOf } from './lines.ts';
 
 const openingFence = /^(?:`{3,}(?=[^`]*$)|~{3,})/;
 
 export const fenceSyntax: MarkdownConfig = {
-  defineNodes: ['CodeIndent'],
+  defineNodes: knownNodes('CodeIndent'),
   parseBlock: [{ name: 'FencedCode', parse: addFencedCode }],
 };
 

@@ -1,9 +1,10 @@
 /** Runs the rules for the text within a block. The rules replace those of Lezer, which need minutes for some hostile texts. */
-import type { DelimiterType, Element, InlineContext, MarkdownConfig } from '@lezer/markdown';
+import type { DelimiterType, Element, InlineContext, MarkdownConfig, NodeSpec } from '@lezer/markdown';
+import type { NodeName, NodeNames } from '../node-kinds.ts';
 
 export interface InlineRule {
   /** The names of the nodes that the rule creates. */
-  readonly nodes: readonly string[];
+  readonly nodes: NodeNames;
   /** The characters with which the construct can start. Empty: the rule reads a bare address. */
   readonly starts: string;
   /** Returns the position behind the construct, or null if none starts here. */
@@ -40,7 +41,7 @@ export class InlineText {
   }
 
   /** Adds a node without children if the sticky `pattern` matches. Returns its end. */
-  addMatch(name: string, pattern: RegExp, from: number): number | null {
+  addMatch(name: NodeName, pattern: RegExp, from: number): number | null {
     const length = this.match(pattern, from)?.[0].length;
     return length === undefined ? null : this.add(name, from, from + length);
   }
@@ -51,7 +52,7 @@ export class InlineText {
   }
 
   /** Adds a node with a mark at each end. `size`: the length of both marks, or of each. */
-  addEnclosed(name: string, mark: string, size: MarkSize, from: number, to: number, content: Children = []): number {
+  addEnclosed(name: NodeName, mark: NodeName, size: MarkSize, from: number, to: number, content: Children = []): number {
     const { context } = this;
     const [open, close] = typeof size === 'number' ? [size, size] : size;
     return this.add(name, from, to, [
@@ -92,9 +93,12 @@ export const childrenOf = (element: Element): Children => (element as Element & 
 
 type Children = readonly Element[];
 type MarkSize = number | readonly [open: number, close: number];
-type ElementParts = [name: string, from: number, to: number, children?: Children];
+type ElementParts = [name: NodeName, from: number, to: number, children?: Children];
 
 const lezerRules = ['Escape', 'Entity', 'InlineCode', 'HTMLTag', 'Emphasis', 'HardBreak', 'Link', 'Image', 'LinkEnd'];
+
+/** Accepts only nodes that are in the table of kinds. */
+export const knownNodes = (...nodes: readonly (NodeName | (NodeSpec & { name: NodeName }))[]): readonly (string | NodeSpec)[] => nodes;
 
 export function inlineSyntax(rules: readonly InlineRule[]): MarkdownConfig {
   const marks = Array.from(rules.map(({ starts }) => starts).join(''));

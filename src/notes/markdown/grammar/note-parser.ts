@@ -5,7 +5,7 @@ import { criticSyntax } from './critic-markup.ts';
 import { emphasisRules } from './emphasis.ts';
 import { fenceSyntax } from './fences.ts';
 import { tagRules } from './html-tags.ts';
-import { inlineSyntax } from './inline-rule.ts';
+import { inlineSyntax, knownNodes } from './inline-rule.ts';
 import { definitionSyntax, linkRules } from './links.ts';
 import { literalRules } from './literals.ts';
 import { SectionedParser } from './sectioned-parser.ts';
@@ -18,7 +18,7 @@ const withoutComments = parser.configure([
   fenceSyntax,
   definitionSyntax,
   tableSyntax,
-  { defineNodes: ['FrontMatter', 'FrontMatterMark', 'PropertyName'] },
+  { defineNodes: knownNodes('FrontMatter', 'FrontMatterMark', 'PropertyName') },
 ]);
 
 /** Reads the text below the front matter. */

@@ -1,5 +1,6 @@
 /** The tables of GitHub. Unlike there, a bar in a link to a note, in code or in a formula need not be escaped. */
 import type { BlockContext, Element, LeafBlock, LeafBlockParser, Line, MarkdownConfig } from '@lezer/markdown';
+import { knownNodes } from './inline-rule.ts';
 import { isInSameContainer } from './lines.ts';
 import { codePattern, formulaPattern } from './literals.ts';
 
@@ -120,7 +121,7 @@ class TableReader implements LeafBlockParser {
 }
 
 export const tableSyntax: MarkdownConfig = {
-  defineNodes: [{ name: 'Table', block: true }, 'TableHeader', 'TableRow', 'TableCell', 'TableDelimiter'],
+  defineNodes: knownNodes({ name: 'Table', block: true }, 'TableHeader', 'TableRow', 'TableCell', 'TableDelimiter'),
   parseBlock: [
     {
       name: 'Table',
