@@ -2,6 +2,7 @@ import { Tree, type Parser, type SyntaxNode, type SyntaxNodeRef, type TreeFragme
 import { decodeHTMLStrict } from 'entities/decode';
 import { noteLinkAt, type NoteLink } from '../text/tags-and-links.ts';
 import { noteParser } from './grammar/note-parser.ts';
+import { allows, isAmong, kindOf, type NodeNames } from './node-kinds.ts';
 
 /** Positions in UTF-16 units. */
 export interface SourceRange {
@@ -141,7 +142,7 @@ export class ParsedNote {
 
   #isBare(url: SyntaxNode): boolean {
     for (let outer = url.parent; outer !== null && !outer.type.is('BlockContext'); outer = outer.parent)
-      if (hasWrittenAddress.test(outer.name) || this.destinationOf(outer) !== null) return false;
+      if (isAmong(outer.name, withWrittenAddress) || this.destinationOf(outer) !== null) return false;
     return true;
   }
 
@@ -183,7 +184,7 @@ export class ParsedNote {
   }
 }
 
-const hasWrittenAddress = /^(?:Link|Image|LinkReference)$/;
+const withWrittenAddress: NodeNames = ['Link', 'Image', 'LinkReference'];
 
 /** The editor reuses the sections that have not changed. Positions refer to the section. */
 const sectionDefinitions = new WeakMap<Tree, readonly [string, Definition][]>();
@@ -215,12 +216,8 @@ export function linkTextOf(node: SyntaxNode): SourceRange {
 /** Returns true for a `Task` or a `CalloutTitle` directly behind the mark of its item or quote. Later ones are paragraphs. */
 export function isFirstBlock(block: SyntaxNode): boolean {
   const before = block.prevSibling;
-  return before !== null && before.name.endsWith('Mark') && before.prevSibling === null;
+  return before !== null && kindOf(before).place === 'mark' && before.prevSibling === null;
 }
 
 /** Returns false for a `NoteTag` in a heading with `#` marks, where it is text. */
-export function isTag(node: SyntaxNode): boolean {
-  let block = node.parent;
-  while (block !== null && !block.type.is('Block')) block = block.parent;
-  return block?.name.startsWith('ATXHeading') !== true;
-}
+export const isTag = (node: SyntaxNode): boolean => allows(node, 'tags');

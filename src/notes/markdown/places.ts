@@ -1,5 +1,6 @@
 /** The places in a note that a link can lead to: headings, blocks with `^id`, and footnotes. */
 import type { SyntaxNode } from '@lezer/common';
+import { headingNodes, isAmong } from './node-kinds.ts';
 import type { ParsedNote, SourceRange } from './parsed-note.ts';
 import { ShownText } from './shown-text.ts';
 
@@ -21,7 +22,7 @@ export function placesOf(note: ParsedNote): LinkPlace[] {
   };
   note.tree.iterate({
     enter({ name, from, to, node }) {
-      if (name.includes('Heading')) {
+      if (isAmong(name, headingNodes)) {
         const words = new ShownText(note, node, ['Comment', 'BlockId']).text.trim();
         add(node, words, slugOf(words));
       } else if (name === 'BlockId') add(blockOf(node), note.slice(from, to), `block-${note.slice(from + 1, to)}`);

@@ -3,6 +3,7 @@ import type { SyntaxNode } from '@lezer/common';
 import { decodeHTMLAttribute } from 'entities/decode';
 import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
 import { isInTable } from '../../../notes/markdown/hidden-marks.ts';
+import { headingNodes, isAmong } from '../../../notes/markdown/node-kinds.ts';
 import { addressNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../../notes/markdown/parsed-note.ts';
 import { decodedAddress } from '../../../notes/markdown/places.ts';
 
@@ -162,7 +163,7 @@ function fileAt(
 function blockReferences(text: string, note: ParsedNote): FileReference[] {
   return [...text.matchAll(/\(\([0-9a-f-]{36}\)\)/g)].flatMap(({ 0: path, index: from }) => {
     const node = note.tree.resolveInner(from, 1);
-    if (!/^(?:Paragraph|Task|ATXHeading\d)$/.test(node.name)) return [];
+    if (!isAmong(node.name, ['Paragraph', 'Task', ...headingNodes])) return [];
     const target = { syntax: 'block', address: path, path, heading: null, label: '' } as const;
     return { ...target, from, to: from + path.length, isEmbedded: false, place: 'text' as const };
   });
