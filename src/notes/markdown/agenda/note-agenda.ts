@@ -4,6 +4,7 @@ import { numbering, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarkAt, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
 import { wholePairsLength } from '../../text/unicode.ts';
 import { parserSkipping } from '../grammar/note-parser.ts';
+import { permits } from '../node-kinds.ts';
 import { tagsAndLinksInSteps } from '../note-contents.ts';
 import { isCriticMark } from '../note-comments.ts';
 import { isFirstBlock, ParsedNote, type SourceRange } from '../parsed-note.ts';
@@ -76,8 +77,6 @@ const contextBeforeSign = 120;
 const markerLength = '[ ]'.length;
 const taskMarker = /\[[ xX]\]/;
 const templateWord = new RegExp(templateTag, 'i');
-/** A sign in these nodes mentions nobody. `Comment` is hidden text between `%%`. */
-const literalNode = /Code|Formula|URL|Autolink|NoteLink|FrontMatter|Comment$/;
 
 const mayAddress = (text: string): boolean => hasMentionSign(text) || text.includes('{>>');
 const parser = parserSkipping((text) => !mayAddress(text));
@@ -120,7 +119,7 @@ function* nodesOf(
   for (const cursor = note.tree.cursor(); cursor.next();) {
     const { name, from, to } = cursor;
     if (isCriticMark(name)) marks.push(criticMarkAt(from, note.textOf(cursor)));
-    if (literalNode.test(name) && from >= (literals.at(-1)?.to ?? 0)) literals.push({ from, to });
+    if (!permits(cursor, 'mentions') && from >= (literals.at(-1)?.to ?? 0)) literals.push({ from, to });
     if (name === 'Task' && isFirstBlock(cursor.node)) taskRanges.push({ from, to });
     if (name === 'ListItem') yield;
   }
