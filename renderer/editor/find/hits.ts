@@ -3,6 +3,7 @@ import type { SearchQuery } from '@codemirror/search';
 import { Text } from '@codemirror/state';
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import { type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
@@ -80,7 +81,7 @@ interface SearchedText {
 const searchedTexts = new WeakMap<Text, Map<string, SearchedText>>();
 
 /** The label of a footnote must stay equal to its references. */
-const omitted = ['FootnoteLabel'];
+const omitted: NodeNames = ['FootnoteLabel'];
 
 function searchedText(state: EditorState, node: SyntaxNode): SearchedText {
   const known = searchedTexts.get(state.doc) ?? new Map<string, SearchedText>();

@@ -1,9 +1,10 @@
 import { directionControls } from '../../../src/notes/markdown/direction.ts';
 import { hiddenTagPattern } from '../../../src/notes/markdown/grammar/html-tags.ts';
+import { type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 
-const omitted = ['FrontMatter', 'Comment', 'CodeInfo', 'ListMark', 'BlockId'];
+const omitted: NodeNames = ['FrontMatter', 'Comment', 'CodeInfo', 'ListMark', 'BlockId'];
 
 /** Returns the shown text of a part of a note in one line. The items of a list are separated by commas. */
 export function plainPreview(preview: string): string {

@@ -2,6 +2,7 @@
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { decodeHTMLStrict } from 'entities/decode';
 import { showsCalloutType } from './callouts.ts';
+import { imageNodes, isAmong, nameOf } from './node-kinds.ts';
 import { addressNodeOf, isFirstBlock, linkTextOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
 
 export interface HiddenMark extends SourceRange {
@@ -12,9 +13,23 @@ export interface HiddenMark extends SourceRange {
 const mark = (from: number, to: number, shown = ''): HiddenMark => ({ from, to, shown });
 const none: readonly HiddenMark[] = [];
 
+/** These nodes are shown as they are, or the node around them hides them. */
+// prettier-ignore
+const withoutOwnMarks = [
+  'Document', 'Section', 'Blockquote', 'BulletList', 'OrderedList', 'ListItem', 'FootnoteDefinition', 'Table',
+  'TableHeader', 'TableRow', 'Paragraph', 'TableCell', 'ATXHeading1', 'ATXHeading2', 'ATXHeading3', 'ATXHeading4',
+  'ATXHeading5', 'ATXHeading6', 'SetextHeading1', 'SetextHeading2', 'LinkReference', 'CodeBlock', 'FrontMatter',
+  'Comment', 'NoteTag', 'URL', 'BlockId', 'HTMLTag', 'CalloutMark', 'CodeMark', 'FormulaMark', 'CommentMark',
+  'LinkMark', 'EmphasisMark', 'StrikethroughMark', 'HighlightMark', 'TagMark', 'TaskMarker', 'CodeInfo', 'CodeIndent',
+  'CodeText', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'HTMLBlock', 'CommentBlock',
+  'ProcessingInstructionBlock', 'ProcessingInstruction',
+] as const;
+
 /** Returns the marks of one node in the order of the text, without those of the nodes within it. */
 export function hiddenMarksOf(ref: SyntaxNodeRef, note: ParsedNote): readonly HiddenMark[] {
-  const { name, from, to } = ref;
+  const name = nameOf(ref);
+  if (isAmong(name, withoutOwnMarks)) return none;
+  const { from, to } = ref;
   switch (name) {
     case 'Emphasis':
     case 'StrongEmphasis':
@@ -79,8 +94,6 @@ export function hiddenMarksOf(ref: SyntaxNodeRef, note: ParsedNote): readonly Hi
     case 'PassageMark':
     case 'CriticComment':
       return [mark(from, to)];
-    default:
-      return none;
   }
 }
 
@@ -114,7 +127,7 @@ export function isInTable(node: SyntaxNode): boolean {
 /** A link without text shows its address. The name of an attachment has no meaning for readers. */
 function linkMarks(link: SyntaxNode, note: ParsedNote): readonly HiddenMark[] {
   const text = linkTextOf(link);
-  const isPicture = link.name.startsWith('Image') && note.destinationOf(link)?.address.startsWith('attachments/');
+  const isPicture = isAmong(link.name, imageNodes) && note.destinationOf(link)?.address.startsWith('attachments/');
   const shown = text.from < text.to || isPicture === true ? text : addressNodeOf(link);
   return shown === null ? none : [mark(link.from, shown.from), mark(shown.to, link.to)];
 }

@@ -1,5 +1,6 @@
 import type { SyntaxNode } from '@lezer/common';
 import { hiddenMarksOf, type HiddenMark } from './hidden-marks.ts';
+import { isAmong, type NodeNames } from './node-kinds.ts';
 import type { ParsedNote, SourceRange } from './parsed-note.ts';
 
 /** The text of a note as the editor shows it away from the cursor. A formula is its TeX, and an image its description. */
@@ -12,10 +13,10 @@ export class ShownText {
   readonly #places: number[] = [];
 
   /** `range`: the whole note or one node. `omitted`: the names of nodes to leave out altogether. */
-  constructor(note: ParsedNote, range: SyntaxNode = note.tree.topNode, omitted: readonly string[] = []) {
+  constructor(note: ParsedNote, range: SyntaxNode = note.tree.topNode, omitted: NodeNames = []) {
     const found: HiddenMark[] = [];
     range.cursor().iterate((node) => {
-      const isOmitted = omitted.includes(node.name);
+      const isOmitted = isAmong(node.name, omitted);
       for (const mark of isOmitted ? [{ from: node.from, to: node.to, shown: '' }] : hiddenMarksOf(node, note))
         found.push(mark);
       return !isOmitted;
