@@ -5,6 +5,7 @@ import { calloutToneOf, showsCalloutType } from './callouts.ts';
 import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
 import { frontMatterOf } from './grammar/front-matter.ts';
 import { elementOfTag } from './grammar/html-tags.ts';
+import { headingNodes, imageNodes, isAmong, kindOf, nameOf, nodeKinds, type NodeName, type NodeNames } from './node-kinds.ts';
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
 import { diagramSourceOf } from './diagrams.ts';
@@ -45,7 +46,7 @@ const block = (tag: string, attributes = ''): Markup => [`<${tag}${attributes}>`
 const attribute = (name: string, value: string): string => (value === '' ? '' : ` ${name}="${escapeHtml(value)}"`);
 const contentOnly: Markup = ['', ''];
 
-const fixedMarkup: Readonly<Partial<Record<string, Markup>>> = {
+const fixedMarkup = {
   Comment: '',
   HorizontalRule: '<hr>\n',
   BulletList: block('ul'),
@@ -60,14 +61,24 @@ const fixedMarkup: Readonly<Partial<Record<string, Markup>>> = {
   Superscript: element('sup'),
   InlineCode: element('code'),
   InlineFootnote: element('small'),
-};
+} satisfies Partial<Record<NodeName, Markup>>;
 
-/** Text stands only in these blocks. Between blocks, there are only marks and white space. */
-const textBlock = /^(?:Paragraph|Task|CalloutTitle|TableCell|LinkReference|(?:ATX|Setext)Heading\d)$/;
+const isFixed = (name: NodeName): name is keyof typeof fixedMarkup => name in fixedMarkup;
+
+/** These nodes have no element of their own. */
+// prettier-ignore
+const withoutElement = [
+  'Document', 'Section', 'Escape', 'Entity', 'LineBreak', 'HTMLTag', 'HardBreak', 'HeaderMark', 'QuoteMark', 'ListMark',
+  'CalloutMark', 'FrontMatterMark', 'CodeMark', 'FormulaMark', 'CommentMark', 'LinkMark', 'EmphasisMark',
+  'StrikethroughMark', 'HighlightMark', 'TagMark', 'PassageMark', 'TaskMarker', 'TableDelimiter', 'CodeInfo',
+  'CodeIndent', 'CodeText', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'HTMLBlock', 'CommentBlock',
+  'ProcessingInstructionBlock', 'ProcessingInstruction',
+] as const;
+
 /** The blocks that have the direction of their own text. Rows and cells follow their table. */
-const directedBlock = /^(?:Paragraph|CalloutTitle|\w+List|ListItem|Blockquote|Table|FootnoteDefinition|\w+Heading\d)$/;
+const directedBlocks: NodeNames = [...headingNodes, 'Paragraph', 'CalloutTitle', 'BulletList', 'OrderedList', 'ListItem', 'Blockquote', 'Table', 'FootnoteDefinition'];
 /** These begin and end a line by themselves, so the line breaks beside them are left out. */
-const partOfDetails = /^(?:DetailsStart|DetailsEnd|Summary)$/;
+const partsOfDetails: NodeNames = ['DetailsStart', 'DetailsEnd', 'Summary'];
 /** A page omits a generated ID of a block, such as `^x5i5de`. Others may be text: `2 ^10`, `press ^C`, `the pattern ^start`. */
 const generatedId = /^\^(?=.*\d)[a-z\d]{6}$/;
 
@@ -132,23 +143,25 @@ class HtmlWriter {
     };
     this.#note.tree.iterate({
       enter: ({ name, from, to, node }) => {
-        if (name.endsWith('Mark')) return false;
-        writeText(from, partOfDetails.test(name));
-        isBehindDetails = partOfDetails.test(name);
+        const { place } = kindOf(node);
+        if (place === 'mark') return false;
+        writeText(from, isAmong(name, partsOfDetails));
+        isBehindDetails = isAmong(name, partsOfDetails);
         const markup = this.#markupOf(node);
         if (typeof markup === 'string') {
           html += markup;
           if (written !== null) written = Math.max(written, to);
           return false;
         }
-        const direction = directedBlock.test(name) && markup !== contentOnly ? this.#directionOf(node) : undefined;
+        const direction = isAmong(name, directedBlocks) && markup !== contentOnly ? this.#directionOf(node) : undefined;
         html += direction === undefined ? markup[0] : withDirection(markup[0], direction);
         this.#open.push(markup[1], direction);
-        if (textBlock.test(name)) written = from;
+        // Between blocks, there are only marks and white space.
+        if (place === 'text') written = from;
         return true;
       },
       leave: ({ name, to }) => {
-        const endsText = textBlock.test(name);
+        const endsText = kindOf({ name }).place === 'text';
         writeText(to, endsText || name === 'Summary');
         isBehindDetails = name === 'Summary';
         html += this.#open.pop();
@@ -174,7 +187,7 @@ class HtmlWriter {
   }
 
   #markupOf(node: SyntaxNode): Markup {
-    const markup = fixedMarkup[node.name] ?? this.#blockMarkup(node) ?? this.#inlineMarkup(node);
+    const markup = this.#ownMarkup(node);
     const anchors = node.type.is('Block') ? this.#anchors.get(`${node.from} ${node.to}`) : undefined;
     if (anchors === undefined) return markup;
     this.#anchors.delete(`${node.from} ${node.to}`);
@@ -185,9 +198,11 @@ class HtmlWriter {
     return typeof markup === 'string' ? withIds(markup) : [withIds(markup[0]), markup[1]];
   }
 
-  #blockMarkup(node: SyntaxNode): Markup | null {
-    const note = this.#note;
-    switch (node.name) {
+  #ownMarkup(node: SyntaxNode): Markup {
+    const [note, target, name] = [this.#note, this.#target, nameOf(node)];
+    if (isFixed(name)) return fixedMarkup[name];
+    if (isAmong(name, withoutElement)) return contentOnly;
+    switch (name) {
       case 'Paragraph':
         return hasOwnElement(node) ? block('p') : contentOnly;
       case 'Task': {
@@ -234,29 +249,15 @@ class HtmlWriter {
         ];
         return element(isHead ? 'th' : 'td', attribute('style', styles.join('; ')));
       }
-      default:
-        return node.name.includes('Heading') ? block(`h${node.name.slice(-1)}`) : null;
-    }
-  }
-
-  /** Broken properties may be a person's text between two rules, which must not disappear. */
-  #properties(node: SyntaxNode): string {
-    if (frontMatterOf(this.#note.textOf(node))?.syntax !== 'broken') return '';
-    return `<p>${escapeHtml(this.#textOf(node).trim()).replaceAll('\n', '<br>\n')}</p>\n`;
-  }
-
-  #code(node: SyntaxNode): string {
-    const [label = '', code = ''] = ['CodeInfo', 'CodeText'].map((name) =>
-      escapeHtml(node.getChildren(name).reduce((text, part) => text + this.#note.textOf(part), '')),
-    );
-    const html = `<pre>${label === '' ? '' : `<small>${label}\n</small>`}<code>${code}</code></pre>\n`;
-    const diagram = diagramSourceOf(node, this.#note);
-    return diagram === null ? html : (this.#target.diagram?.(diagram, html) ?? html);
-  }
-
-  #inlineMarkup(node: SyntaxNode): Markup {
-    const [note, target] = [this.#note, this.#target];
-    switch (node.name) {
+      case 'ATXHeading1':
+      case 'ATXHeading2':
+      case 'ATXHeading3':
+      case 'ATXHeading4':
+      case 'ATXHeading5':
+      case 'ATXHeading6':
+      case 'SetextHeading1':
+      case 'SetextHeading2':
+        return block(`h${nodeKinds[name].level}`);
       case 'InlineFormula':
       case 'BlockFormula':
         return target.formula(note.formulaOf(node), node.name === 'BlockFormula');
@@ -281,16 +282,36 @@ class HtmlWriter {
         const [open, close] = this.#link(node, target.linkToNote({ title: '', heading: note.textOf(node) }));
         return [`<sup>${open}`, `${close}</sup>`];
       }
-      default:
+      case 'Link':
+      case 'Reference':
+      case 'Image':
+      case 'ImageReference':
+      case 'Autolink':
+      case 'URL':
         return this.#linkOrImage(node);
     }
+  }
+
+  /** Broken properties may be a person's text between two rules, which must not disappear. */
+  #properties(node: SyntaxNode): string {
+    if (frontMatterOf(this.#note.textOf(node))?.syntax !== 'broken') return '';
+    return `<p>${escapeHtml(this.#textOf(node).trim()).replaceAll('\n', '<br>\n')}</p>\n`;
+  }
+
+  #code(node: SyntaxNode): string {
+    const [label = '', code = ''] = ['CodeInfo', 'CodeText'].map((name) =>
+      escapeHtml(node.getChildren(name).reduce((text, part) => text + this.#note.textOf(part), '')),
+    );
+    const html = `<pre>${label === '' ? '' : `<small>${label}\n</small>`}<code>${code}</code></pre>\n`;
+    const diagram = diagramSourceOf(node, this.#note);
+    return diagram === null ? html : (this.#target.diagram?.(diagram, html) ?? html);
   }
 
   /** HTML allows no details in a paragraph, so the paragraph ends before each part and begins again behind it. */
   #partOfDetails(node: SyntaxNode): Markup {
     const { parent } = node;
     // Within a heading, a link or emphasis, the text of the details is simply shown.
-    if (parent === null || !/^(?:Paragraph|Task|TableCell)$/.test(parent.name)) return contentOnly;
+    if (parent === null || !isAmong(parent.name, ['Paragraph', 'Task', 'TableCell'])) return contentOnly;
     const isInParagraph = parent.name !== 'TableCell' && hasOwnElement(parent);
     const [leave, resume] = isInParagraph ? ['</p>\n', '<p>'] : ['', ''];
     const levelsUp = parent.name === 'TableCell' ? 0 : 1;
@@ -312,7 +333,7 @@ class HtmlWriter {
     if (destination === null || !this.#hasRoomFor(destination.address + destination.title)) return contentOnly;
     const { address } = destination;
     const title = attribute('title', destination.title);
-    if (node.name.startsWith('Image') && this.#target.showsImage(address)) {
+    if (isAmong(node.name, imageNodes) && this.#target.showsImage(address)) {
       const description = escapeHtml(this.#textOf(node));
       const width = attribute('width', String(this.#note.widthOf(node) ?? ''));
       const image = `<img${attribute('src', address)} alt="${description}"${width}${title}>`;
