@@ -10,6 +10,7 @@ import { keymap, WidgetType } from '@codemirror/view';
 import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt, isImageName } from '../../../src/api/attachments/attachments.ts';
+import { imageNodes, isAmong } from '../../../src/notes/markdown/node-kinds.ts';
 import { linkTextOf, type ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 
@@ -84,7 +85,7 @@ export function attachmentAtCursor(state: EditorState, side: -1 | 0 | 1): Attach
   return empty ? attachmentAround(state, head, side) : null;
 }
 
-const isLinkOrImage = ({ name }: SyntaxNode): boolean => /^(?:Image|ImageReference|Link|Reference)$/.test(name);
+const isLinkOrImage = ({ name }: SyntaxNode): boolean => isAmong(name, [...imageNodes, 'Link', 'Reference']);
 
 function attachmentAround(state: EditorState, position: number, side: -1 | 0 | 1): AttachmentRange | null {
   let node: SyntaxNode | null = syntaxTree(state).resolveInner(position, side);
@@ -98,7 +99,7 @@ export function attachmentOf(node: SyntaxNode, note: ParsedNote): AttachmentRang
   const text = linkTextOf(node);
   return {
     name,
-    isPicture: node.name.startsWith('Image') && isImageName(name),
+    isPicture: isAmong(node.name, imageNodes) && isImageName(name),
     isInLink: node.parent !== null && isLinkOrImage(node.parent),
     label: note.textOf(text).replace(/\\([!-/:-@[-`{-~])/g, '$1'),
     from: node.from,

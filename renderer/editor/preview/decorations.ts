@@ -1,6 +1,7 @@
 /** The look of each kind of Markdown node. */
 import { Decoration } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
+import { isAmong, nameOf, type NodeName } from '../../../src/notes/markdown/node-kinds.ts';
 import { isFirstBlock } from '../../../src/notes/markdown/parsed-note.ts';
 import { highlightCode } from './code-highlighting.ts';
 import { decorateDiagram } from './diagrams.ts';
@@ -22,7 +23,7 @@ const headings = [1, 2, 3, 4, 5, 6].map((level) =>
 );
 
 /** The style of all lines of a node. */
-const lineStyles: Readonly<Partial<Record<string, Decoration>>> = {
+const lineStyles: Readonly<Partial<Record<NodeName, Decoration>>> = {
   ...Object.fromEntries(headings.map((heading, index) => [`ATXHeading${index + 1}`, heading])),
   HorizontalRule: line('cm-rule'),
   FencedCode: line('cm-code'),
@@ -33,7 +34,7 @@ const lineStyles: Readonly<Partial<Record<string, Decoration>>> = {
 };
 
 /** The style of the text of a node. `markdown-language.ts` has the styles that need no element of their own. */
-const textStyles: Readonly<Partial<Record<string, Decoration>>> = {
+const textStyles: Readonly<Partial<Record<NodeName, Decoration>>> = {
   Highlight: mark('cm-highlight'),
   Subscript: mark('cm-subscript'),
   Superscript: mark('cm-superscript'),
@@ -46,6 +47,18 @@ const textStyles: Readonly<Partial<Record<string, Decoration>>> = {
   CodeInfo: mark('cm-code-label'),
 };
 
+/** These nodes need nothing but the styles above, and their hidden marks. */
+// prettier-ignore
+const plainNodes = [
+  'BulletList', 'OrderedList', 'FootnoteDefinition', 'TableHeader', 'TableRow', 'Paragraph', 'TableCell', 'ATXHeading1',
+  'ATXHeading2', 'ATXHeading3', 'ATXHeading4', 'ATXHeading5', 'ATXHeading6', 'LinkReference', 'Emphasis',
+  'StrongEmphasis', 'Strikethrough', 'Highlight', 'Subscript', 'Superscript', 'Summary', 'Comment', 'InlineCode',
+  'InlineFootnote', 'Escape', 'Entity', 'LineBreak', 'BlockId', 'HTMLTag', 'HardBreak', 'CalloutMark', 'CodeMark',
+  'FormulaMark', 'CommentMark', 'LinkMark', 'EmphasisMark', 'StrikethroughMark', 'HighlightMark', 'TagMark',
+  'TaskMarker', 'CodeInfo', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'FootnoteLabel', 'HTMLBlock',
+  'CommentBlock', 'ProcessingInstructionBlock', 'ProcessingInstruction',
+] as const;
+
 const underline = line('cm-underline');
 const firstOfBox = line('cm-code-first');
 const lastOfBox = line('cm-code-last');
@@ -53,12 +66,14 @@ const calloutType = mark('cm-callout-type');
 
 /** Decorates a node. Returns false if the nodes within it are decorated too. */
 export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting): boolean | undefined {
-  const { name, from, to } = node;
+  const { from, to } = node;
+  const name = nameOf(node);
   if (name === 'Document' || name === 'Section' || !preview.isFirstVisit(name, from, to)) return undefined;
   if (name === 'FencedCode' && decorateDiagram(node, preview)) return false;
   const [lineStyle, textStyle] = [lineStyles[name], textStyles[name]];
   if (lineStyle !== undefined) preview.eachLine(from, to, (each) => preview.add(lineStyle, each.from));
   if (textStyle !== undefined) preview.add(textStyle, from, to);
+  if (isAmong(name, plainNodes)) return void preview.hideMarks(node);
   switch (name) {
     case 'SetextHeading1':
     case 'SetextHeading2':
@@ -118,7 +133,7 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
     case 'TableDelimiter':
       return undefined;
     default:
-      return void preview.hideMarks(node);
+      return name satisfies never;
   }
 }
 

@@ -1,6 +1,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { imageNodes, isAmong } from '../../../src/notes/markdown/node-kinds.ts';
 import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
 import { completeAddress, isOpenable } from '../syntax/addresses.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
@@ -37,7 +38,7 @@ export function nodesAt(state: EditorState, position: number): SyntaxNode[] {
 export function linkAt(state: EditorState, position: number): string | null {
   // The link around an image comes before the address of the image.
   const nodes = nodesAt(state, position).sort(
-    (a, b) => Number(a.name.startsWith('Image')) - Number(b.name.startsWith('Image')),
+    (a, b) => Number(isAmong(a.name, imageNodes)) - Number(isAmong(b.name, imageNodes)),
   );
   const addresses = nodes.map((node) => parsedNoteOf(state).destinationOf(node)?.address ?? '');
   return addresses.map(completeAddress).find(isOpenable) ?? null;

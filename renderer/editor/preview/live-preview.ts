@@ -10,6 +10,7 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet, ViewUpdate } from '@codemirror/view';
 import type { SyntaxNodeRef, Tree } from '@lezer/common';
+import { isAmong, referenceNodes } from '../../../src/notes/markdown/node-kinds.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { decorate } from './decorations.ts';
 import { Nesting } from './nesting.ts';
@@ -133,7 +134,7 @@ function decorateBlock({ node, tree, from, to }: SyntaxNodeRef, preview: Preview
   const look = preview.record(from, () => {
     const nesting = new Nesting(preview);
     node.cursor().iterate((inner) => {
-      if (inner.name.endsWith('Reference')) key = null;
+      if (isAmong(inner.name, referenceNodes)) key = null;
       return decorate(inner, preview, nesting);
     });
     nesting.finish();
