@@ -1,19 +1,13 @@
 /** Decides which words of a note are checked. A word is what a reader sees: `**b**old` is one. */
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
+import { kindOf, permits } from '../../../src/notes/markdown/node-kinds.ts';
 import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 
 export interface WrittenWord extends SourceRange {
   readonly text: string;
 }
-
-const textBlock = /^(?:Paragraph|Task|CalloutTitle|TableCell|(?:ATX|Setext)Heading\d)$/;
-const notProse = new Set([
-  ...['InlineCode', 'FencedCode', 'CodeBlock', 'InlineFormula', 'BlockFormula', 'FrontMatter'],
-  ...['URL', 'Autolink', 'LinkReference', 'NoteLink', 'NoteTag', 'BlockId', 'FootnoteReference', 'FootnoteLabel'],
-  ...['Image', 'ImageReference', 'CalloutMark'],
-]);
 
 /** Latin letters with the signs and digits that touch them. Spaces and other scripts, such as Chinese, end a run. */
 const run = /[\p{Script=Latin}\p{M}!-~’]+/gu;
@@ -31,8 +25,8 @@ const wordsToJudgeLanguage = 8;
 /** Returns the unknown words within `range`, in the order of the text. */
 export function misspellingsIn(note: ParsedNote, range: SourceRange, knows: (word: string) => boolean): WrittenWord[] {
   const found: WrittenWord[] = [];
-  const enter = ({ name, node }: SyntaxNodeRef): boolean => {
-    if (!textBlock.test(name)) return true;
+  const enter = ({ node }: SyntaxNodeRef): boolean => {
+    if (kindOf(node).place !== 'text') return true;
     const words = wordsIn(node, note, range);
     const unknown = words.filter(({ text }) => !knows(text));
     if (words.length < wordsToJudgeLanguage || unknown.length <= words.length / 2) found.push(...unknown);
@@ -48,7 +42,7 @@ export function uncheckedParts(note: ParsedNote, { from, to }: SourceRange): Sou
   const enter = (node: SyntaxNodeRef): boolean => {
     const isFile = node.name === 'Link' && attachmentAt(note.destinationOf(node.node)?.address ?? '') !== null;
     const isKey = node.name === 'TaggedText' && /^<(?:kbd|code)/i.test(note.textOf(node));
-    if (!notProse.has(node.name) && !isFile && !isKey) return true;
+    if (permits(node, 'spelling') && !isFile && !isKey) return true;
     parts.push({ from: node.from, to: node.to });
     return false;
   };
