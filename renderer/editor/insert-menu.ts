@@ -13,7 +13,7 @@ import { Prec, Transaction } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { shortcutName } from '../ui/input/shortcuts.ts';
-import { asTyped, completionKeys, isInCode } from './commands/note-completion.ts';
+import { asTyped, completionKeys, isOffered } from './commands/note-completion.ts';
 import type { Format, FormatWords } from './formats.ts';
 import { editorKeys } from './marks/editor-keys.ts';
 import { lineMarksAt } from './marks/line-marks.ts';
@@ -70,7 +70,7 @@ export function formatCompletion(words: FormatWords, formats: readonly Format[])
     const { state, pos } = context;
     const line = state.doc.lineAt(pos);
     const typed = /(?<=^|\s)[/、／][^\s/、／]*$/.exec(line.text.slice(0, pos - line.from))?.[0];
-    if (typed === undefined || isInCode(context)) return null;
+    if (typed === undefined || !isOffered(context, 'formats')) return null;
     const from = pos - typed.length;
     const found = formatsFor(typed.slice(1), formats).map(optionOf);
     // Behind other words, a slash is often text: `cd /`, `yes / no`, `cd /code`.

@@ -1,13 +1,13 @@
 import type { CompletionSource } from '@codemirror/autocomplete';
 import { suggestMentions } from '../../../src/notes/markdown/agenda/mentions.ts';
 import type { LinkTargets } from '../preview/note-links.ts';
-import { isInCode } from './note-completion.ts';
+import { isOffered } from './note-completion.ts';
 
 /** Suggests the people of the group after `@`. */
 export function mentionCompletion(targets: Pick<LinkTargets, 'people'>): CompletionSource {
   return (context) => {
     const before = context.matchBefore(/.?[@＠][^@＠]*/);
-    if (before === null || isInCode(context)) return null;
+    if (before === null || !isOffered(context, 'mentions')) return null;
     const found = suggestMentions(before.text, targets.people());
     if (found === null) return null;
     const options = found.names.map((name) => ({ label: `@${name}`, apply: `@${name} ` }));

@@ -13,6 +13,7 @@ import { syntaxTree } from '@codemirror/language';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import fuzzysort from 'fuzzysort';
 import { tagAt } from '../../../src/notes/markdown/grammar/tag-spelling.ts';
+import { allows, type TextUse } from '../../../src/notes/markdown/node-kinds.ts';
 import { findPlace, placesOf, type LinkPlace } from '../../../src/notes/markdown/places.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { tagKey, titleInLink } from '../../../src/notes/text/tags-and-links.ts';
@@ -46,7 +47,7 @@ const openLink = /\[\[[^[\]|]*/;
 export function linkCompletion(targets: LinkTargets): CompletionSource {
   return async (context) => {
     const match = context.matchBefore(openLink);
-    if (match === null || isInCode(context)) return null;
+    if (match === null || !isOffered(context, 'links')) return null;
     const [from, typed] = [match.from + '[['.length, match.text.slice('[['.length)];
     const [title = '', heading] = typed.split(/#(.*)/);
     // Without a note of that title, the `#` is a part of the title: `[[C# basics]]`.
@@ -86,7 +87,7 @@ export function tagCompletion(targets: LinkTargets): CompletionSource {
   return (context) => {
     const match = context.matchBefore(/#[^\s#]*/);
     // A single `#` usually begins a heading.
-    if (match === null || (match.text === '#' && !context.explicit) || isInCode(context)) return null;
+    if (match === null || (match.text === '#' && !context.explicit) || !isOffered(context, 'tags')) return null;
     if (context.matchBefore(openLink) !== null) return null;
     const line = context.state.doc.lineAt(match.from);
     if (match.text !== '#' && tagAt(line.text, match.from - line.from) !== match.text) return null;
@@ -141,6 +142,7 @@ const inserting =
     view.dispatch(insertCompletionText(view.state, titleInLink(name) + ending, from, to + rest.length));
   };
 
-export function isInCode({ state, pos }: CompletionContext): boolean {
-  return /Code|Formula|URL/.test(syntaxTree(state).resolve(pos, -1).name);
+/** Returns true if the character before the cursor stands where a menu's result would count. */
+export function isOffered({ state, pos }: CompletionContext, use: TextUse): boolean {
+  return allows(syntaxTree(state).resolveInner(pos, -1), use);
 }
