@@ -5,7 +5,7 @@ import { cellsOf } from './table-cells.ts';
 import { contentOf, frameAt, textsOfLine, type Frame } from './frames.ts';
 import { endsWithHardBreak } from './hard-breaks.ts';
 import { asIndentation, continuationOf, isBlank, itemStart, lineMarksAt, type LineMarks } from './line-marks.ts';
-import { clamp, nodeAround } from './nodes.ts';
+import { clamp, isLiteralAt } from './nodes.ts';
 import { isSummary, pairsAround } from './pairs.ts';
 
 export interface Insertion {
@@ -25,8 +25,7 @@ export function insertionOf(state: EditorState, at: number, text: string, isPast
   if (frame !== null) return intoFrame(state, frame, at, isPasted ? indented(text, continuationOf(marks)) : text);
   if (!isPasted) return typedMarker(state, marks, at, text) ?? { at, text };
   if (pairsAround(state, at).some(isSummary)) return { at, text: inOneLine(text) };
-  const isCode = nodeAround(state, at, -1, /Code/) !== null;
-  const withMarker = isCode ? null : pastedMarker(marks, at, text);
+  const withMarker = isLiteralAt(state, at) ? null : pastedMarker(marks, at, text);
   return withMarker ?? { at: beforeHardBreak(state, at), text: indented(text, continuationOf(marks)) };
 }
 

@@ -1,7 +1,8 @@
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { isAmong, kindOf, permits } from '../../../src/notes/markdown/node-kinds.ts';
+import { linkTextOf, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 
 /** Returns the innermost node at a position whose name matches. */
 export function nodeAround(state: EditorState, position: number, side: -1 | 0 | 1, name: RegExp): SyntaxNode | null {
@@ -60,4 +61,15 @@ export function continuesWord({ startState: state, changes, newDoc }: Transactio
 export function isInCode(state: EditorState, position: number): boolean {
   const names = /^(?:FencedCode|CodeBlock|BlockFormula|FrontMatter)$/;
   return (nodeAround(state, position, -1, names) ?? nodeAround(state, position, 1, names)) !== null;
+}
+
+/** True if Markdown has no effect at a position: in code, a formula, the properties or an address. Their end counts only for a block. */
+export function isLiteralAt(state: EditorState, position: number): boolean {
+  for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(position, -1); node !== null; node = node.parent) {
+    if (position >= node.to && kindOf(node).place !== 'box') continue;
+    // An empty address has no node.
+    const isInAddress = isAmong(node.name, ['Link', 'Image']) && position > linkTextOf(node).to + ']'.length;
+    if (isInAddress || !permits(node, 'formats')) return true;
+  }
+  return false;
 }

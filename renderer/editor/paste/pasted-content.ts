@@ -1,9 +1,8 @@
-import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import type { SyntaxNode } from '@lezer/common';
 import { attachmentAddress } from '../../../src/api/attachments/attachments.ts';
 import { canLink, linkTo } from '../commands/link-commands.ts';
+import { isLiteralAt } from '../marks/nodes.ts';
 import { dropSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
 import { completeAddress, isAddress } from '../syntax/addresses.ts';
@@ -47,7 +46,7 @@ export function pastedContent(words: PasteWords, notify: (message: string) => vo
 
   const handlers = EditorView.domEventHandlers({
     paste({ clipboardData: data }, view) {
-      if (data === null || view.state.readOnly || isInCode(view.state)) return false;
+      if (data === null || view.state.readOnly || isLiteralAt(view.state, view.state.selection.main.from)) return false;
       const text = data.getData('text/plain');
       if (isAddress(text.trim()) && canBecomeLink(view.state)) {
         linkTo(view, completeAddress(text.trim()), false);
@@ -80,10 +79,4 @@ function canBecomeLink(state: EditorState): boolean {
   const { from, to } = state.selection.main;
   const text = state.sliceDoc(from, to);
   return text.trim() !== '' && !text.includes('\n') && !isAddress(text) && canLink(state);
-}
-
-function isInCode(state: EditorState): boolean {
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(state.selection.main.from, -1);
-  while (node !== null && !node.name.endsWith('Code')) node = node.parent;
-  return node !== null;
 }
