@@ -1,7 +1,7 @@
-import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
-import type { SyntaxNode } from '@lezer/common';
+import { boxNodes } from '../../src/notes/markdown/node-kinds.ts';
+import { nodeAround } from './marks/nodes.ts';
 
 /** In characters. Formatting more would hold up the window for a second. */
 const longest = 500_000;
@@ -42,7 +42,6 @@ export function formattedCopy(loadRenderer: () => Promise<(markdown: string) => 
 /** Without its fences, a piece of code would be read as Markdown. */
 function isWithinCode(state: EditorState): boolean {
   const { from, to } = state.selection.main;
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(from, 1);
-  while (node !== null && !node.name.endsWith('Code')) node = node.parent;
+  const node = nodeAround(state, from, 1, [...boxNodes, 'InlineCode']);
   return node !== null && from > node.from && to <= node.to;
 }

@@ -38,7 +38,7 @@ export const toggleCallout =
   };
 
 function calloutTitleAt(state: EditorState, { from, text }: Line): SyntaxNode | null {
-  const title = nodeAround(state, from + text.trimEnd().length, -1, /^Blockquote$/)?.firstChild?.nextSibling;
+  const title = nodeAround(state, from + text.trimEnd().length, -1, ['Blockquote'])?.firstChild?.nextSibling;
   return title?.name === 'CalloutTitle' ? title : null;
 }
 
@@ -167,8 +167,8 @@ export const insertAnchor: Command = (view) => {
   const { to } = state.selection.main;
   const line = state.doc.lineAt(to);
   if (frameAt(state, to) !== null || isInCode(state, to)) return refuseFormat(view);
-  const end = nodeAround(state, line.from + line.text.trimEnd().length, -1, /^(?:Paragraph|Task)$/)?.to ?? line.to;
-  if (nodeAround(state, end, -1, /^BlockId$/) !== null) return refuseFormat(view);
+  const end = nodeAround(state, line.from + line.text.trimEnd().length, -1, ['Paragraph', 'Task'])?.to ?? line.to;
+  if (nodeAround(state, end, -1, ['BlockId']) !== null) return refuseFormat(view);
   const space = /\S/.test(state.sliceDoc(Math.max(0, end - 1), end)) ? ' ' : '';
   const changes = { from: end, insert: `${space}^${newThreadId(Math.random)}` };
   view.dispatch({ changes, selection: { anchor: to }, userEvent: 'input.format' });

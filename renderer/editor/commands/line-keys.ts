@@ -1,6 +1,7 @@
 /** Enter and Backspace at the marks of lists, quotes and headings. `marks/keep-marks.ts` looks after the marks within the text. */
 import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
+import { itemsAndQuotes, underlinedHeadings } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { contentOf, frameAt, type Frame } from '../marks/frames.ts';
 import {
@@ -85,7 +86,7 @@ function breakLineOfText(view: EditorView, marks: LineMarks, { from, to }: Sourc
   const { state } = view;
   const { line, textFrom, marker, heading } = marks;
   const start = isSoft && from > textFrom ? continuationOf(marks) : startOfNextLine(state, marks, to);
-  const underlined = from === line.to ? nodeAround(state, from, -1, /^SetextHeading/) : null;
+  const underlined = from === line.to ? nodeAround(state, from, -1, underlinedHeadings) : null;
   if (state.selection.main.empty && underlined !== null)
     return insert(view, underlined.to, underlined.to, `\n${start}`);
   const end = to + state.sliceDoc(to, state.doc.lineAt(to).to).search(/\S|$/);
@@ -137,7 +138,7 @@ function withoutMark(state: EditorState, marks: LineMarks): TransactionSpec {
 }
 
 function isInItemOrQuote(state: EditorState, end: number): boolean {
-  return !isBlank(state.doc.lineAt(end)) && nodeAround(state, end, -1, /^(?:ListItem|Blockquote)$/) !== null;
+  return !isBlank(state.doc.lineAt(end)) && nodeAround(state, end, -1, itemsAndQuotes) !== null;
 }
 
 /** At the start of the text, removes the mark before the cursor. A later line of an item joins the line above instead. */

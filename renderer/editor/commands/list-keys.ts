@@ -75,7 +75,7 @@ function startsOfLines(state: EditorState): number[] {
     .map((line) => lineMarksAt(state, line.from))
     .filter(({ line, heading }) => {
       const frame = frameAt(state, line.from);
-      if (frame === null) return heading === '' && nodeAround(state, line.to, -1, /^CodeBlock$/) === null;
+      if (frame === null) return heading === '' && nodeAround(state, line.to, -1, ['CodeBlock']) === null;
       return frame.name !== 'Table' && line.from > frame.first.from && line.from < frame.last.from;
     })
     .map(({ textFrom }) => textFrom);

@@ -2,6 +2,7 @@
 import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { isAmong, underlinedHeadings, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { withFolds } from '../marks/folds.ts';
 import { frameAt, type Frame } from '../marks/frames.ts';
@@ -63,7 +64,7 @@ function blankLineAbove(state: EditorState, own: SourceRange, above: number): st
 /** An underlined heading, a table and a whole numbered list would continue the text directly above them. */
 function needsBlankLine(state: EditorState, lines: SourceRange): boolean {
   const { marker, line } = lineMarksAt(state, lines.from);
-  const block = nodeAround(state, line.to, -1, marker === '' ? /^(?:SetextHeading\d|Table)$/ : /^OrderedList$/);
+  const block = nodeAround(state, line.to, -1, marker === '' ? [...underlinedHeadings, 'Table'] : ['OrderedList']);
   return block !== null && contains(lines, wholeLines(state, block));
 }
 
@@ -160,11 +161,10 @@ function selectedItems(state: EditorState, first: Line, last: Line): readonly [S
 
 /** The outermost block around a line that another line must not enter, within the given quotes. */
 function blockOf(state: EditorState, line: Line, quotes: string): SourceRange {
-  const names =
-    /^(?:\w+List|Blockquote|Callout|Table|FencedCode|CodeBlock|BlockFormula|Comment|SetextHeading\d|FootnoteDefinition)$/;
+  const names: NodeNames = ['BulletList', 'OrderedList', 'Blockquote', 'Table', 'FencedCode', 'CodeBlock', 'BlockFormula', 'Comment', ...underlinedHeadings, 'FootnoteDefinition'];
   const blocks: SyntaxNode[] = [];
   let node = nodeAround(state, line.from + line.text.trimEnd().length, -1, names);
-  for (; node !== null; node = node.parent) if (names.test(node.name)) blocks.unshift(node);
+  for (; node !== null; node = node.parent) if (isAmong(node.name, names)) blocks.unshift(node);
   const ownQuote = blocks.filter(({ name }) => name === 'Blockquote')[quotes.length - 1];
   const block = blocks[ownQuote === undefined ? 0 : blocks.indexOf(ownQuote) + 1];
   return block === undefined ? withWholePairs(state, line) : wholeLines(state, block);

@@ -115,7 +115,7 @@ function isInSource(state: EditorState, range: KeyEdit): boolean {
   const sources = pairsAt(state, range).flatMap((pair) =>
     pair.kind === 'code' || pair.kind === 'unit' ? textOf(pair) : (addressOf(pair) ?? []),
   );
-  const address = nodeAround(state, range.from, 1, /^URL$/);
+  const address = nodeAround(state, range.from, 1, ['URL']);
   const isPartOfAddress = address !== null && contains(address, range) && !contains(range, address);
   return isPartOfAddress || isInCode(state, range.from) || sources.some((source) => contains(source, range));
 }
@@ -175,7 +175,7 @@ function linkBrackets(
   { startState: state, changes, newDoc }: Transaction,
   { from, text }: KeyEdit,
 ): TransactionSpec | null {
-  if (!/[【】]/.test(text) || isInCode(state, from) || nodeAround(state, from, 0, /^InlineCode$/) !== null) return null;
+  if (!/[【】]/.test(text) || isInCode(state, from) || nodeAround(state, from, 0, ['InlineCode']) !== null) return null;
   const head = from + text.length;
   const line = newDoc.lineAt(head);
   const link = [...line.text.matchAll(/(?:【【|\[\[)[^【】[\]]*(?:】】)?/g)].find(

@@ -1,5 +1,6 @@
 /** Finds the places where the marks of a comment can stand. */
 import type { EditorState } from '@codemirror/state';
+import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { inlineTexts, withWholeUnits } from '../marks/inline-text.ts';
@@ -21,7 +22,7 @@ export function passageIn(state: EditorState, range: SourceRange): SourceRange |
 
 /** The mark of a line counts as text until a space follows it, and so do the closing marks of a heading. */
 function withoutBlockMarks(state: EditorState, text: SourceRange): SourceRange[] {
-  const names = /^(?:CalloutMark|FootnoteLabel|TaskMarker|ListMark|HeaderMark)$/;
+  const names: NodeNames = ['CalloutMark', 'FootnoteLabel', 'TaskMarker', 'ListMark', 'HeaderMark'];
   const marks = [nodeAround(state, text.from, 1, names), nodeAround(state, text.to, -1, names)];
   return without(
     text,
@@ -31,7 +32,7 @@ function withoutBlockMarks(state: EditorState, text: SourceRange): SourceRange[]
 
 /** A mark before a definition of a link or before the `%%` of a block would make a paragraph of it. */
 function takesComments(state: EditorState, { from, to }: SourceRange): boolean {
-  const node = nodeAround(state, from, 1, /^(?:LinkReference|Comment)$/);
+  const node = nodeAround(state, from, 1, ['LinkReference', 'Comment']);
   const isBlock = node !== null && (node.name !== 'Comment' || state.doc.lineAt(node.from).to < node.to);
   return !isBlock && withoutCriticMarks(state.sliceDoc(from, to)).trim() !== '';
 }
@@ -42,7 +43,7 @@ function edgeAt(state: EditorState, position: number, side: keyof SourceRange): 
   const link = pairs.find(
     (pair) => pair.close.includes('](attachments/') || position >= (addressOf(pair)?.from ?? Infinity),
   );
-  const word = nodeAround(state, position, side === 'from' ? 1 : -1, /^(?:URL|NoteTag|BlockId|HTMLTag)$/);
+  const word = nodeAround(state, position, side === 'from' ? 1 : -1, ['URL', 'NoteTag', 'BlockId', 'HTMLTag']);
   const whole = withWholeUnits(link ?? word ?? { from: position, to: position }, pairs);
   return outsideOfMarks(state, outsideOfPairs(state, whole[side]));
 }

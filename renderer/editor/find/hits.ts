@@ -3,7 +3,7 @@ import type { SearchQuery } from '@codemirror/search';
 import { Text } from '@codemirror/state';
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
+import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
@@ -130,7 +130,7 @@ function piecesIn(shown: ShownText, { from, to }: SourceRange): SourceRange[] {
 }
 
 /** The editor draws these for their meaning, so they are no words of the note. */
-const signs = /^(?:ListMark|TableDelimiter|CalloutMark|FootnoteReference)$/;
+const signs: NodeNames = ['ListMark', 'TableDelimiter', 'CalloutMark', 'FootnoteReference'];
 
 /** Returns false for signs, for the address of a file, and for a part of a command such as `\alpha` in a formula. */
 function isWritten(state: EditorState, { from, to }: SourceRange): boolean {

@@ -4,6 +4,7 @@
  */
 import { EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension, Line, Transaction } from '@codemirror/state';
+import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { isEvent, textEvents } from './key-edit.ts';
 import { asIndentation, lineMarksAt, linesBetween } from './line-marks.ts';
@@ -123,7 +124,7 @@ function closeAgain(state: EditorState, { fence, lineBreak }: FencedBlock, line:
 type ClosedBlock = FencedBlock & { readonly closing: SourceRange };
 
 function closedBlockAround(state: EditorState, range: SourceRange): ClosedBlock | null {
-  const names = /^(?:FencedCode|BlockFormula|Comment)$/;
+  const names: NodeNames = ['FencedCode', 'BlockFormula', 'Comment'];
   const node = nodeAround(state, range.from, -1, names);
   const block = node === null || range.to > node.to ? null : blockBeginning(state, state.doc.lineAt(node.from));
   return block?.closing ? { ...block, closing: block.closing } : null;
@@ -137,7 +138,7 @@ function blockBeginning(state: EditorState, line: Line): FencedBlock | null {
   if (fence === undefined) return null;
   const isCode = /^[`~]/.test(fence);
   // A formula or a remark without an end is a paragraph.
-  const node = nodeAround(state, from, 1, isCode ? /^FencedCode$/ : /^(?:BlockFormula|Comment|Paragraph)$/);
+  const node = nodeAround(state, from, 1, isCode ? ['FencedCode'] : ['BlockFormula', 'Comment', 'Paragraph']);
   if (node?.from !== from) return null;
   const closing = isCode ? node.getChildren('CodeMark')[1] : node.name === 'Paragraph' ? null : node.lastChild;
   return { from, fence, lineBreak: `\n${asIndentation(state.sliceDoc(line.from, from))}`, closing: closing ?? null };

@@ -1,6 +1,7 @@
 /** Blocks whose marks are lines of their own or lie between their texts: tables, code, formulas, comments, front matter and rules. */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import { isAmong, nameOf, underlinedHeadings, type NodeName, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { cellsOf } from './table-cells.ts';
@@ -9,7 +10,7 @@ import { closest, contains, nodeAround, within } from './nodes.ts';
 import { commentMarksOf, isCommentBlock } from './pairs.ts';
 
 export interface Frame extends SourceRange {
-  readonly name: string;
+  readonly name: NodeName;
   readonly first: Line;
   readonly last: Line;
 }
@@ -19,13 +20,14 @@ const fence = /^(?:`{3,}|~{3,}|\$\$|---)/;
 /** Returns the frame that the line at a position belongs to. A block that nothing closes yet has no frame. */
 export function frameAt(state: EditorState, position: number): Frame | null {
   const line = state.doc.lineAt(position);
-  const names = /^(?:Table|FencedCode|BlockFormula|Comment|FrontMatter|HorizontalRule)$/;
+  const names: NodeNames = ['Table', 'FencedCode', 'BlockFormula', 'Comment', 'FrontMatter', 'HorizontalRule'];
   let node = nodeAround(state, line.from + line.text.trimEnd().length, -1, names) ?? underlineOf(state, line);
-  if (node?.name === 'Comment' && !isCommentBlock(node, parsedNoteOf(state))) node = closest(node.parent, /^Table$/);
+  if (node?.name === 'Comment' && !isCommentBlock(node, parsedNoteOf(state))) node = closest(node.parent, ['Table']);
   if (node === null || node.to < line.from) return null;
-  const { name, from, to } = node;
+  const { from, to } = node;
+  const name = nameOf(node);
   const frame = { name, from, to, first: state.doc.lineAt(from), last: state.doc.lineAt(to) };
-  if (['Table', 'Comment', 'HorizontalRule', 'HeaderMark'].includes(name)) return frame;
+  if (isAmong(name, ['Table', 'Comment', 'HorizontalRule', 'HeaderMark'])) return frame;
   const closing = frame.last.text.replace(/^[\s>]*/, '').trimEnd();
   const isClosed = frame.last.from > from && fence.exec(closing)?.[0] === closing;
   return isClosed && (name !== 'BlockFormula' || state.sliceDoc(from, frame.first.to).trim() === '$$') ? frame : null;
@@ -33,8 +35,8 @@ export function frameAt(state: EditorState, position: number): Frame | null {
 
 /** The `===` or `---` below a heading. Keys treat it like a rule. */
 export function underlineOf(state: EditorState, { from, text }: Line): SyntaxNode | null {
-  const mark = nodeAround(state, from + text.trimEnd().length, -1, /^HeaderMark$/);
-  return mark?.parent?.name.startsWith('Setext') === true && mark.from >= from ? mark : null;
+  const mark = nodeAround(state, from + text.trimEnd().length, -1, ['HeaderMark']);
+  return mark !== null && isAmong(mark.parent?.name, underlinedHeadings) && mark.from >= from ? mark : null;
 }
 
 /** The lines between the fences. The text of a comment can also share a line with its marks. */

@@ -28,4 +28,4 @@ export const dropHardBreaks: Extension = EditorState.transactionFilter.of((trans
 });
 
 export const endsWithHardBreak = (state: EditorState, end: number): boolean =>
-  state.sliceDoc(end - 1, end) === '\\' && nodeAround(state, end, -1, /^HardBreak$/) !== null;
+  state.sliceDoc(end - 1, end) === '\\' && nodeAround(state, end, -1, ['HardBreak']) !== null;

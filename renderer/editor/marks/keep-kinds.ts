@@ -10,13 +10,14 @@
  */
 import { EditorState, Transaction } from '@codemirror/state';
 import type { ChangeDesc, ChangeSpec, Extension, Line, TransactionSpec } from '@codemirror/state';
+import { headingNodes, isAmong, itemsAndQuotes, underlinedHeadings, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { frameAt, underlineOf } from './frames.ts';
 import { blankLineOf, isBlank, lineMarksAt } from './line-marks.ts';
 import { continuesWord, isParsed, isTextKey, nodeAround } from './nodes.ts';
 
-const blocks = /^(?:Paragraph|Task|Table|FencedCode|CodeBlock|HorizontalRule|LinkReference|\w+Heading\d)$/;
-const fenced = /^(?:BlockFormula|Comment)$/;
+const blocks: NodeNames = ['Paragraph', 'Task', 'Table', 'FencedCode', 'CodeBlock', 'HorizontalRule', 'LinkReference', ...headingNodes];
+const fenced: NodeNames = ['BlockFormula', 'Comment'];
 
 /** The number of lines below a change that are checked at most. */
 const reach = 100;
@@ -156,7 +157,7 @@ function withoutLine(state: EditorState, position: number): Transaction {
 
 /** A formula or a comment in the text of a line is no block. */
 function blockOf(state: EditorState, { from, text }: Line): ReturnType<typeof nodeAround> {
-  const isFenced = fenced.test(frameAt(state, from)?.name ?? '');
+  const isFenced = isAmong(frameAt(state, from)?.name, fenced);
   return nodeAround(state, from + text.trimEnd().length, -1, isFenced ? fenced : blocks);
 }
 
@@ -167,12 +168,13 @@ function blockOf(state: EditorState, { from, text }: Line): ReturnType<typeof no
 function kindOf(state: EditorState, line: Line, isStrict: boolean): string {
   const { marker } = lineMarksAt(state, line.from);
   const block = blockOf(state, line);
-  const isInside = isStrict && /^(?:ListItem|Blockquote)$/.test(block?.parent?.name ?? '');
-  const name = block?.name.replace('Task', 'Paragraph') ?? '';
+  const isInside = isStrict && isAmong(block?.parent?.name, itemsAndQuotes);
+  const name = block?.name === 'Task' ? 'Paragraph' : (block?.name ?? '');
+  const isUnderlined = isAmong(name, underlinedHeadings);
   // Tables and headings must not take in the lines above, and a heading would show the box of a task.
-  const isStart = block !== null && /^(?:Table|Setext)/.test(name) && block.from >= line.from;
+  const isStart = block !== null && (name === 'Table' || isUnderlined) && block.from >= line.from;
   const showsBox =
-    name.startsWith('Setext') && /^\[[ xX]\]\s/.test(state.sliceDoc(block?.from, (block?.from ?? 0) + 4));
+    isUnderlined && /^\[[ xX]\]\s/.test(state.sliceDoc(block?.from, (block?.from ?? 0) + 4));
   return `${marker !== ''} ${name} ${isStart} ${showsBox} ${isInside}`;
 }
 

@@ -1,5 +1,6 @@
 /** Spaces before the text of a line have a meaning in Markdown. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
+import { underlinedHeadings } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { frameAt } from './frames.ts';
 import { itemAround, lineMarksAt } from './line-marks.ts';
@@ -36,7 +37,7 @@ export function keepParagraph(state: EditorState, rewrite: Rewrite, range: Sourc
   if (marker !== '' || frameAt(state, range.from) !== null) return;
   // A deletion over several lines can pull the paragraph of its last line up.
   const beginsParagraph = [line, state.doc.lineAt(range.to)].some(({ from, text }) => {
-    const paragraph = nodeAround(state, from + text.trimEnd().length, -1, /^(?:Paragraph|Setext)/);
+    const paragraph = nodeAround(state, from + text.trimEnd().length, -1, ['Paragraph', ...underlinedHeadings]);
     return paragraph !== null && paragraph.from >= line.from;
   });
   if (beginsParagraph) rewrite.change({ from: spaces.from + mostSpaces, to: spaces.to });

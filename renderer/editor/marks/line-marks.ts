@@ -2,6 +2,7 @@
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import { isAmong, itemsAndQuotes, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import { nodeAround } from './nodes.ts';
 
 /** In `> - [x] done`, `outer` is `> `, `marker` is `- ` and `box` is `[x] `. */
@@ -26,26 +27,26 @@ export const itemStart = /^ *((?:[-+*]|\d{1,9}[.)]) )(\[[ xX]\] )?/;
 export function lineMarksAt(state: EditorState, position: number): LineMarks {
   const line = state.doc.lineAt(position);
   let end = 0;
-  const take = (pattern: RegExp, node?: RegExp): string => {
+  const take = (pattern: RegExp, nodes?: NodeNames): string => {
     const [mark = ''] = pattern.exec(line.text.slice(end)) ?? [];
     if (mark === '') return '';
     const start = line.from + end + mark.search(/\S|$/);
-    if (node !== undefined && !node.test(syntaxTree(state).resolveInner(start, 1).name)) return '';
+    if (nodes !== undefined && !isAmong(syntaxTree(state).resolveInner(start, 1).name, nodes)) return '';
     end += mark.length;
     return mark;
   };
   let marker = '';
   for (;;) {
-    const item = take(/^\s*(?:[-+*]|\d+[.)])\s/, /^ListMark$/);
-    if (item === '' && take(/^\s*> ?/, /^QuoteMark$/) === '') break;
+    const item = take(/^\s*(?:[-+*]|\d+[.)])\s/, ['ListMark']);
+    if (item === '' && take(/^\s*> ?/, ['QuoteMark']) === '') break;
     marker = item.trimStart();
   }
   if (marker === '') end += indentationOfItem(state, line, end);
-  if (marker === '') take(/^ +(?=\[[!^])/, /^(?:CalloutMark|FootnoteLabel)$/);
+  if (marker === '') take(/^ +(?=\[[!^])/, ['CalloutMark', 'FootnoteLabel']);
   const outer = line.text.slice(0, end - marker.length);
-  const box = marker === '' ? '' : take(/^\[[ xX]\]\s/, /^TaskMarker$/);
+  const box = marker === '' ? '' : take(/^\[[ xX]\]\s/, ['TaskMarker']);
   const heading =
-    take(/^ *#{1,6}\s/, /^HeaderMark$/) || take(/^\[[!^][^\]]+\][-+:]? /, /^(?:CalloutMark|FootnoteLabel)$/);
+    take(/^ *#{1,6}\s/, ['HeaderMark']) || take(/^\[[!^][^\]]+\][-+:]? /, ['CalloutMark', 'FootnoteLabel']);
   return { line, outer, marker, box, heading, textFrom: line.from + end };
 }
 
@@ -59,7 +60,7 @@ function indentationOfItem(state: EditorState, line: Line, column: number): numb
 
 /** The innermost list item of a line. Null if there is none, or if a quote lies within the item. */
 export function itemAround(state: EditorState, line: Line): SyntaxNode | null {
-  const container = nodeAround(state, line.from + line.text.trimEnd().length, -1, /^(?:ListItem|Blockquote)$/);
+  const container = nodeAround(state, line.from + line.text.trimEnd().length, -1, itemsAndQuotes);
   return container?.name === 'ListItem' && line.text !== '' ? container : null;
 }
 

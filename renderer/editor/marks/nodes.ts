@@ -1,16 +1,16 @@
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, kindOf, permits } from '../../../src/notes/markdown/node-kinds.ts';
+import { boxNodes, headingNodes, isAmong, kindOf, permits, underlinedHeadings, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import { linkTextOf, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 
-/** Returns the innermost node at a position whose name matches. */
-export function nodeAround(state: EditorState, position: number, side: -1 | 0 | 1, name: RegExp): SyntaxNode | null {
-  return closest(syntaxTree(state).resolveInner(position, side), name);
+/** Returns the innermost node at a position that has one of the names. */
+export function nodeAround(state: EditorState, position: number, side: -1 | 0 | 1, names: NodeNames): SyntaxNode | null {
+  return closest(syntaxTree(state).resolveInner(position, side), names);
 }
 
-export function closest(node: SyntaxNode | null, name: RegExp): SyntaxNode | null {
-  while (node !== null && !name.test(node.name)) node = node.parent;
+export function closest(node: SyntaxNode | null, names: NodeNames): SyntaxNode | null {
+  while (node !== null && !isAmong(node.name, names)) node = node.parent;
   return node;
 }
 
@@ -46,6 +46,8 @@ export const isTextKey = (transaction: Transaction): boolean =>
   !transaction.isUserEvent('input.type.compose') &&
   ['input', 'delete', 'move'].some((event) => transaction.isUserEvent(event));
 
+const plainLines: NodeNames = ['Paragraph', 'Task', ...headingNodes.filter((name) => !underlinedHeadings.includes(name))];
+
 /** True if a key only adds a letter to a word of plain text. Most keys do, and they can change no mark and no kind of a line. */
 export function continuesWord({ startState: state, changes, newDoc }: Transaction): boolean {
   const { head } = state.selection.main;
@@ -54,13 +56,12 @@ export function continuesWord({ startState: state, changes, newDoc }: Transactio
   const places: number[] = [];
   changes.iterChangedRanges((from, to) => places.push(from, to));
   const isAtCursor = places.every((place) => place === head);
-  return isAtCursor && /^(?:Paragraph|Task|ATXHeading\d)$/.test(syntaxTree(state).resolveInner(head, -1).name);
+  return isAtCursor && isAmong(syntaxTree(state).resolveInner(head, -1).name, plainLines);
 }
 
 /** True in blocks whose lines are not Markdown. */
 export function isInCode(state: EditorState, position: number): boolean {
-  const names = /^(?:FencedCode|CodeBlock|BlockFormula|FrontMatter)$/;
-  return (nodeAround(state, position, -1, names) ?? nodeAround(state, position, 1, names)) !== null;
+  return (nodeAround(state, position, -1, boxNodes) ?? nodeAround(state, position, 1, boxNodes)) !== null;
 }
 
 /** True if Markdown has no effect at a position: in code, a formula, the properties or an address. Their end counts only for a block. */

@@ -2,53 +2,18 @@
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
+import { kindOf, type PairKind } from '../../../src/notes/markdown/node-kinds.ts';
 import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 
-/**
- * - `style`: bold, italic and the like. The marks count only if no space lies on their inner side.
- * - `wrapper`: a link, a comment or a pair of tags. Like a style, it can contain other pairs.
- * - `code`: contains no other pairs.
- * - `unit`: like code, but two halves of it would mean something else. A formula is an example.
- * - `symbol`: has no text, such as `\*`, `<br>` or `[^1]`. All of it is `open`.
- */
-type PairKind = 'style' | 'wrapper' | 'code' | 'unit' | 'symbol';
-
 export interface Pair extends SourceRange {
   readonly kind: PairKind;
+  /** All of a `symbol`. */
   readonly open: string;
   readonly close: string;
   /** The text of `[label]`, which also names its definition. */
   readonly label?: string;
 }
-
-const kinds: Readonly<Record<string, PairKind>> = {
-  Emphasis: 'style',
-  StrongEmphasis: 'style',
-  Strikethrough: 'style',
-  Highlight: 'style',
-  Link: 'wrapper',
-  Reference: 'wrapper',
-  Subscript: 'wrapper',
-  Superscript: 'wrapper',
-  TaggedText: 'wrapper',
-  Summary: 'wrapper',
-  Comment: 'wrapper',
-  InlineCode: 'code',
-  Autolink: 'unit',
-  Image: 'unit',
-  InlineFormula: 'unit',
-  NoteLink: 'unit',
-  ImageReference: 'unit',
-  BlockFormula: 'unit',
-  InlineFootnote: 'unit',
-  FootnoteReference: 'symbol',
-  Escape: 'symbol',
-  Entity: 'symbol',
-  LineBreak: 'symbol',
-  DetailsStart: 'symbol',
-  DetailsEnd: 'symbol',
-};
 
 export const textOf = ({ from, to, open, close }: Pair): SourceRange => ({
   from: from + open.length,
@@ -95,7 +60,7 @@ export function pairsIn(note: ParsedNote, range: SourceRange): Pair[] {
     to: range.to,
     enter(node) {
       const { name, from, to } = node;
-      const kind = kinds[name];
+      const kind = kindOf(node).pair;
       // The marks of a comment are visible. But without one of them, an export would show the text.
       if (kind !== undefined && name === 'Comment' && !isCommentBlock(node.node, note))
         pairs.push({ kind, from, to, ...commentMarksOf(node, note) });

@@ -178,7 +178,7 @@ export class Rewrite {
   #keepApart(state: EditorState): boolean {
     const joined = this.pairs.filter(({ from, open }) => {
       const isEmbedded = open.startsWith('![[') && /[a-z\d]/i.test(state.sliceDoc(Math.max(0, from - 1), from));
-      return isEmbedded || nodeAround(state, from, 0, /^URL$/) !== null;
+      return isEmbedded || nodeAround(state, from, 0, ['URL']) !== null;
     });
     if (joined.length > 0) this.change({ from: Math.min(...joined.map(({ from }) => from)), insert: ' ' });
     return joined.length > 0;

@@ -36,7 +36,7 @@ export function cellAt(state: EditorState, position: number): Place | null {
 }
 
 export function tableOf(state: EditorState, { from, text }: Line): SyntaxNode | null {
-  return text === '' ? null : nodeAround(state, from + text.trimEnd().length, -1, /^Table$/);
+  return text === '' ? null : nodeAround(state, from + text.trimEnd().length, -1, ['Table']);
 }
 
 /** Works for the row of dashes too, which the parser does not split. */

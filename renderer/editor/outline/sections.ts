@@ -1,6 +1,7 @@
 /** The headings of a note, and the text that belongs to a heading or to an item of a list. */
 import type { Line, Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
+import { kindOf } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { detailsBelow } from './details.ts';
 
@@ -15,9 +16,9 @@ export interface Heading {
 export function* headingsOf(tree: Tree, start = 0): Generator<Heading> {
   const cursor = tree.cursor();
   while (cursor.next(cursor.type.isTop || (cursor.name === 'Section' && cursor.to > start))) {
-    const level = /^(?:ATX|Setext)Heading(\d)$/.exec(cursor.name)?.[1];
+    const { level } = kindOf(cursor);
     const { from, to } = cursor;
-    if (level !== undefined && from >= start) yield { level: Number(level), node: cursor.node, from, to };
+    if (level !== undefined && from >= start) yield { level, node: cursor.node, from, to };
   }
 }
 

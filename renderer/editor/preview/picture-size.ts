@@ -5,6 +5,7 @@ import { Direction, EditorView, keymap } from '@codemirror/view';
 import type { Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { isInTable } from '../../../src/notes/markdown/hidden-marks.ts';
+import { imageNodes } from '../../../src/notes/markdown/node-kinds.ts';
 import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { nodeAround } from '../marks/nodes.ts';
@@ -31,7 +32,7 @@ export function pictureSizes(enlarge: Enlarge): Extension {
 type NotePicture = AttachmentRange & { readonly node: SyntaxNode };
 
 function pictureAt(state: EditorState, position: number, side: -1 | 1): NotePicture | null {
-  const node = nodeAround(state, position, side, /^Image(?:Reference)?$/);
+  const node = nodeAround(state, position, side, imageNodes);
   const attachment = node === null ? null : attachmentOf(node, parsedNoteOf(state));
   return node !== null && attachment?.isPicture === true ? { ...attachment, node } : null;
 }

@@ -1,6 +1,6 @@
 import { directionControls } from '../../../src/notes/markdown/direction.ts';
 import { hiddenTagPattern } from '../../../src/notes/markdown/grammar/html-tags.ts';
-import { type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
+import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 
