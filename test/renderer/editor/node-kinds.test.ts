@@ -1,0 +1,121 @@
+import { globSync, readFileSync } from 'node:fs';
+import { CompletionContext, type CompletionSource } from '@codemirror/autocomplete';
+import { describe, expect, it } from 'vitest';
+import { isLiteralAt } from '../../../renderer/editor/marks/nodes.ts';
+import { misspellingsIn } from '../../../renderer/editor/spelling/misspellings.ts';
+import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
+import { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
+import { agendaInSteps } from '../../../src/notes/markdown/agenda/note-agenda.ts';
+import { bodyParser } from '../../../src/notes/markdown/grammar/note-parser.ts';
+import { nodeKinds, type NodeName } from '../../../src/notes/markdown/node-kinds.ts';
+import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { finished } from '../../../src/notes/state/state-digest.ts';
+import { Keyboard, stopTheClock } from './support/keyboard.ts';
+
+stopTheClock();
+
+// The tests are checked without the types of a browser, which these modules need. So the compiler must not follow the imports.
+const load = (file: string) => import(`../../../renderer/editor/${file}.ts`.toString());
+const { linkCompletion, tagCompletion } = await load('commands/note-completion');
+const { mentionCompletion } = await load('commands/mention-completion');
+const { formatCompletion } = await load('insert-menu');
+
+const targets = { titles: () => ['Plan'], tags: () => Promise.resolve(['trip']), people: () => ['Ana'] };
+const menus: Record<string, CompletionSource> = {
+  '/b': formatCompletion(formattingEn, [{ id: 'bold', label: 'Bold', keywords: [] }]),
+  '[[P': linkCompletion(targets),
+  '#t': tagCompletion(targets),
+  '@A': mentionCompletion(targets),
+};
+
+const all = 'paste /b [[P #t @A mention tag spelling';
+const without = (...uses: string[]): string => all.replace(/\S+ ?/g, (use) => (uses.includes(use.trim()) ? '' : use)).trim();
+const heading = without('#t', 'tag');
+
+/**
+ * An example of each node, and what works at `§`. A node that cannot contain words stands before `§`, and must not reach it. Null: the
+ * grammar never makes the node.
+ */
+// prettier-ignore
+const examples: Record<NodeName, readonly [example: string, works: string] | null> = {
+  Document: ['§', all], Section: ['§', all], Paragraph: ['a §', all], Blockquote: ['> §', all], QuoteMark: ['> §', all],
+  BulletList: ['- §', all], OrderedList: ['1. §', all], ListItem: ['- §', all], ListMark: ['- §', all],
+  Task: ['- [ ] §', all], TaskMarker: ['- [x] §', all], CalloutTitle: ['> [!tip] §', all], CalloutMark: ['> [!tip] §', all],
+  FootnoteDefinition: ['[^1]: §', all], FootnoteLabel: ['[^1]: §', all], FootnoteReference: ['a[^1] §', all], InlineFootnote: ['^[a § b]', all],
+  Table: ['| § |\n|-|', all], TableHeader: ['| § |\n|-|', all], TableRow: ['|a|\n|-|\n| § |', all], TableCell: ['| § |\n|-|', all], TableDelimiter: ['| § |\n|-|', all],
+  ATXHeading1: ['# §', heading], ATXHeading2: ['## §', heading], ATXHeading3: ['### §', heading], HeaderMark: ['# §', heading],
+  ATXHeading4: ['#### §', heading], ATXHeading5: ['##### §', heading], ATXHeading6: ['###### §', heading],
+  SetextHeading1: ['§\n===', all], SetextHeading2: ['§\n---', all], HorizontalRule: ['___\n§', all],
+  FencedCode: ['```\n§\n```', ''], CodeBlock: ['    §', ''], CodeText: ['```\n§\n```', ''], CodeInfo: ['``` a §\n```', ''], CodeIndent: [' ```\n §\n ```', ''],
+  InlineCode: ['`a § b`', ''], CodeMark: ['`a` §', all], InlineFormula: ['$a § b$', ''], BlockFormula: ['$$\n§\n$$', ''], FormulaMark: ['$a$ §', all],
+  FrontMatter: ['---\na: b §\n---', '[[P #t'], PropertyName: ['---\na § b: c\n---', '[[P #t'], FrontMatterMark: ['---\na: b\n---\n§', all],
+  Emphasis: ['*a § b*', all], StrongEmphasis: ['**a § b**', all], EmphasisMark: ['*a* §', all], Strikethrough: ['~~a § b~~', all], StrikethroughMark: ['~~a~~ §', all],
+  Highlight: ['==a § b==', all], HighlightMark: ['==a== §', all], Subscript: ['<sub>a § b</sub>', all], Superscript: ['<sup>a § b</sup>', all],
+  TaggedText: ['<u>a § b</u>', all], TagMark: ['<u>a</u> §', all], HTMLTag: ['<a title="a § b">', ''],
+  Summary: ['<details><summary>a § b</summary>', all], DetailsStart: ['<details>\n§', all], DetailsEnd: ['a</details>\n§', all],
+  Comment: ['%%a § b%%', without('@A', 'mention')], CommentMark: ['%%a%% §', all], CriticComment: ['a{>>b<<} §', all], PassageMark: ['{==a § b==}', all],
+  Link: ['[a § b](/c)', all], LinkMark: ['[a](/c) §', all], LinkTitle: ['[a](/c "a § b")', ''], URL: ['[a](<a § b>)', ''], Autolink: ['<a@b.org> §', all],
+  Reference: ['[a § b]', all], LinkLabel: ['[a][b] §', all], LinkReference: ['[a]: /b "a § b"', ''],
+  Image: ['![a § b](/c)', without('spelling')], ImageReference: ['![a § b]', without('spelling')], ImageSize: ['![a|3](/c) §', all],
+  NoteLink: ['[[a § b]]', '[[P'], NoteTag: ['#a §', all], BlockId: ['a ^b\n\n§', all],
+  Escape: ['\\* §', all], Entity: ['&amp; §', all], HardBreak: ['a\\\n§', all], LineBreak: ['a<br> §', all],
+  HTMLBlock: null, CommentBlock: null, ProcessingInstructionBlock: null, ProcessingInstruction: null,
+};
+
+async function whatWorks(example: string): Promise<string> {
+  const text = (words: string): string => example.replace('§', words);
+  const stateAfter = (words: string) => Keyboard.at(text(`${words}‸`)).state;
+  const end = (words: string): number => example.indexOf('§') + words.length;
+  const works = isLiteralAt(stateAfter('x'), end('x')) ? [] : ['paste'];
+  for (const [typed, menu] of Object.entries(menus)) {
+    const found = await menu(new CompletionContext(stateAfter(typed), end(typed), false));
+    if (found !== null && found.options.length > 0) works.push(typed);
+  }
+  const { tasks, mentions } = finished(agendaInSteps(text('@Ana'), { name: 'Ana', group: new GroupNames(['Ana']) }));
+  if (mentions.length + tasks.flatMap(({ people }) => people).length > 0) works.push('mention');
+  if (tagsAndLinksOf(text('#trip')).tags.includes('trip')) works.push('tag');
+  const note = ParsedNote.of(text('teh'));
+  if (misspellingsIn(note, { from: 0, to: note.tree.length }, (word) => word !== 'teh').length > 0) works.push('spelling');
+  return works.join(' ');
+}
+
+it('the table has exactly the nodes of the grammar', () => {
+  const names = bodyParser.nodeSet.types.flatMap(({ name }) => name || []);
+  expect(Object.keys(nodeKinds).sort()).toEqual([...names, 'Section'].sort());
+});
+
+describe('paste, each menu, mentions, tags and spelling agree', () => {
+  it.each(Object.entries(examples).flatMap(([name, each]) => (each === null ? [] : [[name, ...each] as const])))(
+    'on %s',
+    async (name, example, works) => {
+      const names: string[] = [];
+      ParsedNote.of(example).tree.iterate({ enter: (node) => void names.push(node.name) });
+      expect(names).toContain(name);
+      expect(await whatWorks(example)).toBe(works);
+    },
+  );
+});
+
+it.each([
+  ['$$\nx = ‸\n$$', true],
+  ['---\ntags: ‸\n---', true],
+  ['[a](‸)', true],
+  ['[a‸](/b)', false],
+  ['`a`‸', false],
+  ['https://a.org‸', false],
+])('a paste at %j is letter for letter: %s', (text, isLiteral) => {
+  expect(isLiteralAt(Keyboard.at(text).state, text.indexOf('‸'))).toBe(isLiteral);
+});
+
+it('the code names only nodes that exist, and matches none with a pattern', () => {
+  const files = globSync(['src/notes/{markdown,search}/**/*.ts', 'src/member/files/**/*.ts', 'renderer/editor/**/*.ts']);
+  const name = /(?:\bname [!=]== |getChild(?:ren)?\(|case )'([A-Z][a-z]+[A-Z]\w+)'/g;
+  const pattern = new RegExp(String.raw`[/|:^](?:${Object.keys(nodeKinds).join('|')})[|)$]|name\.\w+With\('[A-Z]`);
+  const faults = files.flatMap((file) => {
+    const code = readFileSync(file, 'utf8').replace(/\/\*\*[^]*?\*\//g, '');
+    const unknown = Array.from(code.matchAll(name), (match) => match[1]!).filter((each) => !(each in nodeKinds));
+    return [...unknown, ...(pattern.exec(code) ?? [])].map((fault) => `${file}: ${fault}`);
+  });
+  expect([files.length > 100, faults]).toEqual([true, []]);
+});
