@@ -45,16 +45,20 @@ function keepChangedOn({ stamp }: AlignedLines, { blocks, single }: PairedProper
   const keep = (places: readonly LinePlace[]): void => {
     for (const place of places) {
       const line = place.lines[side];
-      if (line !== null && place.result.length === 0) place.result = [{ ...line, stamp }];
+      if (line !== null) place.result = [{ ...line, stamp }];
     }
   };
   const block = blocks[side];
   const changed = single[side].filter(
     ({ places }) => places.every(isDeleted) && places.some(({ result }) => result.length > 0),
   );
-  for (const { places } of changed) keep(places);
-  if (changed.length > 0 && blocks[otherSide(side)].length === 0 && block.every(isDeleted))
-    keep([...block.slice(0, 1), ...block.slice(-1)]);
+  const dashes = blocks[otherSide(side)].length === 0 && block.every(isDeleted) ? [...block.slice(0, 1), ...block.slice(-1)] : [];
+  for (const { places } of changed) {
+    const [head] = places;
+    const deleted = [...places, ...dashes].filter(({ result }) => result.length === 0);
+    if (head !== undefined && deleted.length > 0) doubtStructure(head);
+    keep(deleted);
+  }
 }
 
 function settleProperty(alignment: AlignedLines, property: ContestedProperty, closing: LinePlace, sign: Signer): void {
