@@ -161,7 +161,18 @@ function selectedItems(state: EditorState, first: Line, last: Line): readonly [S
 
 /** The outermost block around a line that another line must not enter, within the given quotes. */
 function blockOf(state: EditorState, line: Line, quotes: string): SourceRange {
-  const names: NodeNames = ['BulletList', 'OrderedList', 'Blockquote', 'Table', 'FencedCode', 'CodeBlock', 'BlockFormula', 'Comment', ...underlinedHeadings, 'FootnoteDefinition'];
+  const names: NodeNames = [
+    'BulletList',
+    'OrderedList',
+    'Blockquote',
+    'Table',
+    'FencedCode',
+    'CodeBlock',
+    'BlockFormula',
+    'Comment',
+    ...underlinedHeadings,
+    'FootnoteDefinition',
+  ];
   const blocks: SyntaxNode[] = [];
   let node = nodeAround(state, line.from + line.text.trimEnd().length, -1, names);
   for (; node !== null; node = node.parent) if (isAmong(node.name, names)) blocks.unshift(node);

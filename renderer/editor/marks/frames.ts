@@ -1,7 +1,13 @@
 /** Blocks whose marks are lines of their own or lie between their texts: tables, code, formulas, comments, front matter and rules. */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, nameOf, underlinedHeadings, type NodeName, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
+import {
+  isAmong,
+  nameOf,
+  underlinedHeadings,
+  type NodeName,
+  type NodeNames,
+} from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { cellsOf } from './table-cells.ts';

@@ -10,13 +10,28 @@
  */
 import { EditorState, Transaction } from '@codemirror/state';
 import type { ChangeDesc, ChangeSpec, Extension, Line, TransactionSpec } from '@codemirror/state';
-import { headingNodes, isAmong, itemsAndQuotes, underlinedHeadings, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
+import {
+  headingNodes,
+  isAmong,
+  itemsAndQuotes,
+  underlinedHeadings,
+  type NodeNames,
+} from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { frameAt, underlineOf } from './frames.ts';
 import { blankLineOf, isBlank, lineMarksAt } from './line-marks.ts';
 import { continuesWord, isParsed, isTextKey, nodeAround } from './nodes.ts';
 
-const blocks: NodeNames = ['Paragraph', 'Task', 'Table', 'FencedCode', 'CodeBlock', 'HorizontalRule', 'LinkReference', ...headingNodes];
+const blocks: NodeNames = [
+  'Paragraph',
+  'Task',
+  'Table',
+  'FencedCode',
+  'CodeBlock',
+  'HorizontalRule',
+  'LinkReference',
+  ...headingNodes,
+];
 const fenced: NodeNames = ['BlockFormula', 'Comment'];
 
 /** The number of lines below a change that are checked at most. */
@@ -173,8 +188,7 @@ function kindOf(state: EditorState, line: Line, isStrict: boolean): string {
   const isUnderlined = isAmong(name, underlinedHeadings);
   // Tables and headings must not take in the lines above, and a heading would show the box of a task.
   const isStart = block !== null && (name === 'Table' || isUnderlined) && block.from >= line.from;
-  const showsBox =
-    isUnderlined && /^\[[ xX]\]\s/.test(state.sliceDoc(block?.from, (block?.from ?? 0) + 4));
+  const showsBox = isUnderlined && /^\[[ xX]\]\s/.test(state.sliceDoc(block?.from, (block?.from ?? 0) + 4));
   return `${marker !== ''} ${name} ${isStart} ${showsBox} ${isInside}`;
 }
 

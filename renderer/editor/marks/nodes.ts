@@ -1,11 +1,24 @@
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { boxNodes, headingNodes, isAmong, kindOf, permits, underlinedHeadings, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
+import {
+  boxNodes,
+  headingNodes,
+  isAmong,
+  kindOf,
+  permits,
+  underlinedHeadings,
+  type NodeNames,
+} from '../../../src/notes/markdown/node-kinds.ts';
 import { linkTextOf, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 
 /** Returns the innermost node at a position that has one of the names. */
-export function nodeAround(state: EditorState, position: number, side: -1 | 0 | 1, names: NodeNames): SyntaxNode | null {
+export function nodeAround(
+  state: EditorState,
+  position: number,
+  side: -1 | 0 | 1,
+  names: NodeNames,
+): SyntaxNode | null {
   return closest(syntaxTree(state).resolveInner(position, side), names);
 }
 
@@ -46,7 +59,11 @@ export const isTextKey = (transaction: Transaction): boolean =>
   !transaction.isUserEvent('input.type.compose') &&
   ['input', 'delete', 'move'].some((event) => transaction.isUserEvent(event));
 
-const plainLines: NodeNames = ['Paragraph', 'Task', ...headingNodes.filter((name) => !underlinedHeadings.includes(name))];
+const plainLines: NodeNames = [
+  'Paragraph',
+  'Task',
+  ...headingNodes.filter((name) => !underlinedHeadings.includes(name)),
+];
 
 /** True if a key only adds a letter to a word of plain text. Most keys do, and they can change no mark and no kind of a line. */
 export function continuesWord({ startState: state, changes, newDoc }: Transaction): boolean {

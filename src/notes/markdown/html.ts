@@ -5,7 +5,16 @@ import { calloutToneOf, showsCalloutType } from './callouts.ts';
 import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
 import { frontMatterOf } from './grammar/front-matter.ts';
 import { elementOfTag } from './grammar/html-tags.ts';
-import { headingNodes, imageNodes, isAmong, kindOf, nameOf, nodeKinds, type NodeName, type NodeNames } from './node-kinds.ts';
+import {
+  headingNodes,
+  imageNodes,
+  isAmong,
+  kindOf,
+  nameOf,
+  nodeKinds,
+  type NodeName,
+  type NodeNames,
+} from './node-kinds.ts';
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
 import { diagramSourceOf } from './diagrams.ts';
@@ -76,7 +85,17 @@ const withoutElement = [
 ] as const;
 
 /** The blocks that have the direction of their own text. Rows and cells follow their table. */
-const directedBlocks: NodeNames = [...headingNodes, 'Paragraph', 'CalloutTitle', 'BulletList', 'OrderedList', 'ListItem', 'Blockquote', 'Table', 'FootnoteDefinition'];
+const directedBlocks: NodeNames = [
+  ...headingNodes,
+  'Paragraph',
+  'CalloutTitle',
+  'BulletList',
+  'OrderedList',
+  'ListItem',
+  'Blockquote',
+  'Table',
+  'FootnoteDefinition',
+];
 /** These begin and end a line by themselves, so the line breaks beside them are left out. */
 const partsOfDetails: NodeNames = ['DetailsStart', 'DetailsEnd', 'Summary'];
 /** A page omits a generated ID of a block, such as `^x5i5de`. Others may be text: `2 ^10`, `press ^C`, `the pattern ^start`. */

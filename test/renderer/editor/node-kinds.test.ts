@@ -30,7 +30,8 @@ const menus: Record<string, CompletionSource> = {
 };
 
 const all = 'paste /b [[P #t @A mention tag spelling';
-const without = (...uses: string[]): string => all.replace(/\S+ ?/g, (use) => (uses.includes(use.trim()) ? '' : use)).trim();
+const without = (...uses: string[]): string =>
+  all.replace(/\S+ ?/g, (use) => (uses.includes(use.trim()) ? '' : use)).trim();
 const heading = without('#t', 'tag');
 
 /**
@@ -76,7 +77,8 @@ async function whatWorks(example: string): Promise<string> {
   if (mentions.length + tasks.flatMap(({ people }) => people).length > 0) works.push('mention');
   if (tagsAndLinksOf(text('#trip')).tags.includes('trip')) works.push('tag');
   const note = ParsedNote.of(text('teh'));
-  if (misspellingsIn(note, { from: 0, to: note.tree.length }, (word) => word !== 'teh').length > 0) works.push('spelling');
+  if (misspellingsIn(note, { from: 0, to: note.tree.length }, (word) => word !== 'teh').length > 0)
+    works.push('spelling');
   return works.join(' ');
 }
 
@@ -109,7 +111,11 @@ it.each([
 });
 
 it('the code names only nodes that exist, and matches none with a pattern', () => {
-  const files = globSync(['src/notes/{markdown,search}/**/*.ts', 'src/member/files/**/*.ts', 'renderer/editor/**/*.ts']);
+  const files = globSync([
+    'src/notes/{markdown,search}/**/*.ts',
+    'src/member/files/**/*.ts',
+    'renderer/editor/**/*.ts',
+  ]);
   const name = /(?:\bname [!=]== |getChild(?:ren)?\(|case )'([A-Z][a-z]+[A-Z]\w+)'/g;
   const pattern = new RegExp(String.raw`[/|:^](?:${Object.keys(nodeKinds).join('|')})[|)$]|name\.\w+With\('[A-Z]`);
   const faults = files.flatMap((file) => {

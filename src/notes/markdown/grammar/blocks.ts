@@ -158,7 +158,10 @@ export const blockSyntax: MarkdownConfig = {
     { name: 'Task', block: true },
     { name: 'CalloutTitle', block: true },
     { name: 'FootnoteDefinition', block: true, composite: continuesFootnote },
-    'BlockFormula', 'TaskMarker', 'CalloutMark', 'FootnoteLabel',
+    'BlockFormula',
+    'TaskMarker',
+    'CalloutMark',
+    'FootnoteLabel',
   ),
   // Markdown between the tags of HTML is formatted. A line that begins with the tag of a block still ends a paragraph.
   remove: ['HTMLBlock'],

@@ -52,7 +52,14 @@ export class InlineText {
   }
 
   /** Adds a node with a mark at each end. `size`: the length of both marks, or of each. */
-  addEnclosed(name: NodeName, mark: NodeName, size: MarkSize, from: number, to: number, content: Children = []): number {
+  addEnclosed(
+    name: NodeName,
+    mark: NodeName,
+    size: MarkSize,
+    from: number,
+    to: number,
+    content: Children = [],
+  ): number {
     const { context } = this;
     const [open, close] = typeof size === 'number' ? [size, size] : size;
     return this.add(name, from, to, [
@@ -98,7 +105,9 @@ type ElementParts = [name: NodeName, from: number, to: number, children?: Childr
 const lezerRules = ['Escape', 'Entity', 'InlineCode', 'HTMLTag', 'Emphasis', 'HardBreak', 'Link', 'Image', 'LinkEnd'];
 
 /** Accepts only nodes that are in the table of kinds. */
-export const knownNodes = (...nodes: readonly (NodeName | (NodeSpec & { name: NodeName }))[]): readonly (string | NodeSpec)[] => nodes;
+export const knownNodes = (
+  ...nodes: readonly (NodeName | (NodeSpec & { name: NodeName }))[]
+): readonly (string | NodeSpec)[] => nodes;
 
 export function inlineSyntax(rules: readonly InlineRule[]): MarkdownConfig {
   const marks = Array.from(rules.map(({ starts }) => starts).join(''));

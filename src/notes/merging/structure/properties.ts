@@ -52,7 +52,8 @@ function keepChangedOn({ stamp }: AlignedLines, { blocks, single }: PairedProper
   const changed = single[side].filter(
     ({ places }) => places.every(isDeleted) && places.some(({ result }) => result.length > 0),
   );
-  const dashes = blocks[otherSide(side)].length === 0 && block.every(isDeleted) ? [...block.slice(0, 1), ...block.slice(-1)] : [];
+  const dashes =
+    blocks[otherSide(side)].length === 0 && block.every(isDeleted) ? [...block.slice(0, 1), ...block.slice(-1)] : [];
   for (const { places } of changed) {
     const [head] = places;
     const deleted = [...places, ...dashes].filter(({ result }) => result.length === 0);
