@@ -116,7 +116,7 @@ it.each(['ABE', 'CDE', 'AB'])('a room does not undo what another one has settled
   expect((await office.gather()).map(({ text }) => text)).toEqual(['Time\nWe meet at noon.\nEnd\n']);
 });
 
-it('a comment that ends up in code, and a property with two values, stay marked', async () => {
+it('a comment that ends up in code stays marked, and a property with two values has a second version', async () => {
   const [ana, bo] = await open();
   const note = await office.createNote('---\nowner: Ana\n---\nRun this:\nmake clean\nDone.\n');
   await stay('AC');
@@ -124,6 +124,6 @@ it('a comment that ends up in code, and a property with two values, stay marked'
   await replace(bo, note, 'Ana', 'Ana\ndue: June');
   await replace(ana, note, 'make clean', '```\nmake clean\n```');
   await replace(bo, note, 'clean', '{==clean==}{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: Is this safe?<<}');
-  await texts();
-  expect((await call(ana, 'doubts.list', {})).total).toBe(2);
+  expect((await texts())[0]).toMatch(/\n---\n> .+ \(↑ due\)\n> due: /);
+  expect((await call(ana, 'doubts.list', {})).total).toBe(1);
 });

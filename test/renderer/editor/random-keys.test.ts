@@ -87,7 +87,7 @@ function isException(state: EditorState, key: string, clipboard: string): boolea
   if (heading.startsWith('[') && from < textFrom) return true;
   if (frame?.name === 'FencedCode' && from <= frame.first.to) return true;
   if (pairs.some((pair) => !contains(textOf(pair), { from, to: from }))) return true;
-  const isInDefinition = nodeAround(state, from, -1, /^LinkReference$/) !== null;
+  const isInDefinition = nodeAround(state, from, -1, ['LinkReference']) !== null;
   // Code and definitions show pasted stars, and pasted lines go behind a formula, an image or a link to a note.
   const isLiteral =
     isInCode(state, from) || isInDefinition || pairs.some(({ kind }) => kind === 'code' || kind === 'unit');
