@@ -314,7 +314,8 @@ export class Note {
     this.#retitle(merged.title.text, index);
     if (lastChange !== null) this.#touch(lastChange, lastChange.atMs, lastChange.visitor);
     this.#changed();
-    return { version: this.version, editor: bringer, changes: changesToJson(changes), ...mark };
+    const { sequence, continues } = mark;
+    return { version: this.version, editor: bringer, sequence, changes: changesToJson(changes), continues };
   }
 
   /** Keeps the time and the author of the last change, and adds no revision. */
