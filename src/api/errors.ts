@@ -44,6 +44,7 @@ export const errorCodes = [
   'shares-more', // a link for visitors would share more notes; nothing was changed
   'tags-protected', // a visitor's edit would have changed which notes are shared, or made a template
   'not-for-visitors', // the link of this visitor does not allow the call
+  'photos-full', // the photos of this visitor's link would exceed its budget; nothing was added
   'bin-full', // a guest without a vote must not push other notes out of the bin; nothing was deleted
   'too-many-waiting',
   'too-large',

@@ -5,6 +5,7 @@ import { backgroundDelay } from '../system/clock.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { appendingSplice, requireTextHash, textHashOf } from './cluster/editing/script-edits.ts';
+import { ImagePieces } from './cluster/images/image-pieces.ts';
 import { ApiError } from './errors.ts';
 import { emptyBootstrap } from './lifecycle/cluster-bootstrap.ts';
 import { setVotes } from './lifecycle/vote-choice.ts';
@@ -39,6 +40,8 @@ function plainHandlers(member: Member): Handlers {
   const readIfLinearizable = async (linearizable: boolean | undefined, timeoutMs?: number): Promise<void> => {
     if (linearizable === true) await soundParts().consensus.read(limitOf(timeoutMs));
   };
+  /** The pieces leave the memory with their client. */
+  const imagePieces = new WeakMap<Client, ImagePieces>();
   const checkAttachment = async ({ name }: { readonly name: string }): Promise<{ intact: boolean }> => ({
     intact: await lifecycle.requireCluster().parts.attachments.check(name),
   });
@@ -330,6 +333,13 @@ function plainHandlers(member: Member): Handlers {
     'images.add': (params, client) => {
       const { images } = lifecycle.requireCluster().parts;
       return images.addImage('path' in params ? client.pathOf(params.path, 'read') : params.content);
+    },
+    'images.addPiece': async (piece, client) => {
+      const { images } = lifecycle.requireCluster().parts;
+      const pieces = imagePieces.get(client) ?? new ImagePieces();
+      imagePieces.set(client, pieces);
+      const content = pieces.add(client, piece);
+      return { name: content && (await images.addImage(content)).name };
     },
     'images.list': async () => ({ images: (await lifecycle.requireCluster().parts.images.lines()).images }),
     'images.check': checkAttachment,

@@ -1,6 +1,6 @@
 /**
- * The encrypted channel between a member and a visitor: JSON messages over Noise over a WebSocket. Both sides know both keys from the
- * secret of the link, so the handshake succeeds only if the other side has the secret too.
+ * The encrypted channel between a member and a visitor: JSON messages over Noise, over a WebSocket or over plain requests. Both sides know
+ * both keys from the secret of the link, so the handshake succeeds only if the other side has the secret too.
  */
 import { noise } from '@chainsafe/libp2p-noise';
 import type { Logger, MessageStream, Upgrader } from '@libp2p/interface';
@@ -10,12 +10,12 @@ import type { RpcNotification, RpcResponse } from '../api/contract.ts';
 import { visitLimits, visitRefusals, type VisitRefusal } from '../api/visits/visitor.ts';
 import type { LinkKeys } from './link-keys.ts';
 
-/** The path of the WebSocket. The ID of the link follows. */
+/** The path that opens a connection. The ID of the link follows. */
 export const channelPath = '/visit/1/';
-/** The size of one WebSocket message. A longer message of the channel takes several. */
+/** The size of one message of a WebSocket, and of one request or answer. A longer message of the channel takes several. */
 export const maxPieceBytes = 64 * 1024;
 
-/** The common part of the WebSockets of browsers and of `ws`. */
+/** The common part of the WebSockets of browsers, those of `ws`, and a `PieceSocket`. */
 export interface VisitSocket {
   binaryType: string;
   readonly readyState: number;

@@ -229,10 +229,10 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
       await checkPhone(mia, 'refused');
     });
 
-    await step('a pasted picture and a huge paste are refused with a sentence', async () => {
+    await step('a false picture and a huge paste are refused with a sentence', async () => {
       const before = await mia.text();
       await paste(mia, `data.items.add(new File(['x'], 'photo.png'))`);
-      await mia.page.getByText('Visitors cannot add pictures or files.').waitFor();
+      await mia.page.getByText('It is no picture.').waitFor();
       await mia.page.getByRole('button', { name: 'Close' }).tap();
       await paste(mia, `data.setData('text/plain', '字'.repeat(400_000))`);
       await mia.get('toast').filter({ hasText: 'too much for one step' }).waitFor();
@@ -362,10 +362,13 @@ async function share(host: MemberProcess, link: Params<'visits.create'>): Promis
 /** Types while nothing that the phone sends arrives. Then the connection breaks, and the next one works. */
 async function whileOffline(phone: Phone, text: string, meanwhile: () => Promise<unknown>): Promise<void> {
   await phone.page.evaluate(`window.send = WebSocket.prototype.send;
-    WebSocket.prototype.send = function () { window.socket = this; }; null`);
+    window.request = fetch;
+    WebSocket.prototype.send = function () { window.cut = () => this.close(); };
+    window.fetch = (url, options) => url.endsWith('/send') ? new Promise((_, fail) => (window.cut = fail)) : request(url, options);
+    null`);
   await phone.type(text);
   await meanwhile();
-  await phone.page.evaluate('WebSocket.prototype.send = window.send; window.socket.close()');
+  await phone.page.evaluate('WebSocket.prototype.send = window.send; window.fetch = window.request; window.cut()');
 }
 
 /** `fill`: a statement that puts something into the clipboard's `data`. */

@@ -191,6 +191,7 @@ async function useTasks(examples: ExampleRunner, ana: MemberProcess): Promise<vo
 async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
   const folder = await writeFolder(await laptops.folder(), { 'plan.png': png().content, 'Offer.pdf': '%PDF-1.7\n' });
   const image = await examples.run(ana, 'images.add', { path: join(folder, 'plan.png') });
+  await examples.run(ana, 'images.addPiece');
   await examples.run(ana, 'images.list');
   await examples.run(ana, 'images.check', { name: image.name });
   const file = await examples.run(ana, 'files.add', { path: join(folder, 'Offer.pdf') });

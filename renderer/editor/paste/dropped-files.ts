@@ -84,7 +84,8 @@ interface Converted {
   readonly text: string;
 }
 
-async function insertFiles(view: EditorView, files: readonly File[], insertsText: boolean): Promise<void> {
+/** `insertsText`: a small text file becomes text of the note. */
+export async function insertFiles(view: EditorView, files: readonly File[], insertsText: boolean): Promise<void> {
   const [words] = view.state.facet(fileWords);
   if (words === undefined || view.state.readOnly) return;
   view.focus();

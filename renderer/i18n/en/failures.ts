@@ -46,6 +46,7 @@ export const failuresEn = {
   'shares-more': 'This would share more notes with visitors. Nothing was changed.',
   'tags-protected': 'Visitors cannot change the tags that share notes, or make a template. Your other text was kept.',
   'not-for-visitors': 'This link does not allow that.',
+  'photos-full': 'This link has no space left for it. Use a smaller photo, or ask for a new code.',
   'bin-full': 'The bin is full, so the note was not deleted. Ask someone with a vote to empty it.',
   'too-many-waiting': 'Too many changes are waiting on this laptop. Go on when more laptops are here.',
   'too-large': 'This is too long. A note can have a million characters.',

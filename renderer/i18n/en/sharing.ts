@@ -19,7 +19,7 @@ export const sharingEn = {
   access: 'What visitors may do',
   accesses: {
     read: { name: 'Read', description: 'They see each change.' },
-    write: { name: 'Read and write', description: 'They type and comment.' },
+    write: { name: 'Read and write', description: 'They type, comment and add photos.' },
   },
   make: 'Create the code',
   refused: 'Nothing was shared. This laptop has too many links, or no free port. End a link, and try again.',
@@ -32,6 +32,7 @@ export const sharingEn = {
   },
   history: 'The history shows what visitors write under the names that they choose, together with yours.',
   historyBeforeUpdate: 'Until all laptops are updated, what visitors write appears under your name in the history.',
+  photos: (megabytes: number): string => `They can add ${megabytes} MB of photos with this code.`,
   laterTagged: (tag: string): string =>
     `Every note that gets #${tag}, or a tag below it, is shared too. A typed tag counts when it is finished.`,
   laterNotes: 'Every new note of this group is shared too.',

@@ -45,6 +45,7 @@ export const failuresZhCN: typeof failuresEn = {
   'shares-more': '这样会向网页访客分享更多笔记。没有做任何更改。',
   'tags-protected': '网页访客不能更改用于分享笔记的标签，也不能创建模板。你的其他文字已保留。',
   'not-for-visitors': '此链接不允许这项操作。',
+  'photos-full': '此链接的照片空间已不够。请换一张小一些的照片，或索取新的二维码。',
   'bin-full': '回收站已满，所以笔记没有删除。请让有投票权的人清空回收站。',
   'too-many-waiting': '这台电脑上等待的修改太多。等更多电脑在场后再继续。',
   'too-large': '内容太长。一篇笔记最多一百万个字符。',

@@ -16,7 +16,7 @@ export const sharingZhCN: typeof sharingEn = {
   access: '网页访客的权限',
   accesses: {
     read: { name: '只读', description: '可以看到每处修改。' },
-    write: { name: '可编辑', description: '可以输入和评论。' },
+    write: { name: '可编辑', description: '可以输入、评论和添加照片。' },
   },
   make: '生成二维码',
   refused: '没有分享任何内容。这台电脑的链接太多，或者没有空闲的端口。请结束一个链接后再试。',
@@ -25,6 +25,7 @@ export const sharingZhCN: typeof sharingEn = {
     `任何拿到此二维码的人都能${access === 'write' ? '阅读和修改' : '阅读'}${isOneNote ? '这篇' : '这些'}笔记，包括其中的评论和 %%注释%%。篡改此网络的人也能做到。机密内容请使用应用。`,
   history: '网页访客写的内容在历史中记在他们自己填写的名字下，并注明是通过你写的。',
   historyBeforeUpdate: '在所有电脑都更新之前，网页访客写的内容在历史中记在你的名下。',
+  photos: (megabytes) => `他们用这个二维码最多可添加 ${megabytes} MB 的照片。`,
   laterTagged: (tag) => `今后加上 #${tag} 或其下级标签的笔记也都会被分享。手动输入的标签要输完才算。`,
   laterNotes: '这个小组今后的新笔记也都会被分享。',
   labRights: '每个学生在自己的浏览器中练习。练习页不会显示你的笔记或电脑。',

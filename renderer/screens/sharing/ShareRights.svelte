@@ -1,7 +1,7 @@
 <!-- Says whom a link gives what, and what it does not protect. -->
 <script lang="ts">
   import type { SharedScope, VisitAccess } from '../../../src/api/contract.ts';
-  import { visitorNamesLevel } from '../../../src/api/visits/visitor.ts';
+  import { visitLimits, visitorNamesLevel } from '../../../src/api/visits/visitor.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
 
@@ -18,7 +18,10 @@
     <p>{t.rights(access, scope.type === 'note')}</p>
     {#if scope.type === 'tag'}<p>{t.laterTagged(scope.tag)}</p>{/if}
     {#if scope.type === 'all'}<p>{t.laterNotes}</p>{/if}
-    {#if access === 'write'}<p>{namesVisitors ? t.history : t.historyBeforeUpdate}</p>{/if}
+    {#if access === 'write'}<p>
+        {namesVisitors ? t.history : t.historyBeforeUpdate}
+        {t.photos(visitLimits.photoBytes / 2 ** 20)}
+      </p>{/if}
   {/if}
 </div>
 

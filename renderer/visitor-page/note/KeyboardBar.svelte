@@ -1,4 +1,4 @@
-<!-- Undo and the usual formats, above the keyboard. One button unfolds all other formats. -->
+<!-- Undo and the usual formats, above the keyboard. One button unfolds all other formats, and one the ways to add a photo. -->
 <script lang="ts">
   import { redo, redoDepth, undoDepth } from '@codemirror/commands';
   import type { EditorView } from '@codemirror/view';
@@ -9,12 +9,13 @@
   import { undoOnce } from '../../editor/undo-once.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { VisitState } from '../state/visit-state.svelte.ts';
+  import PhotoChoice from './PhotoChoice.svelte';
   import { visitorFormats } from './visitor-editor.ts';
 
   let { visit, view }: { visit: VisitState; view: EditorView } = $props();
 
-  /** With the four other buttons, these fill a screen of 360 px. */
-  const usualFormats = ['bold', 'italic', 'list', 'task'] as const;
+  /** With the five other buttons, these fill a screen of 360 px. */
+  const usualFormats = ['bold', 'list', 'task'] as const;
 
   const { formatting, comments, visitorPage } = i18n.messages;
   const t = visitorPage.bar;
@@ -33,16 +34,20 @@
   }));
 
   const editor = $derived(visit.editorState ?? view.state);
-  let showsMore = $state(false);
+  let panel = $state<'more' | 'photo' | null>(null);
+
+  function toggle(wanted: typeof panel): void {
+    panel = panel === wanted ? null : wanted;
+  }
 
   function format({ run }: BarEntry): void {
-    showsMore = false;
+    panel = null;
     view.focus();
     run(view);
   }
 
   function comment(): void {
-    showsMore = false;
+    panel = null;
     if (!beginComment(view)) visit.toast.show(comments.needsText);
   }
 </script>
@@ -77,9 +82,12 @@
       {@render button(entry.icon, entry.label, () => format(entry), { 'aria-pressed': entry.run.isOn?.(editor) })}
     {/each}
     {@render button('comment', comments.write, comment)}
-    {@render button('more', formatting.more, () => (showsMore = !showsMore), { 'aria-expanded': showsMore })}
+    {@render button('photo', visitorPage.photo.add, () => toggle('photo'), { 'aria-expanded': panel === 'photo' })}
+    {@render button('more', formatting.more, () => toggle('more'), { 'aria-expanded': panel === 'more' })}
   </div>
-  {#if showsMore}
+  {#if panel === 'photo'}
+    <div class="more"><PhotoChoice {view} onchosen={() => (panel = null)} /></div>
+  {:else if panel === 'more'}
     <div class="more" data-testid="more-formats">
       {#each groups as { title, entries } (title)}
         <div role="group" aria-label={title}>

@@ -1,6 +1,5 @@
 import type { Extension } from '@codemirror/state';
 import { mount, unmount } from 'svelte';
-import { MemberError } from '../../client/rpc.ts';
 import { attachments, type AttachmentPart } from '../../editor/preview/attachments.ts';
 import { fileChips } from '../../editor/preview/file-chips.ts';
 import { pictureStyle } from '../../editor/preview/images.ts';
@@ -24,7 +23,7 @@ export function noteFiles({ files, toast }: VisitState): Extension {
   }
 
   const host = attachments({
-    add: () => Promise.reject(new MemberError('not-for-visitors', 'visitors upload nothing')),
+    add: (content) => files.add(content),
     act: (_action, name, label) => void save(name, label),
     draw(part, target) {
       // The number of laptops that have a picture means nothing to a visitor.

@@ -16,7 +16,7 @@ import { cursors } from './cursors.ts';
 import { noteFiles } from './note-files.ts';
 import { linkTargets, openWebLink, webLinksByTouch } from './note-links.ts';
 
-/** Visitors upload nothing. */
+/** Photos have a button of their own, and visitors add no other files. */
 export function visitorFormats(): Format[] {
   return formatsOf(i18n.messages.formatting).filter(({ id }) => id !== 'image' && id !== 'file');
 }
@@ -30,10 +30,9 @@ export function editorVisit(visit: VisitState, note: string, parent: HTMLElement
     words: {
       label: t.notes.text,
       placeholder: visit.canWrite ? t.notes.placeholder : t.notes.noText,
-      failures: { ...t.failures, 'not-for-visitors': t.visitorPage.noFiles },
+      failures: { ...t.failures, ...t.visitorPage.photo.failures },
       formatting: t.formatting,
       ...t.editor,
-      paste: { ...t.editor.paste, pictures: t.visitorPage.noFiles },
     },
     targets: linkTargets(visit, note),
     comment: null,

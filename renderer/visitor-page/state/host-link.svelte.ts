@@ -1,10 +1,10 @@
 import type { VisitorWelcome } from '../../../src/api/visits/visitor.ts';
 import { ChannelEndedError, type ChannelEnd } from '../../../src/visit/channel.ts';
-import { channelUrl, enterVisit } from '../../../src/visit/enter-visit.ts';
 import type { LinkKeys } from '../../../src/visit/link-keys.ts';
 import { randomId } from '../../client/random-id.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import type { LinkStorage } from './link-storage.ts';
+import { reachHost } from './reach-host.ts';
 
 /** The page keeps trying, unless the link has `ended` or another tab has `replaced` this one. */
 export type LinkStanding = 'connecting' | 'connected' | 'unreachable' | 'full' | 'ended' | 'replaced';
@@ -75,8 +75,7 @@ export class HostLink {
 
   /** Resolves when the connection ends. */
   async #visit(name: string, attempt: number): Promise<ChannelEnd> {
-    const socket = new WebSocket(channelUrl(location.host, this.#keys));
-    const visit = await enterVisit(socket, this.#keys, { name, device: this.#device });
+    const visit = await reachHost(this.#keys, { name, device: this.#device });
     if (attempt === this.#attempt) {
       this.#storage.setItem('expires', String(Date.now() + visit.welcome.expiresInMs));
       this.#welcome = visit.welcome;

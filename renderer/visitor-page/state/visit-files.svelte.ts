@@ -4,6 +4,7 @@ import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts
 import type { MemberConnection } from '../../client/rpc.ts';
 import { ImagesState, type PictureSource } from '../../state/files/images-state.ts';
 import { fromBase64 } from './link-storage.ts';
+import { sendPhoto } from './send-photo.ts';
 
 /** A browser may ask the person before it saves. */
 const savingMs = 60_000;
@@ -16,6 +17,9 @@ export class VisitFiles implements PictureSource {
   /** The pictures that the page has asked for. */
   readonly #wanted: string[] = [];
   #pictures: Promise<void> = Promise.resolve();
+  /** The host takes one photo of a visitor at a time. */
+  #lastPhoto: Promise<unknown> = Promise.resolve();
+  #unsentPhotos = 0;
 
   constructor(connection: MemberConnection) {
     this.#connection = connection;
@@ -41,6 +45,24 @@ export class VisitFiles implements PictureSource {
     return this.#addresses.get(name) ?? null;
   }
 
+  get isSending(): boolean {
+    return this.#unsentPhotos > 0;
+  }
+
+  /** Stores a photo on the host, and returns its name. Its location never leaves the phone. Throws MemberError. */
+  add(original: Uint8Array<ArrayBuffer>): Promise<string> {
+    const send = async (): Promise<string> => {
+      const photo = (await import('../../../src/api/files/photo-location.ts')).withoutLocation(original);
+      const name = await sendPhoto(this.#connection, photo);
+      this.#keepPicture(name, photo);
+      return name;
+    };
+    this.#unsentPhotos += 1;
+    const sent = this.#lastPhoto.then(send).finally(() => (this.#unsentPhotos -= 1));
+    this.#lastPhoto = sent.catch(() => undefined);
+    return sent;
+  }
+
   check(): void {
     // Only a member can repair a file.
   }
@@ -51,6 +73,13 @@ export class VisitFiles implements PictureSource {
     const href = URL.createObjectURL(await this.#read(name, 'application/octet-stream'));
     Object.assign(document.createElement('a'), { href, download: savedFileName(name, label) }).click();
     setTimeout(() => URL.revokeObjectURL(href), savingMs);
+  }
+
+  /** Saves the way back from the host. */
+  #keepPicture(name: string, content: Uint8Array<ArrayBuffer>): void {
+    if (this.#addresses.has(name)) return;
+    const type = attachmentTypes[typeOfAttachment(name)] ?? '';
+    this.#addresses.set(name, URL.createObjectURL(new Blob([content], { type })));
   }
 
   /** Pictures load one after the other, so that typed letters do not wait behind them. */

@@ -13,6 +13,7 @@ import { remember, remembered, rememberIn } from '../../ui/window-memory.ts';
 import { HostLink } from './host-link.svelte.ts';
 import { KeptText } from './kept-text.svelte.ts';
 import { LinkStorage } from './link-storage.ts';
+import { PageUpdates } from './page-updates.ts';
 import { VisitFiles } from './visit-files.svelte.ts';
 
 /** A range of a note, or the heading that a link names. */
@@ -36,6 +37,7 @@ export class VisitState {
   readonly unsent = new UnsentWords(storageInBrowser, (note) => this.notes.find(note)?.title);
   readonly link: HostLink;
   readonly text: KeptText;
+  readonly #updates = new PageUpdates(this.connection, () => this.#hasUnsafeWork);
   /** The text in the field of the search. */
   #query = $state('');
   #chosen = $state(noteInHistory());
@@ -51,6 +53,11 @@ export class VisitState {
     void this.unsent.load();
     this.link = new HostLink(keys, storage, this.connection);
     this.text = new KeptText(this.connection, storage, (note) => this.notes.find(note)?.title);
+  }
+
+  /** True while something exists only in this tab, or is on its way to the host. */
+  get #hasUnsafeWork(): boolean {
+    return this.text.waiting.length > 0 || !this.text.isStored || this.files.isSending;
   }
 
   get canWrite(): boolean {
@@ -88,6 +95,7 @@ export class VisitState {
   }
 
   stop(): void {
+    this.#updates.stop();
     this.link.stop();
     this.text.stop();
   }

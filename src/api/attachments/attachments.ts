@@ -18,6 +18,8 @@ export const attachmentLimits = {
   /** The size and the number of all attachments of a cluster. */
   totalBytes: 2 * 1024 * 1024 * 1024,
   count: 50_000,
+  /** One call of `files.read` or `images.addPiece`. A multiple of three, so that the base64 of the pieces can be joined. */
+  pieceBytes: 192 * 1024,
 } as const;
 
 /** The media type of each type of image. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isAttachmentName, isImageName } from './attachments.ts';
+import { attachmentLimits, isAttachmentName, isImageName } from './attachments.ts';
 import { none, path } from '../shared/parameters.ts';
 
 export const imageMethods = {
@@ -8,6 +8,17 @@ export const imageMethods = {
    * Windows pass the content, and scripts pass the absolute path of a file.
    */
   'images.add': z.union([z.object({ content: z.instanceof(Uint8Array) }).strict(), z.object({ path }).strict()]),
+  /**
+   * Like `images.add`, for a client that can pass neither bytes nor a path, such as a visitor. `content` is the piece from the byte `offset`
+   * on, in base64, and `bytes` is the size of the whole image. Send the pieces in order. The offset 0 begins another image.
+   */
+  'images.addPiece': z
+    .object({
+      content: z.base64().max((attachmentLimits.pieceBytes / 3) * 4),
+      offset: z.number().int().min(0),
+      bytes: z.number().int().min(0),
+    })
+    .strict(),
   /** Lists the images of this laptop, and those that other members have announced. */
   'images.list': none,
   /** Checks the file of an image on this laptop. The member fetches a missing or damaged file again. */
@@ -18,6 +29,8 @@ export const imageMethods = {
 
 export interface ImageResults {
   'images.add': ImageLine;
+  /** `name` null: pieces are missing. */
+  'images.addPiece': { name: string | null };
   'images.list': { images: ImageLine[] };
   'images.check': { intact: boolean };
 }

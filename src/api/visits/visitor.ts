@@ -19,7 +19,10 @@ export const visitLimits = {
   openNotes: 8,
   /** The updates of one `notes.push`. */
   updates: 500,
-  /** The member shortens a longer name. */
+  /** The budget of one link: the size and the number of the photos that all its visitors can add. */
+  photoBytes: 200 * 1024 * 1024,
+  photos: 1_000,
+  /** The member shortens a longer name. The log takes no longer one. */
   nameLength: 40,
 } as const;
 

@@ -107,7 +107,7 @@ export class Visits {
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#changes.idle();
-    this.#closePort();
+    await this.#closePort();
     this.#timer?.cancel();
     this.#expiryTimer?.cancel();
     this.#reporting.stop();
@@ -120,7 +120,7 @@ export class Visits {
     const secret = random.bytes(secretBytes).toString('base64url');
     const createdAtMs = clock.dateMs();
     const times = { createdAtMs, expiresAtMs: createdAtMs + visitDurationsMs[duration] };
-    const link = { ...sharing, ...times, secret, access, keys: await linkKeys(secret) };
+    const link = { ...sharing, ...times, secret, access, photos: [], keys: await linkKeys(secret) };
     await this.#changes.run(async () => {
       if (this.#links.size >= maxLinks)
         throw new ApiError('refused', `This laptop has ${maxLinks} links already. End one, and share again.`);
@@ -247,16 +247,18 @@ export class Visits {
     if (this.#server !== null) return;
     const { listen, clock, events, status, createVisitPort } = this.#options;
     const links = (): VisitLink[] => [...this.#links.values()].filter((link) => !this.#isOver(link));
-    const server = await createVisitPort({ clock, events, status, links, shared: this.#shared });
+    const saveLinks = (): Promise<void> => this.#changes.run(() => this.#save([...this.#links.values()]));
+    const server = await createVisitPort({ clock, events, status, links, saveLinks, shared: this.#shared });
     const [host = allInterfaces] = listen === null ? [] : parseListenAddress(listen).hosts;
     await server.listen(host, this.#savedPort);
     server.changed.listen(() => this.#reporting.ask());
     this.#server = server;
   }
 
-  #closePort(): void {
-    this.#server?.close();
+  async #closePort(): Promise<void> {
+    const server = this.#server;
     this.#server = null;
+    await server?.close();
   }
 
   async #save(links: VisitLink[]): Promise<void> {
@@ -270,7 +272,7 @@ export class Visits {
   /** Brings the port, the addresses and the next check in line with the links. */
   async #settle(): Promise<void> {
     const { clock } = this.#options;
-    if (this.#links.size === 0) this.#closePort();
+    if (this.#links.size === 0) await this.#closePort();
     this.#addresses = this.#server === null ? [] : await reachableAddresses(this.#server.address);
     this.#reporting.ask();
     this.#timer?.cancel();

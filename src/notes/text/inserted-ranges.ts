@@ -10,12 +10,12 @@ export interface InsertedRange {
 
 /** Returns the text that consecutive `edits` inserted and that still exists after the last one, without that of `self`. */
 export function insertedRanges(edits: readonly AcceptedEdit[], self: EditorId): readonly InsertedRange[] {
-  let marks = RangeSet.of<Author>([]);
+  let marks = RangeSet.of<InsertedBy>([]);
   for (const { changes: json, editor } of edits) {
     const changes = ChangeSet.fromJSON(json);
     marks = marks.map(changes);
     if (editor === self) continue;
-    const author = new Author(editor);
+    const author = new InsertedBy(editor);
     const added: ReturnType<typeof author.range>[] = [];
     changes.desc.iterChangedRanges((_fromA, _toA, from, to) => {
       if (from < to) added.push(author.range(from, to));
@@ -25,7 +25,7 @@ export function insertedRanges(edits: readonly AcceptedEdit[], self: EditorId): 
   return joined(marks);
 }
 
-class Author extends RangeValue {
+class InsertedBy extends RangeValue {
   readonly id: EditorId;
   /** Text beside the range does not belong to it. */
   override startSide = 1;
@@ -38,7 +38,7 @@ class Author extends RangeValue {
 }
 
 /** Joins ranges of the same author that touch each other, because most edits are single letters. */
-function joined(marks: RangeSet<Author>): readonly InsertedRange[] {
+function joined(marks: RangeSet<InsertedBy>): readonly InsertedRange[] {
   const ranges: InsertedRange[] = [];
   for (const cursor = marks.iter(); cursor.value !== null; cursor.next()) {
     const { from, to } = cursor;

@@ -41,7 +41,17 @@ export class Phone {
     context.on('console', (message) => {
       if (/Content Security Policy|CodeMirror|live preview/.test(message.text())) phone.errors.push(message.text());
     });
+    if (process.env['RAFTPAD_NO_WEBSOCKETS'] !== undefined) await phone.blockWebSockets();
     return phone;
+  }
+
+  /** From the next page on, a WebSocket fails at once. */
+  async blockWebSockets(): Promise<void> {
+    await this.context.addInitScript(`window.WebSocket = class extends EventTarget {
+      readyState = 0;
+      constructor() { super(); setTimeout(() => this.dispatchEvent(new Event('error'))); }
+      close() {}
+    }`);
   }
 
   /** Opens a link in a new tab, as the camera does. `name`: the answer to the first screen. */

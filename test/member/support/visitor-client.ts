@@ -12,17 +12,32 @@ import {
   type Results,
 } from '../../../src/api/contract.ts';
 import { rebaseAll, type Edit } from '../../../src/notes/text/rebase.ts';
-import type { VisitorBatch } from '../../../src/visit/channel.ts';
+import type { VisitorBatch, VisitSocket } from '../../../src/visit/channel.ts';
 import { channelUrl, enterVisit, type EnteredVisit } from '../../../src/visit/enter-visit.ts';
-import { linkKeys } from '../../../src/visit/link-keys.ts';
+import { linkKeys, type LinkKeys } from '../../../src/visit/link-keys.ts';
+import { RequestSocket } from '../../../src/visit/request-socket.ts';
 import { CallError } from './harness.ts';
 
+export const transports = ['a WebSocket', 'plain requests'] as const;
+export type Transport = (typeof transports)[number];
+
+/** Connects as the page at this address would. */
+export function connectOver(transport: Transport, link: string, keys: LinkKeys): VisitSocket {
+  const { host, origin } = new URL(link);
+  if (transport === 'plain requests')
+    return new RequestSocket(host, keys, (url, options) => fetch(url, { ...options, headers: { origin } }));
+  // Like a browser, which delivers each message in a turn of its own.
+  return new WebSocket(channelUrl(host, keys), { origin, allowSynchronousEvents: false });
+}
+
 export interface VisitorOptions {
+  /** Default: a WebSocket. */
+  readonly transport?: Transport;
   readonly name?: string;
   /** Default: a new device. */
   readonly device?: string;
   /** Default: a new one to the address in the link. */
-  readonly socket?: WebSocket;
+  readonly socket?: VisitSocket;
 }
 
 /** A loaded machine can stall for longer than the page waits. */
@@ -32,7 +47,6 @@ export class VisitorClient {
   /** All responses and events so far. */
   readonly messages: VisitorBatch[number][] = [];
   readonly visit: EnteredVisit;
-  readonly socket: WebSocket;
   readonly device: string;
   /** Set this to false for a long run. */
   keepsMessages = true;
@@ -41,8 +55,7 @@ export class VisitorClient {
   #nextId = 1;
   #end: string | null = null;
 
-  private constructor(socket: WebSocket, visit: EnteredVisit, device: string) {
-    this.socket = socket;
+  private constructor(visit: EnteredVisit, device: string) {
     this.visit = visit;
     this.device = device;
     visit.listen((message) => this.#receive(message));
@@ -54,12 +67,10 @@ export class VisitorClient {
 
   /** Connects with a link, and subscribes to all topics. Rejects with ChannelEndedError. */
   static async enter(link: string, options: VisitorOptions = {}): Promise<VisitorClient> {
-    const { name = 'Mia', device = randomBytes(16).toString('hex') } = options;
-    const { host, origin, hash } = new URL(link);
-    const keys = await linkKeys(hash.slice(1));
-    // Like a browser, which delivers each message in a turn of its own.
-    const socket = options.socket ?? new WebSocket(channelUrl(host, keys), { origin, allowSynchronousEvents: false });
-    const client = new VisitorClient(socket, await enterVisit(socket, keys, { name, device }, silenceLimitMs), device);
+    const { name = 'Mia', device = randomBytes(16).toString('hex'), transport = 'a WebSocket' } = options;
+    const keys = await linkKeys(new URL(link).hash.slice(1));
+    const socket = options.socket ?? connectOver(transport, link, keys);
+    const client = new VisitorClient(await enterVisit(socket, keys, { name, device }, silenceLimitMs), device);
     await client.call('subscribe', { topics: [...eventTopics] });
     return client;
   }

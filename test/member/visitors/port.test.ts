@@ -5,18 +5,22 @@ import { request, type IncomingMessage, type OutgoingHttpHeaders } from 'node:ht
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { runInNewContext } from 'node:vm';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { visitLimits } from '../../../src/api/visits/visitor.ts';
+import { visitLimits, visitRefusals } from '../../../src/api/visits/visitor.ts';
+import { channelPath, maxPieceBytes } from '../../../src/visit/channel.ts';
 import { channelUrl, enterVisit } from '../../../src/visit/enter-visit.ts';
 import { linkKeys } from '../../../src/visit/link-keys.ts';
+import { RequestSocket } from '../../../src/visit/request-socket.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
 import { readText, writeNote } from '../support/notes.ts';
-import { VisitorClient } from '../support/visitor-client.ts';
+import { connectOver, transports, VisitorClient } from '../support/visitor-client.ts';
 import { endLinks, insertion, localText, share, type SharedLink } from './support.ts';
 
 const laptops = new Laptops();
+const ignore = (): void => undefined;
 const script = 'console.log("page");'.repeat(100);
 let ana: MemberProcess;
 let bo: MemberProcess;
@@ -64,13 +68,23 @@ describe('the pages', () => {
     const expected = [
       "default-src 'none'",
       `style-src 'self' 'nonce-${nonce}'`,
-      `connect-src ws://${new URL(link.url).host}`,
+      `connect-src 'self' ws://${new URL(link.url).host}`,
     ];
     expect(policy).toEqual(expect.arrayContaining(expected));
     const asset = await get('/assets/main.js', { 'Accept-Encoding': 'gzip, deflate' });
     expect(asset.headers['cache-control']).toContain('immutable');
     expect(gunzipSync(asset.body).toString()).toBe(script);
     expect((await get('/assets/main.js')).body.toString()).toBe(script);
+  });
+
+  it('tell a cached page of another release to load again', async () => {
+    const { headers, body } = await get('/assets/main-earlier.js');
+    expect(headers['cache-control']).toBe('no-store');
+    const reload = vi.fn();
+    const tab = { sessionStorage: {}, location: { reload }, document: { documentElement: { dataset: {} } } };
+    for (let count = 0; count < 2; count += 1)
+      expect(() => runInNewContext(body.toString(), tab)).toThrow('another release');
+    expect(reload).toHaveBeenCalledOnce();
   });
 
   it('are the only files, and the lab needs its own link', async () => {
@@ -99,11 +113,18 @@ describe('the port refuses', () => {
     return new WebSocket(channelUrl(host, await keysOf(link.url)), { origin, ...options });
   };
 
-  it('a wrong secret, even with the ID and the public key of the link', async () => {
+  const post = (path: string, options: RequestInit = {}): Promise<Response> => {
+    const { origin } = new URL(link.url);
+    return fetch(origin + channelPath + path, { method: 'POST', headers: { origin }, ...options });
+  };
+
+  it.each(transports)('a wrong secret, even with the ID and the public key of the link, over %s', async (transport) => {
     const wrong = new URL(`#${randomBytes(16).toString('base64url')}`, link.url).href;
-    await expect(VisitorClient.enter(wrong)).rejects.toMatchObject({ reason: 'ended' });
+    await expect(VisitorClient.enter(wrong, { transport })).rejects.toMatchObject({ reason: 'ended' });
     const keys = { ...(await keysOf(link.url)), visitor: (await keysOf(wrong)).visitor };
-    await expect(enterVisit(await socketTo(), keys, greeting, 120_000)).rejects.toMatchObject({ reason: 'ended' });
+    await expect(enterVisit(connectOver(transport, link.url, keys), keys, greeting, 120_000)).rejects.toMatchObject({
+      reason: 'ended',
+    });
   });
 
   it('another origin, and a host name', async () => {
@@ -117,43 +138,78 @@ describe('the port refuses', () => {
       const [error] = await once(await socketTo(options), 'error');
       expect(String(error)).toContain('403');
     }
+    for (const headers of [{ origin: 'http://other.example' }, {}])
+      expect((await post(link.visit, { headers })).status).toBe(403);
+  });
+
+  it('an unknown connection over plain requests, an oversized one, and a flood of them', async () => {
+    expect((await post(`${'0'.repeat(32)}/receive`)).status).toBe(404);
+    const open = async (): Promise<string> => (await post(link.visit)).text();
+    const [large, fast] = [await open(), await open()];
+    const endOfLarge = post(`${large}/receive`);
+    await post(`${large}/send`, { body: Buffer.alloc(maxPieceBytes + 1) }).catch(() => undefined);
+    expect(await (await endOfLarge).text()).toBe(String(visitRefusals['too-large']));
+
+    const { host, origin, hostname, port } = new URL(link.url);
+    const poll = `POST ${channelPath}${fast}/receive HTTP/1.1\r\nHost: ${host}\r\nOrigin: ${origin}\r\nContent-Length: 0\r\n\r\n`;
+    const socket = connect(Number(port), hostname);
+    let answers = '';
+    socket.on('data', (bytes) => (answers += bytes.toString())).write(poll.repeat(600));
+    await expect.poll(() => answers).toMatch(new RegExp(`410 Gone[^]*${visitRefusals['too-fast']}`));
+    socket.destroy();
   });
 
   it('oversized messages, floods and a client that never reads, and the group goes on without an election', async () => {
     const { term } = (await ana.now()).cluster!;
     const long = await writeNote(ana, 'Long', 'word '.repeat(190_000));
     const { url } = await share(ana, { type: 'all' });
-    const [large, complex, raw, fast, pinging, deaf] = await Promise.all(
-      Array.from({ length: 6 }, () => VisitorClient.enter(url)),
+    const { host, origin } = new URL(url);
+    const keys = await keysOf(url);
+    const [raw, pinging, deafSocket] = [1, 2, 3].map(() => connectOver('a WebSocket', url, keys) as WebSocket);
+    let isDeaf = false;
+    const deafRequests = new RequestSocket(host, keys, (address, options) =>
+      isDeaf && address.endsWith('/receive')
+        ? new Promise(ignore)
+        : fetch(address, { ...options, headers: { origin } }),
     );
+    const [, pinger, ...deaf] = await Promise.all(
+      [raw!, pinging!, deafSocket!, deafRequests].map((socket) => VisitorClient.enter(url, { socket })),
+    );
+    const overBoth = () => Promise.all(transports.map((transport) => VisitorClient.enter(url, { transport })));
+    const [large, complex, fast] = [await overBoth(), await overBoth(), await overBoth()];
     const residentBytes = async (): Promise<number> => (await ana.call('metrics', {})).memory.residentBytes;
     const bytesBefore = await residentBytes();
-    const ignore = (): void => undefined;
-    const rawClosed = once(raw!.socket, 'close');
+    const rawClosed = once(raw!, 'close');
 
-    large!.request('search', { text: 'x'.repeat(visitLimits.callBytes) }).catch(ignore);
-    complex!.request('subscribe', { topics: Array<number>(visitLimits.callValues).fill(0) }).catch(ignore);
-    raw!.socket.send(Buffer.alloc(100_000));
-    for (let count = 0; count < 2_000; count += 1) fast!.request('status', {}).catch(ignore);
-    for (let count = 0; count < 5_000; count += 1) pinging!.socket.ping();
-    deaf!.socket.pause();
-    for (let count = 0; count < 100; count += 1) deaf!.request('notes.open', { note: long }).catch(ignore);
+    for (const each of large) each.request('search', { text: 'x'.repeat(visitLimits.callBytes) }).catch(ignore);
+    for (const each of complex)
+      each.request('subscribe', { topics: Array<number>(visitLimits.callValues).fill(0) }).catch(ignore);
+    raw!.send(Buffer.alloc(100_000));
+    for (let count = 0; count < 2_000; count += 1) for (const each of fast) each.request('status', {}).catch(ignore);
+    for (let count = 0; count < 5_000; count += 1) pinging!.ping();
+    deafSocket!.pause();
+    isDeaf = true;
+    for (let count = 0; count < 100; count += 1)
+      for (const each of deaf) each.request('notes.open', { note: long }).catch(ignore);
 
-    expect([await large!.visit.ended, await complex!.visit.ended]).toEqual(['too-large', 'too-large']);
+    const endsOf = async (visitors: VisitorClient[]) =>
+      new Set(await Promise.all(visitors.map(({ visit }) => visit.ended)));
+    expect(await endsOf([...large, ...complex])).toEqual(new Set(['too-large']));
     expect((await rawClosed)[0]).toBe(1009);
-    expect([await fast!.visit.ended, await pinging!.visit.ended]).toEqual(['too-fast', 'too-fast']);
+    expect(await endsOf([...fast, pinger!])).toEqual(new Set(['too-fast']));
     await expect
       .poll(async () => (await ana.call('visits.list', {})).visits[0]!.visitors, { timeout: 20_000 })
       .toEqual([]);
-    deaf!.socket.terminate();
+    deafSocket!.terminate();
+    deafRequests.close();
     expect((await residentBytes()) - bytesBefore).toBeLessThan(150e6);
     await (await (await VisitorClient.enter(link.url)).open(note)).type('Two ');
     await expect.poll(() => readText(bo, note)).toBe('Two Tents');
     expect((await bo.now()).cluster!.term).toBe(term);
   });
 
-  it('edits that would take long to merge', async () => {
-    const mia = await VisitorClient.enter(link.url);
+  it.each(transports)('edits that would take long to merge, over %s', async (transport) => {
+    const mia = await VisitorClient.enter(link.url, { transport });
     const state = await mia.call('notes.open', { note });
     const letters = (clientId: string, count: number) =>
       Array.from({ length: count }, (_, index) => ({
@@ -194,7 +250,26 @@ it('a name stays one short line of text', async () => {
   expect(visitors.map(({ name }) => name)).toEqual(Object.values(names));
 });
 
-it('the traffic of a visit contains neither text nor the secret', async () => {
+it.each(transports)('the end of the last link reaches a visitor over %s before the port closes', async (transport) => {
+  const mia = await VisitorClient.enter(link.url, { transport });
+  await endLinks(ana);
+  expect(await mia.visit.ended).toBe('ended');
+});
+
+it('the end of the handshake and the greeting may share a request', async () => {
+  const { host, origin, hash } = new URL(link.url);
+  const joined: Uint8Array[] = [];
+  const socket = new RequestSocket(host, await linkKeys(hash.slice(1)), (url, options) =>
+    fetch(url, { ...options, headers: { origin } }),
+  );
+  const send = socket.send.bind(socket);
+  socket.send = (data) => {
+    if (joined.push(data) === 1) setImmediate(() => send(Buffer.concat(joined.splice(0))));
+  };
+  expect((await VisitorClient.enter(link.url, { socket })).visit.welcome.name).toBe('Mia');
+});
+
+it.each(transports)('the traffic of a visit over %s contains neither text nor the secret', async (transport) => {
   const target = new URL(link.url);
   const [sent, received]: [Buffer[], Buffer[]] = [[], []];
   const relay = createServer((phone) => {
@@ -212,16 +287,17 @@ it('the traffic of a visit contains neither text nor the secret', async () => {
   const host = `127.0.0.1:${(relay.address() as AddressInfo).port}`;
   const keys = await linkKeys(target.hash.slice(1));
   // The mask of a WebSocket would hide clear text from this test, but not from a listener.
-  const socket = new WebSocket(channelUrl(host, keys), {
-    origin: `http://${host}`,
-    generateMask: (mask) => void mask.fill(0),
-  });
+  const unmasked = { origin: `http://${host}`, generateMask: (mask: Buffer) => void mask.fill(0) };
+  const socket =
+    transport === 'a WebSocket'
+      ? new WebSocket(channelUrl(host, keys), unmasked)
+      : connectOver(transport, `http://${host}`, keys);
   const mia = await VisitorClient.enter(link.url, { name: 'Mia Wallace', socket });
   const editor = await mia.open(note);
   await editor.type('Paddles and ');
   expect(editor.text).toBe('Paddles and Tents');
   mia.close();
-  await once(relay.close(), 'close');
+  relay.close();
 
   const traffic = Buffer.concat([...sent, ...received]);
   expect(traffic.includes(keys.id)).toBe(true);
@@ -230,11 +306,13 @@ it('the traffic of a visit contains neither text nor the secret', async () => {
   expect(hidden.filter((each) => traffic.includes(each))).toEqual([]);
 });
 
-it('thirty visitors write the same text without an election, a device replaces itself, and forty are the most', async () => {
+it('thirty visitors, over both transports, write the same text without an election, a device replaces itself, and forty are the most', async () => {
   const { term } = (await ana.now()).cluster!;
   const visitors: VisitorClient[] = [];
-  for (let count = 0; count < visitLimits.visitors; count += 1) visitors.push(await VisitorClient.enter(link.url));
-  await expect(VisitorClient.enter(link.url)).rejects.toMatchObject({ reason: 'full' });
+  for (let count = 0; count < visitLimits.visitors; count += 1)
+    visitors.push(await VisitorClient.enter(link.url, { transport: transports[count % 2]! }));
+  for (const transport of transports)
+    await expect(VisitorClient.enter(link.url, { transport })).rejects.toMatchObject({ reason: 'full' });
   await VisitorClient.enter(link.url, { device: visitors.at(-1)!.device });
   expect(await visitors.at(-1)!.visit.ended).toBe('replaced');
 

@@ -4,25 +4,10 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { fileMarkdown } from '../../../src/api/attachments/attachments.ts';
 import { methods, type SharedScope } from '../../../src/api/contract.ts';
 import { ControlClient, idOf, Laptops, type CallError, type MemberProcess } from '../support/harness.ts';
-import { addImage, png } from '../support/images.ts';
+import { addImage, png, untilImage } from '../support/images.ts';
 import { appendText, readText, writeNote } from '../support/notes.ts';
-import { VisitorClient } from '../support/visitor-client.ts';
-import { endLinks, insertion, localText, share, visit } from './support.ts';
-
-const laptops = new Laptops();
-let ana: MemberProcess;
-let bo: MemberProcess;
-beforeAll(async () => {
-  [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
-});
-afterEach(() => Promise.all([ana, bo].map(endLinks)));
-afterAll(() => laptops.close());
-
-async function addFile(member: MemberProcess, content: string): Promise<string> {
-  const path = join(await laptops.folder(), 'offer.pdf');
-  await writeFile(path, content);
-  return (await member.call('files.add', { path })).name;
-}
+import { transports, VisitorClient, type VisitorOptions } from '../support/visitor-client.ts';
+import { addInPieces, endLinks, insertion, localText, share } from './support.ts';
 
 /** Lets a member show its cursor in a note. */
 async function lookAt(member: MemberProcess, note: string): Promise<ControlClient> {
@@ -33,261 +18,297 @@ async function lookAt(member: MemberProcess, note: string): Promise<ControlClien
   return window;
 }
 
-describe('the whole API', () => {
-  const ofEveryone = [
-    'subscribe',
-    'status',
-    'notes.list',
-    'notes.open',
-    'notes.close',
-    'images.list',
-    'files.list',
-    'files.read',
-  ];
-  const ofWriters = ['notes.push', 'presence.show'];
+describe.each(transports)('over %s', (transport) => {
+  const laptops = new Laptops();
+  let ana: MemberProcess;
+  let bo: MemberProcess;
+  beforeAll(async () => {
+    [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+  });
+  afterEach(() => Promise.all([ana, bo].map(endLinks)));
+  afterAll(() => laptops.close());
 
-  it.each([
-    ['read', 'note', ofEveryone],
-    ['write', 'tag', [...ofEveryone, ...ofWriters, 'search']],
-  ] as const)(
-    'with the right to %s a %s, only the listed methods answer, and nothing else leaves the laptop',
-    async (access, type, listed) => {
-      const [picture, hiddenPicture] = [await addImage(ana), await addImage(ana)];
-      const hiddenFile = await addFile(ana, `zebra ${type}`);
-      const hiddenText = `zebra common [[Open]] #zebra ${hiddenPicture.markdown} ${fileMarkdown(hiddenFile, 'zebra')}`;
-      const hidden = await writeNote(ana, 'Zebra', hiddenText);
-      const note = await writeNote(ana, 'Open', `common ${picture.markdown} #guests`);
-      const scope: SharedScope = type === 'note' ? { type, note } : { type, tag: 'guests' };
-      const otherLink = await share(ana, { type: 'note', note: hidden });
-      const mia = await VisitorClient.enter((await share(ana, scope, access)).url);
-      const editor = await mia.open(note);
+  const enter = (url: string, options?: VisitorOptions): Promise<VisitorClient> =>
+    VisitorClient.enter(url, { transport, ...options });
+  const visit = async (scope: SharedScope): Promise<VisitorClient> => enter((await share(ana, scope)).url);
 
-      const state = await ana.call('notes.open', { note: hidden });
-      const selection = { note: hidden, epoch: state.epoch, version: state.version, anchor: 0, head: 0 };
-      const probes: Record<string, unknown[]> = {
-        'notes.list': [{}, { named: 'Zebra' }, { named: hidden }],
-        'notes.open': [{ note: hidden }],
-        'notes.close': [{ note: hidden }],
-        'notes.push': [insertion(state, 0, 'x')],
-        'presence.show': [{ selection }],
-        'files.read': [{ name: hiddenPicture.name }, { name: hiddenFile }],
-        search: [{ text: 'common', all: true }, { text: 'zebra' }, { text: 'tag:zebra', operators: true }],
-      };
-      const answering = new Set<string>();
-      for (const method of Object.keys(methods)) {
-        for (const params of probes[method] ?? [{}]) {
-          const code = await mia.request(method, params).catch((error: unknown) => (error as CallError).code);
-          if (code !== 'not-for-visitors') answering.add(method);
+  async function addFile(member: MemberProcess, content: string): Promise<string> {
+    const path = join(await laptops.folder(), 'offer.pdf');
+    await writeFile(path, content);
+    return (await member.call('files.add', { path })).name;
+  }
+
+  describe('the whole API', () => {
+    const ofEveryone = [
+      'subscribe',
+      'status',
+      'notes.list',
+      'notes.open',
+      'notes.close',
+      'images.list',
+      'files.list',
+      'files.read',
+    ];
+    const ofWriters = ['notes.push', 'presence.show', 'images.addPiece'];
+
+    it.each([
+      ['read', 'note', ofEveryone],
+      ['write', 'tag', [...ofEveryone, ...ofWriters, 'search']],
+    ] as const)(
+      'with the right to %s a %s, only the listed methods answer, and nothing else leaves the laptop',
+      async (access, type, listed) => {
+        const [picture, hiddenPicture] = [await addImage(ana), await addImage(ana)];
+        const hiddenFile = await addFile(ana, `zebra ${type}`);
+        const hiddenText = `zebra common [[Open]] #zebra ${hiddenPicture.markdown} ${fileMarkdown(hiddenFile, 'zebra')}`;
+        const hidden = await writeNote(ana, 'Zebra', hiddenText);
+        const note = await writeNote(ana, 'Open', `common ${picture.markdown} #guests`);
+        const scope: SharedScope = type === 'note' ? { type, note } : { type, tag: 'guests' };
+        const otherLink = await share(ana, { type: 'note', note: hidden });
+        const mia = await enter((await share(ana, scope, access)).url);
+        const editor = await mia.open(note);
+
+        const state = await ana.call('notes.open', { note: hidden });
+        const selection = { note: hidden, epoch: state.epoch, version: state.version, anchor: 0, head: 0 };
+        const probes: Record<string, unknown[]> = {
+          'notes.list': [{}, { named: 'Zebra' }, { named: hidden }],
+          'notes.open': [{ note: hidden }],
+          'notes.close': [{ note: hidden }],
+          'notes.push': [insertion(state, 0, 'x')],
+          'presence.show': [{ selection }],
+          'files.read': [{ name: hiddenPicture.name }, { name: hiddenFile }],
+          search: [{ text: 'common', all: true }, { text: 'zebra' }, { text: 'tag:zebra', operators: true }],
+        };
+        const answering = new Set<string>();
+        for (const method of Object.keys(methods)) {
+          for (const params of probes[method] ?? [{}]) {
+            const code = await mia.request(method, params).catch((error: unknown) => (error as CallError).code);
+            if (code !== 'not-for-visitors') answering.add(method);
+          }
         }
-      }
-      expect(answering).toEqual(new Set(listed));
+        expect(answering).toEqual(new Set(listed));
 
-      // The members cause each kind of event.
-      const { link: invite } = await ana.call('createInvite', {});
-      const windows = [await lookAt(ana, hidden), await lookAt(bo, hidden)];
-      const other = await VisitorClient.enter(otherLink.url, { name: 'Zebra' });
-      await (await other.open(hidden)).show();
-      const laterPicture = await addImage(ana);
-      await appendText(bo, hidden, ` zebra ${laterPicture.markdown}`);
-      await ana.call('tags.add', { tag: 'zebra/more', notes: [hidden] });
-      await ana.call('notes.delete', { note: hidden });
-      await appendText(ana, note, ' end');
-      await ana.call('notes.rename', { note, title: 'Renamed' });
-      await expect.poll(() => JSON.stringify(mia.events('notes'))).toContain('Renamed');
-      await expect.poll(() => editor.text).toMatch(/end$/);
+        // The members cause each kind of event.
+        const { link: invite } = await ana.call('createInvite', {});
+        const windows = [await lookAt(ana, hidden), await lookAt(bo, hidden)];
+        const other = await enter(otherLink.url, { name: 'Zebra' });
+        await (await other.open(hidden)).show();
+        const laterPicture = await addImage(ana);
+        await appendText(bo, hidden, ` zebra ${laterPicture.markdown}`);
+        await ana.call('tags.add', { tag: 'zebra/more', notes: [hidden] });
+        await ana.call('notes.delete', { note: hidden });
+        await appendText(ana, note, ' end');
+        await ana.call('notes.rename', { note, title: 'Renamed' });
+        await expect.poll(() => JSON.stringify(mia.events('notes'))).toContain('Renamed');
+        await expect.poll(() => editor.text).toMatch(/end$/);
 
-      const topics = new Set(mia.messages.flatMap((message) => ('method' in message ? message.method : [])));
-      expect(['status', 'notes', 'document', 'presence', 'images', 'files']).toEqual(
-        expect.arrayContaining([...topics]),
-      );
-      const received = JSON.stringify(mia.messages).toLowerCase();
-      const names = [hiddenPicture.name, laterPicture.name, hiddenFile];
-      const ofLaptop = [
-        ana.dataDirectory,
-        '127.0.0.1',
-        '/ip4/',
-        'Field team',
-        invite,
-        new URL(otherLink.url).hash.slice(1),
+        const topics = new Set(mia.messages.flatMap((message) => ('method' in message ? message.method : [])));
+        expect(['status', 'notes', 'document', 'presence', 'images', 'files']).toEqual(
+          expect.arrayContaining([...topics]),
+        );
+        const received = JSON.stringify(mia.messages).toLowerCase();
+        const names = [hiddenPicture.name, laterPicture.name, hiddenFile];
+        const ofLaptop = [
+          ana.dataDirectory,
+          '127.0.0.1',
+          '/ip4/',
+          'Field team',
+          invite,
+          new URL(otherLink.url).hash.slice(1),
+        ];
+        const secrets = ['zebra', hidden, ...names, ...ofLaptop];
+        expect(secrets.filter((secret) => received.includes(secret.toLowerCase()))).toEqual([]);
+        expect(received).toContain(picture.name);
+        expect((await ana.call('bin.list', {})).notes[0]!.preview).toMatch(/^zebra/);
+        for (const window of windows) window.close();
+      },
+    );
+  });
+
+  describe('a link for a tag', () => {
+    it('lists and searches the notes with the tag or a child, also one that gets it later', async () => {
+      const [trip, child] = [
+        await writeNote(ana, 'Trip', 'tent #trip'),
+        await writeNote(ana, 'Spain', 'tent #Trip/spain'),
       ];
-      const secrets = ['zebra', hidden, ...names, ...ofLaptop];
-      expect(secrets.filter((secret) => received.includes(secret.toLowerCase()))).toEqual([]);
-      expect(received).toContain(picture.name);
-      expect((await ana.call('bin.list', {})).notes[0]!.preview).toMatch(/^zebra/);
-      for (const window of windows) window.close();
-    },
-  );
-});
+      const later = await writeNote(ana, 'Tent', 'tent #trips `#trip`');
+      const mia = await visit({ type: 'tag', tag: 'TRIP' });
+      expect((await mia.call('notes.list', {})).notes.map(({ note }) => note)).toEqual([child, trip]);
+      const { hits } = await mia.call('search', { text: 'tent', limit: 2 });
+      expect(new Set(hits!.map(({ line }) => line.note))).toEqual(new Set([child, trip]));
 
-describe('a link for a tag', () => {
-  it('lists and searches the notes with the tag or a child, also one that gets it later', async () => {
-    const [trip, child] = [
-      await writeNote(ana, 'Trip', 'tent #trip'),
-      await writeNote(ana, 'Spain', 'tent #Trip/spain'),
-    ];
-    const later = await writeNote(ana, 'Tent', 'tent #trips `#trip`');
-    const mia = await visit(ana, { type: 'tag', tag: 'TRIP' });
-    expect((await mia.call('notes.list', {})).notes.map(({ note }) => note)).toEqual([child, trip]);
-    const { hits } = await mia.call('search', { text: 'tent', limit: 2 });
-    expect(new Set(hits!.map(({ line }) => line.note))).toEqual(new Set([child, trip]));
-
-    await appendText(bo, later, ' #trip');
-    await expect.poll(() => JSON.stringify(mia.events('notes'))).toContain(later);
-    expect((await ana.call('visits.list', {})).visits[0]!.notes).toEqual([trip, child, later].sort());
-  });
-
-  it('closes a note that loses the tag, without the text of that edit', async () => {
-    const note = await writeNote(ana, 'Plan', '#open');
-    const mia = await visit(ana, { type: 'tag', tag: 'open' });
-    await mia.call('notes.list', {});
-    const state = await mia.call('notes.open', { note });
-    await ana.call('notes.edit', { note, splices: [{ from: 0, to: 5, insert: 'salaries' }], committed: true });
-
-    await expect.poll(() => mia.events('document')).toContainEqual({ type: 'deleted', note });
-    await expect.poll(() => mia.events('notes')).toContainEqual({ type: 'changed', notes: [], deleted: [note] });
-    await expect(mia.call('notes.open', { note })).rejects.toMatchObject({ code: 'unknown-note' });
-    await expect(mia.call('notes.push', insertion(state, 5, ' #open'))).rejects.toMatchObject({ code: 'unknown-note' });
-    expect(JSON.stringify(mia.messages)).not.toContain('salaries');
-  });
-
-  it('shares no more notes after a renaming, unless the caller agrees', async () => {
-    const note = await writeNote(ana, 'Pay', '#staff/pay');
-    await writeNote(ana, 'Both', '#staff #public');
-    const link = await share(ana, { type: 'tag', tag: 'public' });
-    const rename = { tag: 'Staff', to: 'public/staff' };
-    expect(await ana.call('visits.previewRename', rename)).toEqual({ notes: [note], visits: [link.visit] });
-    expect(await ana.call('visits.previewRename', { tag: 'staff', to: 'team' })).toEqual({ notes: [], visits: [] });
-    await expect(ana.call('tags.rename', rename)).rejects.toMatchObject({ code: 'shares-more' });
-    expect(await localText(ana, note)).toBe('#staff/pay');
-    expect(await ana.call('tags.rename', { ...rename, shareMore: true })).toMatchObject({ changed: 2 });
-  });
-});
-
-describe('a writer', () => {
-  it('cannot add the tag of another link or make a template, and keeps the other words', async () => {
-    const note = await writeNote(ana, 'Minutes', 'a');
-    await share(ana, { type: 'tag', tag: 'work' });
-    const editor = await (await visit(ana, { type: 'note', note })).open(note);
-    await editor.change({ from: 1, insert: ' #template #idea ' });
-    for (const letter of '#workshop') await editor.type(letter);
-    expect(editor.refusals).toEqual(['tags-protected', 'tags-protected']);
-    expect(editor.text).toBe('a template #idea workshop');
-    await expect.poll(() => readText(bo, note)).toBe(editor.text);
-  });
-
-  it('cannot add a tag that another laptop shares', async () => {
-    const note = await writeNote(ana, 'Minutes', 'a');
-    await share(bo, { type: 'tag', tag: 'of-bo' });
-    const mia = await visit(ana, { type: 'note', note });
-    const editor = await mia.open(note);
-    // The frame with the cursor has the tags too.
-    const window = await lookAt(bo, note);
-    await expect.poll(() => mia.events('presence').at(-1)?.people).toHaveLength(1);
-    await editor.change({ from: 1, insert: ' #of-bo' });
-    expect(editor.text).toBe('a of-bo');
-    window.close();
-  });
-
-  it('cannot form a tag together with another writer, or through half of an emoji', async () => {
-    const note = await writeNote(ana, 'Minutes', 'a empl b #temp😀late');
-    const { url } = await share(ana, { type: 'note', note });
-    const visitors = [await VisitorClient.enter(url), await VisitorClient.enter(url)];
-    const [first, second] = [await visitors[0]!.open(note), await visitors[1]!.open(note)];
-    await Promise.all([first.change({ from: 2, insert: '#t' }), second.change({ from: 6, insert: 'ate' })]);
-    expect(await localText(ana, note)).toBe('a template b #temp😀late');
-    await expect.poll(() => first.text).toBe('a template b #temp😀late');
-    await first.change({ from: 18, to: 19 });
-    expect(await localText(ana, note)).toBe('a template b #temp😀late');
-  });
-
-  it('gets only the attachments that a member has put into the text', async () => {
-    const [own, foreign, later] = [await addImage(ana, png(4, 3, 300_000)), await addImage(ana), await addImage(ana)];
-    await writeNote(ana, 'Other', foreign.markdown);
-    const note = await writeNote(ana, 'Plan', own.markdown);
-    const mia = await visit(ana, { type: 'note', note });
-    const editor = await mia.open(note);
-    const read = async (name: string, offset = 0): Promise<Buffer> =>
-      Buffer.from((await mia.call('files.read', { name, offset })).content, 'base64');
-    const start = await read(own.name);
-    expect(Buffer.concat([start, await read(own.name, start.length)]).equals(own.content)).toBe(true);
-
-    // Cut and paste keeps the picture.
-    await editor.change({ from: 0, to: own.markdown.length });
-    await editor.type(`${own.markdown} [[Other]] ${foreign.markdown}`);
-    expect(editor.refusals).toEqual(['not-for-visitors']);
-    expect(await localText(ana, note)).toContain(`${own.markdown} [[Other]]`);
-    expect(await localText(ana, note)).not.toContain(foreign.name);
-    await expect(read(foreign.name)).rejects.toMatchObject({ code: 'file-unreadable' });
-
-    await appendText(ana, note, later.markdown);
-    await expect.poll(() => JSON.stringify(mia.events('images'))).toContain(later.name);
-    const { images } = await mia.call('images.list', {});
-    expect(new Set(images.map(({ name }) => name))).toEqual(new Set([own.name, later.name]));
-  });
-
-  it('leaves the text before the first edit as a version', async () => {
-    const note = await writeNote(ana, 'Plan', 'of Ana');
-    const editor = await (await visit(ana, { type: 'note', note })).open(note);
-    for (const letter of 'Mia') await editor.type(letter);
-    await expect.poll(() => readText(ana, note)).toBe('Miaof Ana');
-    const { versions } = await ana.call('history.list', { note });
-    const texts = await Promise.all(versions.map(({ index }) => ana.call('history.read', { note, index })));
-    expect(texts).toContainEqual({ text: 'of Ana' });
-    expect(texts).not.toContainEqual({ text: 'Miof Ana' });
-
-    const kinds = async (): Promise<string[]> =>
-      (await ana.call('history.list', { note })).versions.map(({ what }) => what.type);
-    expect(await kinds()).not.toContain('restored');
-    await ana.call('history.restore', {
-      note,
-      index: versions[texts.findIndex(({ text }) => text === 'of Ana')]!.index,
+      await appendText(bo, later, ' #trip');
+      await expect.poll(() => JSON.stringify(mia.events('notes'))).toContain(later);
+      expect((await ana.call('visits.list', {})).visits[0]!.notes).toEqual([trip, child, later].sort());
     });
-    expect((await kinds())[0]).toBe('restored');
+
+    it('closes a note that loses the tag, without the text of that edit', async () => {
+      const note = await writeNote(ana, 'Plan', '#open');
+      const mia = await visit({ type: 'tag', tag: 'open' });
+      await mia.call('notes.list', {});
+      const state = await mia.call('notes.open', { note });
+      await ana.call('notes.edit', { note, splices: [{ from: 0, to: 5, insert: 'salaries' }], committed: true });
+
+      await expect.poll(() => mia.events('document')).toContainEqual({ type: 'deleted', note });
+      await expect.poll(() => mia.events('notes')).toContainEqual({ type: 'changed', notes: [], deleted: [note] });
+      await expect(mia.call('notes.open', { note })).rejects.toMatchObject({ code: 'unknown-note' });
+      await expect(mia.call('notes.push', insertion(state, 5, ' #open'))).rejects.toMatchObject({
+        code: 'unknown-note',
+      });
+      expect(JSON.stringify(mia.messages)).not.toContain('salaries');
+    });
+
+    it('shares no more notes after a renaming, unless the caller agrees', async () => {
+      const note = await writeNote(ana, 'Pay', '#staff/pay');
+      await writeNote(ana, 'Both', '#staff #public');
+      const link = await share(ana, { type: 'tag', tag: 'public' });
+      const rename = { tag: 'Staff', to: 'public/staff' };
+      expect(await ana.call('visits.previewRename', rename)).toEqual({ notes: [note], visits: [link.visit] });
+      expect(await ana.call('visits.previewRename', { tag: 'staff', to: 'team' })).toEqual({ notes: [], visits: [] });
+      await expect(ana.call('tags.rename', rename)).rejects.toMatchObject({ code: 'shares-more' });
+      expect(await localText(ana, note)).toBe('#staff/pay');
+      expect(await ana.call('tags.rename', { ...rename, shareMore: true })).toMatchObject({ changed: 2 });
+    });
   });
 
-  it('has a cursor on every laptop and for other visitors, and no vote', async () => {
-    const note = await writeNote(ana, 'Plan', 'Tents');
-    await readText(bo, note);
-    const windows = [await lookAt(ana, note), await lookAt(bo, note)];
-    const seen: unknown[] = [];
-    for (const [index, window] of windows.entries())
-      window.on('presence', ({ people }) => (seen[index] = people.filter(({ visitor }) => visitor !== undefined)));
+  describe('a writer', () => {
+    it('cannot add the tag of another link or make a template, and keeps the other words', async () => {
+      const note = await writeNote(ana, 'Minutes', 'a');
+      await share(ana, { type: 'tag', tag: 'work' });
+      const editor = await (await visit({ type: 'note', note })).open(note);
+      await editor.change({ from: 1, insert: ' #template #idea ' });
+      for (const letter of '#workshop') await editor.type(letter);
+      expect(editor.refusals).toEqual(['tags-protected', 'tags-protected']);
+      expect(editor.text).toBe('a template #idea workshop');
+      await expect.poll(() => readText(bo, note)).toBe(editor.text);
+    });
+
+    it('cannot add a tag that another laptop shares', async () => {
+      const note = await writeNote(ana, 'Minutes', 'a');
+      await share(bo, { type: 'tag', tag: 'of-bo' });
+      const mia = await visit({ type: 'note', note });
+      const editor = await mia.open(note);
+      // The frame with the cursor has the tags too.
+      const window = await lookAt(bo, note);
+      await expect.poll(() => mia.events('presence').at(-1)?.people).toHaveLength(1);
+      await editor.change({ from: 1, insert: ' #of-bo' });
+      expect(editor.text).toBe('a of-bo');
+      window.close();
+    });
+
+    it('cannot form a tag together with another writer, or through half of an emoji', async () => {
+      const note = await writeNote(ana, 'Minutes', 'a empl b #temp😀late');
+      const { url } = await share(ana, { type: 'note', note });
+      const visitors = [await enter(url), await enter(url)];
+      const [first, second] = [await visitors[0]!.open(note), await visitors[1]!.open(note)];
+      await Promise.all([first.change({ from: 2, insert: '#t' }), second.change({ from: 6, insert: 'ate' })]);
+      expect(await localText(ana, note)).toBe('a template b #temp😀late');
+      await expect.poll(() => first.text).toBe('a template b #temp😀late');
+      await first.change({ from: 18, to: 19 });
+      expect(await localText(ana, note)).toBe('a template b #temp😀late');
+    });
+
+    it('gets only the attachments that a member has put into the text', async () => {
+      const [own, foreign, later] = [await addImage(ana, png(4, 3, 300_000)), await addImage(ana), await addImage(ana)];
+      await writeNote(ana, 'Other', foreign.markdown);
+      const note = await writeNote(ana, 'Plan', own.markdown);
+      const mia = await visit({ type: 'note', note });
+      const editor = await mia.open(note);
+      const read = async (name: string, offset = 0): Promise<Buffer> =>
+        Buffer.from((await mia.call('files.read', { name, offset })).content, 'base64');
+      const start = await read(own.name);
+      expect(Buffer.concat([start, await read(own.name, start.length)]).equals(own.content)).toBe(true);
+
+      // Cut and paste keeps the picture.
+      await editor.change({ from: 0, to: own.markdown.length });
+      await editor.type(`${own.markdown} [[Other]] ${foreign.markdown}`);
+      expect(editor.refusals).toEqual(['not-for-visitors']);
+      expect(await localText(ana, note)).toContain(`${own.markdown} [[Other]]`);
+      expect(await localText(ana, note)).not.toContain(foreign.name);
+      await expect(read(foreign.name)).rejects.toMatchObject({ code: 'file-unreadable' });
+
+      await appendText(ana, note, later.markdown);
+      await expect.poll(() => JSON.stringify(mia.events('images'))).toContain(later.name);
+      const { images } = await mia.call('images.list', {});
+      expect(new Set(images.map(({ name }) => name))).toEqual(new Set([own.name, later.name]));
+    });
+
+    it('adds a photo that every laptop gets, and that no other link can use', async () => {
+      const [note, photo] = [await writeNote(ana, 'Plan', ''), png(4, 3, 500_000)];
+      const [mia, noor] = [await visit({ type: 'note', note }), await visit({ type: 'all' })];
+      expect(await addInPieces(mia, photo.content)).toBe(photo.name);
+      await expect(noor.call('files.read', { name: photo.name })).rejects.toMatchObject({ code: 'file-unreadable' });
+      const other = await noor.open(await writeNote(ana, 'Other', ''));
+      await other.type(photo.markdown);
+      const editor = await mia.open(note);
+      await editor.type(photo.markdown);
+      expect([other.refusals, editor.refusals]).toEqual([['not-for-visitors'], []]);
+      await untilImage(bo, photo);
+    });
+
+    it('leaves the text before the first edit as a version', async () => {
+      const note = await writeNote(ana, 'Plan', 'of Ana');
+      const editor = await (await visit({ type: 'note', note })).open(note);
+      for (const letter of 'Mia') await editor.type(letter);
+      await expect.poll(() => readText(ana, note)).toBe('Miaof Ana');
+      const { versions } = await ana.call('history.list', { note });
+      const texts = await Promise.all(versions.map(({ index }) => ana.call('history.read', { note, index })));
+      expect(texts).toContainEqual({ text: 'of Ana' });
+      expect(texts).not.toContainEqual({ text: 'Miof Ana' });
+
+      const kinds = async (): Promise<string[]> =>
+        (await ana.call('history.list', { note })).versions.map(({ what }) => what.type);
+      expect(await kinds()).not.toContain('restored');
+      await ana.call('history.restore', {
+        note,
+        index: versions[texts.findIndex(({ text }) => text === 'of Ana')]!.index,
+      });
+      expect((await kinds())[0]).toBe('restored');
+    });
+
+    it('has a cursor on every laptop and for other visitors, and no vote', async () => {
+      const note = await writeNote(ana, 'Plan', 'Tents');
+      await readText(bo, note);
+      const windows = [await lookAt(ana, note), await lookAt(bo, note)];
+      const seen: unknown[] = [];
+      for (const [index, window] of windows.entries())
+        window.on('presence', ({ people }) => (seen[index] = people.filter(({ visitor }) => visitor !== undefined)));
+      const { url } = await share(ana, { type: 'note', note });
+      const [mia, noor] = [await enter(url), await enter(url, { name: 'Noor' })];
+      await noor.open(note);
+      const editor = await mia.open(note);
+      await editor.show();
+      await editor.type('Two ');
+
+      const cursor = { member: idOf(ana), visitor: { name: 'Mia' }, note, selection: { anchor: 4, head: 4 } };
+      await expect.poll(() => seen).toMatchObject([[cursor], [cursor]]);
+      const members = [
+        { member: idOf(bo), selection: { head: 0 } },
+        { member: idOf(ana), selection: { head: 0 } },
+      ];
+      await expect.poll(() => noor.events('presence').at(-1)?.people).toMatchObject([...members, cursor]);
+      await expect.poll(() => mia.events('presence').at(-1)?.people).toMatchObject(members);
+      expect((await bo.now()).cluster!.members).toHaveLength(2);
+
+      mia.close();
+      await expect.poll(() => seen).toEqual([[], []]);
+      for (const window of windows) window.close();
+    });
+  });
+
+  it('the secret of a link is in no file but its own, and not in the output', async () => {
+    const note = await writeNote(ana, 'Plan', 'a');
     const { url } = await share(ana, { type: 'note', note });
-    const [mia, noor] = [await VisitorClient.enter(url), await VisitorClient.enter(url, { name: 'Noor' })];
-    await noor.open(note);
-    const editor = await mia.open(note);
-    await editor.show();
-    await editor.type('Two ');
-
-    const cursor = { member: idOf(ana), visitor: { name: 'Mia' }, note, selection: { anchor: 4, head: 4 } };
-    await expect.poll(() => seen).toMatchObject([[cursor], [cursor]]);
-    const members = [
-      { member: idOf(bo), selection: { head: 0 } },
-      { member: idOf(ana), selection: { head: 0 } },
-    ];
-    await expect.poll(() => noor.events('presence').at(-1)?.people).toMatchObject([...members, cursor]);
-    await expect.poll(() => mia.events('presence').at(-1)?.people).toMatchObject(members);
-    expect((await bo.now()).cluster!.members).toHaveLength(2);
-
-    mia.close();
-    await expect.poll(() => seen).toEqual([[], []]);
-    for (const window of windows) window.close();
+    await (await (await enter(url)).open(note)).type('b');
+    const secret = new URL(url).hash.slice(1);
+    const files = (await readdir(ana.dataDirectory, { recursive: true, withFileTypes: true })).filter((each) =>
+      each.isFile(),
+    );
+    const contents = await Promise.all(
+      files.map(({ parentPath, name }) => readFile(join(parentPath, name)).catch(() => '')),
+    );
+    expect(files.filter((_, index) => contents[index]!.includes(secret)).map(({ name }) => name)).toEqual([
+      'visits.json',
+    ]);
+    expect(ana.output).not.toContain(secret);
   });
-});
-
-it('the secret of a link is in no file but its own, and not in the output', async () => {
-  const note = await writeNote(ana, 'Plan', 'a');
-  const { url } = await share(ana, { type: 'note', note });
-  await (await (await VisitorClient.enter(url)).open(note)).type('b');
-  const secret = new URL(url).hash.slice(1);
-  const files = (await readdir(ana.dataDirectory, { recursive: true, withFileTypes: true })).filter((each) =>
-    each.isFile(),
-  );
-  const contents = await Promise.all(
-    files.map(({ parentPath, name }) => readFile(join(parentPath, name)).catch(() => '')),
-  );
-  expect(files.filter((_, index) => contents[index]!.includes(secret)).map(({ name }) => name)).toEqual([
-    'visits.json',
-  ]);
-  expect(ana.output).not.toContain(secret);
 });

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { attachmentLimits } from '../../../src/api/attachments/attachments.ts';
 import type { Params, SharedScope, VisitAccess, VisitLine } from '../../../src/api/contract.ts';
 import type { MemberProcess } from '../support/harness.ts';
 import { VisitorClient, type VisitorOptions } from '../support/visitor-client.ts';
@@ -36,6 +37,16 @@ export function insertion(
 ): Params<'notes.push'> {
   const changes = [at, [0, insert] as [number, string], text.length - at].filter((part) => part !== 0);
   return { note, epoch, version, updates: [{ clientId: 'editor', changes, continues: false }] };
+}
+
+/** Returns the name of the image. */
+export async function addInPieces(visitor: Pick<VisitorClient, 'call'>, image: Buffer): Promise<string> {
+  const { pieceBytes } = attachmentLimits;
+  for (let offset = 0; ; offset += pieceBytes) {
+    const content = image.toString('base64', offset, offset + pieceBytes);
+    const { name } = await visitor.call('images.addPiece', { content, offset, bytes: image.length });
+    if (name !== null) return name;
+  }
 }
 
 export async function isListening(url: string): Promise<boolean> {

@@ -35,7 +35,7 @@ export class MemoryVisitPort implements VisitPort {
   }
 
   readonly listen = async (): Promise<void> => this.#reception.open();
-  readonly close = (): void => this.#reception.close();
+  readonly close = async (): Promise<void> => this.#reception.close();
   readonly disconnect: VisitPort['disconnect'] = (link) => this.#reception.disconnect(link);
   readonly visitorsOf: VisitPort['visitorsOf'] = (link) => this.#reception.visitorsOf(link);
 }

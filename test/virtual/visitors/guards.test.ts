@@ -10,6 +10,7 @@ import type { VisitLink } from '../../../src/member/visitors/links/links-file.ts
 import { SharedNotes } from '../../../src/member/visitors/links/shared-notes.ts';
 import { VisitorEdits } from '../../../src/member/visitors/rights/visitor-edits.ts';
 import { VisitorEvents } from '../../../src/member/visitors/rights/visitor-events.ts';
+import { VisitorPhotos } from '../../../src/member/visitors/rights/visitor-photos.ts';
 import { visitorHandlers } from '../../../src/member/visitors/rights/visitor-rights.ts';
 import { VisitorStatus } from '../../../src/member/visitors/rights/visitor-status.ts';
 import { VisitorView } from '../../../src/member/visitors/rights/visitor-view.ts';
@@ -29,9 +30,23 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
   const shared = new SharedNotes(member.lifecycle, record);
   const scope = scopeOf?.(offer) ?? { type: 'tag', tag: 'work' };
   const times = { createdAtMs: 0, expiresAtMs: Infinity };
-  const link: VisitLink = { secret: '', cluster: 'office', scope, access, ...times, keys: { id: visit } as LinkKeys };
+  const link: VisitLink = {
+    secret: '',
+    cluster: 'office',
+    scope,
+    access,
+    ...times,
+    photos: [],
+    keys: { id: visit } as LinkKeys,
+  };
   const status = new VisitorStatus(() => member.status());
-  const own = { status, edits: new VisitorEdits(), searches: new SerialQueue(), changed: new Emitter<void>() };
+  const own = {
+    status,
+    edits: new VisitorEdits(),
+    photos: new VisitorPhotos(async () => undefined),
+    searches: new SerialQueue(),
+    changed: new Emitter<void>(),
+  };
   const view = new VisitorView(
     { clock: parts.clock, events: member.events, shared, ...own },
     { link, id: 'ab', name: 'Noor' },

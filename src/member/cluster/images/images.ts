@@ -41,8 +41,6 @@ export type ImagesOptions = ImageFetcherOptions &
 
 const reportIntervalMs = 50;
 const linesPerReport = 1_000;
-/** A multiple of three, so that the base64 of the pieces can be joined. */
-const pieceBytes = 192 * 1024;
 
 /** Shares the images and other files of a cluster with its members, outside the log. docs/images.md explains the parts. */
 export class Images {
@@ -121,7 +119,7 @@ export class Images {
     await attachments.load();
     const stored = attachments.get(name);
     if (stored === undefined) throw missingAttachmentError();
-    const size = Math.min(pieceBytes, Math.max(0, stored.bytes - offset));
+    const size = Math.min(attachmentLimits.pieceBytes, Math.max(0, stored.bytes - offset));
     const piece = size === 0 ? new Uint8Array() : await attachments.readRange(name, offset, size);
     if (piece.length < size) throw missingAttachmentError();
     return { content: Buffer.from(piece).toString('base64'), bytes: stored.bytes };

@@ -20,6 +20,8 @@ const savedLink = z.object({
   expiresAtMs: z.number(),
   /** The link was made with release 1aaf3fc: see `EarlierLinks`. */
   isEarlier: z.literal(true).optional(),
+  /** The photos that visitors have added. They count for the budget, and visitors may write their addresses. */
+  photos: z.array(z.object({ name: z.string(), bytes: z.number() })).default(() => []),
 });
 
 const savedVisits = z.object({

@@ -39,7 +39,7 @@ export class SharedNotes {
     return new Set((await this.#texts(link, candidates)).map(({ note }) => note));
   }
 
-  /** Returns the names of the attachments in these notes. `VisitorEdits` ensures that a member has written each of them. */
+  /** Returns the names of the attachments in these notes. `VisitorEdits` ensures that each is from a member, or a photo of the link. */
   async attachmentsAmong(link: VisitLink, candidates?: readonly NoteId[]): Promise<Set<string>> {
     const texts = await this.#texts(link, candidates);
     const { clock, sharing } = this.partsOf(link);

@@ -45,5 +45,9 @@ export function* reviewEdit(
 
 /** Leaves out the types, which a person passes through while deleting an address letter by letter. */
 export function attachmentHashes(text: Text): string[] {
-  return attachmentsIn(text.toString()).map((name) => name.slice(0, name.indexOf('.')));
+  return attachmentsIn(text.toString()).map(hashInName);
+}
+
+export function hashInName(name: string): string {
+  return name.slice(0, name.indexOf('.'));
 }

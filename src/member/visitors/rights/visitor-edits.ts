@@ -11,11 +11,13 @@ import { ApiError } from '../../errors.ts';
 import type { Validated } from '../../server/rpc.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
-import { attachmentHashes, reviewEdit, type EditReview } from './edit-review.ts';
+import type { VisitLink } from '../links/links-file.ts';
+import { attachmentHashes, hashInName, reviewEdit, type EditReview } from './edit-review.ts';
 
 /** A visitor, as far as an edit needs one. */
 export interface EditingVisitor {
   readonly name: string;
+  readonly link: VisitLink;
   readonly parts: ClusterParts;
   readonly openNotes: ReadonlySet<NoteId>;
   readonly hasEnded: boolean;
@@ -59,7 +61,10 @@ export class VisitorEdits {
       const [before, reviewedVersion] = [session.text, session.position().version];
       const rules = {
         tags: [templateTag, ...new Set(sharing.links.forTags().map(({ tag }) => tag))],
-        attachments: this.#cutAttachments.get(session) ?? new Set<string>(),
+        attachments: new Set([
+          ...(this.#cutAttachments.get(session) ?? []),
+          ...visitor.link.photos.map(({ name }) => hashInName(name)),
+        ]),
       };
       const review = await runInSlices(
         clock,

@@ -23,6 +23,7 @@ const visitorRights = {
   search: ofSeveralNotes,
   'notes.push': writers,
   'presence.show': writers,
+  'images.addPiece': writers,
 } satisfies Partial<Record<Method, (link: VisitLink) => boolean>>;
 
 const visitorTopics: ReadonlySet<EventTopic> = new Set(['status', 'notes', 'document', 'presence', 'images', 'files']);
@@ -87,6 +88,7 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       return { version: selection && (view.parts.notes.document(selection.note)?.version ?? null) };
     },
 
+    'images.addPiece': async (piece) => ({ name: await host.photos.addPiece(view, piece) }),
     'images.list': async () => ({ images: await listedAttachments((await view.parts.images.lines()).images) }),
     'files.list': async () => ({ files: await listedAttachments((await view.parts.images.lines()).files) }),
     'files.read': async ({ name, offset = 0 }) => {

@@ -13,6 +13,7 @@ import type { SerialQueue } from '../../shared/serial-queue.ts';
 import type { VisitLink } from '../links/links-file.ts';
 import type { SharedNotes } from '../links/shared-notes.ts';
 import type { VisitorEdits } from './visitor-edits.ts';
+import type { VisitorPhotos } from './visitor-photos.ts';
 import type { VisitorStatus } from './visitor-status.ts';
 
 /** The collaborators that all visitors of a member have in common. */
@@ -22,6 +23,7 @@ export interface VisitorParts {
   readonly shared: SharedNotes;
   readonly status: VisitorStatus;
   readonly edits: VisitorEdits;
+  readonly photos: VisitorPhotos;
   /** Searches side by side would delay the heartbeats. */
   readonly searches: SerialQueue;
   /** A visitor has opened or closed a note. */
@@ -137,6 +139,7 @@ export class VisitorView implements Client {
 
   end(): void {
     this.#hasEnded = true;
+    this.host.photos.forget(this);
     for (const note of this.openNotes) this.close(note);
   }
 

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { LaptopClock } from '../../../system/clock.ts';
 
 /** A whole class may share one address behind a router, and each browser opens up to six connections. */
-const maxConnections = 256;
+export const connectionLimits = { all: 512, ofAddress: 256 } as const;
 /** New connections count like requests. */
 const maxRequestsPerSecond = 1_000;
 const banMs = 5_000;
@@ -35,7 +35,7 @@ export class AddressLimits {
     this.#useOfSocket.set(socket, use);
     use.sockets.add(socket);
     socket.once('close', () => use.sockets.delete(socket));
-    if (!this.allowsRequest(socket) || use.sockets.size > maxConnections) socket.destroy();
+    if (!this.allowsRequest(socket) || use.sockets.size > connectionLimits.ofAddress) socket.destroy();
   }
 
   /** Counts a request. A flood ends all connections of its address. */

@@ -1,14 +1,24 @@
-import type { WebSocket } from 'ws';
 import { visitLimits } from '../../../api/visits/visitor.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
-import { Channel } from '../../../visit/channel.ts';
+import { Channel, type VisitSocket } from '../../../visit/channel.ts';
 
-/** Counts messages of the WebSocket, and pings. The largest call takes 17. */
+/** Counts the messages and pings of a WebSocket, or the requests that stand in for them. The largest call takes 17. */
 const maxPiecesPerSecond = 500;
 /** Browsers answer pings by themselves, even while the page is frozen. */
 const maxSilenceMs = 30_000;
 /** The other side has this time to read why its connection ends. */
 const closingMs = 1_000;
+
+/** The member's end of a WebSocket, or of a connection over plain requests. */
+export interface HostSocket extends VisitSocket {
+  readonly bufferedAmount: number;
+  on(type: 'message' | 'ping' | 'pong', listener: () => void): unknown;
+  ping(): void;
+  /** Stops reading. */
+  pause(): void;
+  /** Ends the connection without a last message. */
+  terminate(): void;
+}
 
 /** A connection, as the reception and a visitor use it. */
 export interface VisitorSocket extends Pick<GuardedSocket, 'send' | 'checkAlive'> {
@@ -18,17 +28,17 @@ export interface VisitorSocket extends Pick<GuardedSocket, 'send' | 'checkAlive'
 /** The channel of one connection, with the limits that hold before and after its handshake. */
 export class GuardedSocket {
   readonly channel: Channel;
-  readonly #socket: WebSocket;
+  readonly #socket: HostSocket;
   readonly #clock: LaptopClock;
   #heardAtMs: number;
   #second = { beganAtMs: 0, pieces: 0 };
 
-  constructor(socket: WebSocket, clock: LaptopClock) {
+  constructor(socket: HostSocket, clock: LaptopClock) {
     this.#socket = socket;
     this.#clock = clock;
     this.#heardAtMs = clock.awakeMs();
     this.channel = new Channel(socket, 'host');
-    for (const event of ['message', 'ping', 'pong']) socket.on(event, () => this.#heard());
+    for (const event of ['message', 'ping', 'pong'] as const) socket.on(event, () => this.#heard());
     void this.channel.ended.then(() => clock.after(closingMs, () => socket.terminate()).unref());
   }
 

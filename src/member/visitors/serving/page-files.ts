@@ -42,6 +42,17 @@ const pageCaching = 'max-age=604800';
 /** The name of an asset contains the hash of its content. */
 const assetCaching = 'max-age=31536000, immutable';
 
+/**
+ * Answers the request for a script of another release. It comes from a page in the browser's cache, which would stay empty or without its
+ * formulas for a week. A running page of this release reloads by itself, when that costs no text (`page-updates.ts`).
+ */
+const reloadScript = `if (!('updatesItself' in document.documentElement.dataset) && !(Date.now() - sessionStorage.reloadedAtMs < 10000)) {
+  sessionStorage.reloadedAtMs = Date.now();
+  location.reload();
+}
+throw new Error('This script belongs to another release of Raftpad.');
+`;
+
 export class PageFiles {
   readonly #root: string;
   readonly #assetNames = new Map<PageName, Promise<string[]>>();
@@ -71,6 +82,11 @@ export class PageFiles {
 
   async #asset({ page, file, acceptsGzip }: PageRequest): Promise<PageAnswer | null> {
     const name = (await this.#assetsOf(page)).find((each) => `assets/${each}` === file);
+    if (name === undefined && /^assets\/[\w.-]+\.js$/.test(file))
+      return {
+        headers: { 'Content-Type': mediaTypes['.js'], 'Cache-Control': 'no-store' },
+        body: Buffer.from(reloadScript),
+      };
     const type = name === undefined ? undefined : mediaTypes[extname(name)];
     const loaded = name === undefined || type === undefined ? null : await this.#load(join(page, 'assets', name));
     if (loaded === null) return null;
@@ -122,6 +138,6 @@ function visitorPolicy(host: string, nonce: string): string {
     "img-src 'self' blob: data:",
     "worker-src 'self'",
     // A policy cannot name an IPv6 address.
-    `connect-src ${host.startsWith('[') ? "'self'" : `ws://${host}`}`,
+    host.startsWith('[') ? "connect-src 'self'" : `connect-src 'self' ws://${host}`,
   ].join('; ');
 }

@@ -12,6 +12,7 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { VisitLink } from '../links/links-file.ts';
 import type { SharedNotes } from '../links/shared-notes.ts';
 import { VisitorEdits } from '../rights/visitor-edits.ts';
+import { VisitorPhotos } from '../rights/visitor-photos.ts';
 import { VisitorStatus } from '../rights/visitor-status.ts';
 import type { VisitorSocket } from './guarded-socket.ts';
 import { Turns } from './turns.ts';
@@ -24,6 +25,8 @@ export interface ReceptionOptions {
   readonly status: () => MemberStatus;
   /** Returns the links that are valid now. */
   readonly links: () => readonly VisitLink[];
+  /** Persists the photos of the links. Rejects with ApiError. */
+  readonly saveLinks: () => Promise<void>;
 }
 
 /** A phone needs a few seconds for the handshake, because its cryptography runs in JavaScript. */
@@ -59,6 +62,7 @@ export class Reception {
       changed: this.changed,
       status: new VisitorStatus(options.status),
       edits: new VisitorEdits(),
+      photos: new VisitorPhotos(options.saveLinks),
       searches: new SerialQueue(),
       ownTurn: () => turns.next(),
     };

@@ -9,12 +9,12 @@ import { channelPath, maxPieceBytes } from '../../../visit/channel.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import type { Emitter } from '../../shared/emitter.ts';
 import type { VisitLink } from '../links/links-file.ts';
-import { AddressLimits } from './address-limits.ts';
-import { GuardedSocket } from './guarded-socket.ts';
+import { AddressLimits, connectionLimits } from './address-limits.ts';
+import { GuardedSocket, type HostSocket } from './guarded-socket.ts';
 import { PageFiles } from './page-files.ts';
+import { PolledSockets } from './polled-sockets.ts';
 import { Reception, type ReceptionOptions } from './reception.ts';
 
-const maxConnections = 512;
 const requestTimeoutMs = 10_000;
 /** A connection that neither sends nor reads ends after this time. */
 const idleTimeoutMs = 30_000;
@@ -28,7 +28,7 @@ const fixedHeaders = {
 /** The port, as the links need it. */
 export type VisitPort = Pick<VisitServer, keyof VisitServer>;
 
-/** The port for browsers. It serves the pages to everyone, and passes WebSockets on to the `Reception`. */
+/** The port for browsers. It serves the pages to everyone, and passes connections on to the `Reception`. */
 export class VisitServer {
   /** A visitor has come, gone, or opened another note. */
   readonly changed: Emitter<void>;
@@ -36,6 +36,8 @@ export class VisitServer {
   readonly #links: ReceptionOptions['links'];
   readonly #reception: Reception;
   readonly #pages = new PageFiles(__dirname);
+  readonly #polled = new PolledSockets((socket, linkId) => this.#admit(socket, linkId));
+  #isClosing = false;
   readonly #http = createServer({
     requestTimeout: requestTimeoutMs,
     headersTimeout: requestTimeoutMs,
@@ -57,12 +59,13 @@ export class VisitServer {
     this.#links = options.links;
     this.#reception = new Reception(options);
     this.changed = this.#reception.changed;
-    this.#http.maxConnections = maxConnections;
+    this.#http.maxConnections = connectionLimits.all;
     this.#http.timeout = idleTimeoutMs;
     const limits = new AddressLimits(options.clock);
     this.#http.on('connection', (socket) => limits.connected(socket));
     this.#http.on('request', (request, response) => {
-      if (limits.allowsRequest(request.socket)) void this.#serve(request, response);
+      if (this.#polled.isOfOpenSocket(request) || limits.allowsRequest(request.socket))
+        void this.#serve(request, response);
     });
     this.#http.on('upgrade', (request, socket, head) => this.#upgrade(request, socket, head));
   }
@@ -95,9 +98,11 @@ export class VisitServer {
     );
   }
 
-  /** The port is closed at once. Connections get a moment for their last message. */
-  close(): void {
+  /** Connections get a moment for their last message. Those over plain requests need the port for that. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
     this.#reception.close();
+    await this.#polled.ended();
     this.#http.close();
     this.#http.closeAllConnections();
   }
@@ -110,7 +115,8 @@ export class VisitServer {
     return this.#reception.visitorsOf(link);
   }
 
-  async #serve({ method, url = '', headers }: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { method, url = '', headers } = request;
     const refuse = (status: number, text: string): void => {
       response.writeHead(status, {
         ...fixedHeaders,
@@ -122,7 +128,12 @@ export class VisitServer {
     };
     const { host = '' } = headers;
     if (!isAddress(host)) return refuse(403, 'Use the address in the link, not a name.');
-    if (method !== 'GET' && method !== 'HEAD') return refuse(405, 'The only methods are GET and HEAD.');
+    if (method === 'POST' && url.startsWith(channelPath)) {
+      if (!isFromOwnPage(request)) return refuse(403, 'Only the page of this address can connect.');
+      response.setHeaders(new Map(Object.entries({ ...fixedHeaders, 'Content-Type': 'application/octet-stream' })));
+      return this.#polled.serve(request, response);
+    }
+    if (method !== 'GET' && method !== 'HEAD') return refuse(405, 'The only methods for pages are GET and HEAD.');
     const [path = ''] = url.split('?', 1);
     const isLab = path === '/lab' || path.startsWith('/lab/');
     if (!this.#links().some(({ scope }) => (scope.type === 'lab') === isLab)) return refuse(404, nothingShared);
@@ -141,25 +152,33 @@ export class VisitServer {
   }
 
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-    const { url = '', headers } = request;
-    const { host = '', origin } = headers;
+    const { url = '' } = request;
     const refuse = (status: number): void => {
       socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\nConnection: close\r\n\r\n`, () =>
         socket.destroy(),
       );
     };
     socket.on('error', () => socket.destroy());
-    // Browsers let every web page open a WebSocket to any address, but they name the page.
-    if (!isAddress(host) || origin !== `http://${host}`) return refuse(403);
+    if (!isFromOwnPage(request)) return refuse(403);
     if (!url.startsWith(channelPath)) return refuse(404);
-    this.#webSockets.handleUpgrade(request, socket, head, (webSocket) => {
-      void this.#reception.admit(new GuardedSocket(webSocket, this.#clock), url.slice(channelPath.length));
-    });
+    this.#webSockets.handleUpgrade(request, socket, head, (webSocket) =>
+      this.#admit(webSocket, url.slice(channelPath.length)),
+    );
+  }
+
+  #admit(socket: HostSocket, linkId: string): void {
+    if (this.#isClosing) socket.terminate();
+    else void this.#reception.admit(new GuardedSocket(socket, this.#clock), linkId);
   }
 }
 
 const nothingShared =
   'Nothing is shared at this address. Ask for a new link.\n此地址没有分享任何内容。请索取新的链接。';
+
+/** Browsers let every web page open a WebSocket to any address, or send it a POST, but they name the page. */
+function isFromOwnPage({ headers: { host = '', origin } }: IncomingMessage): boolean {
+  return isAddress(host) && origin === `http://${host}`;
+}
 
 /** A web page can point its own domain at this laptop (DNS rebinding). The browser then sends that domain as the host. */
 function isAddress(host: string): boolean {

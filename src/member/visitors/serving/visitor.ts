@@ -1,4 +1,4 @@
-import type { RpcResponse, VisitorLine } from '../../../api/contract.ts';
+import type { ErrorCode, RpcResponse, VisitorLine } from '../../../api/contract.ts';
 import { visitHeartbeatMs, visitLimits, type VisitorWelcome } from '../../../api/visits/visitor.ts';
 import { delay } from '../../../system/clock.ts';
 import type { ChannelEnd, ChannelMessage, VisitorBatch } from '../../../visit/channel.ts';
@@ -149,10 +149,18 @@ function hasFewValues(json: unknown): boolean {
   return true;
 }
 
-/** The message of a failure may name paths and laptops. Only those about the request itself stay. */
+/** The messages of these failures are about the request itself. Others may name paths and laptops. */
+const toldFailures: readonly ErrorCode[] = [
+  'invalid-request',
+  'not-for-visitors',
+  'not-an-image',
+  'image-too-large',
+  'photos-full',
+];
+
 function withoutDetails(response: RpcResponse): RpcResponse {
   if (!('error' in response)) return response;
   const { code } = response.error.data;
-  if (code === 'invalid-request' || code === 'not-for-visitors') return response;
+  if (toldFailures.includes(code)) return response;
   return { ...response, error: { ...response.error, message: `The call failed: ${code}.` } };
 }

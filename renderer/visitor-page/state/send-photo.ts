@@ -1,0 +1,42 @@
+import { attachmentLimits } from '../../../src/api/attachments/attachments.ts';
+import { failureCode } from '../../client/failure.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+import { toBase64 } from './link-storage.ts';
+
+/** A phone ends the connection while its camera is open, and needs a moment for the next one. */
+const reconnectingMs = 20_000;
+const attempts = 3;
+
+/** Hands a photo to the host, and returns its name. Begins again after a lost connection. Throws MemberError. */
+export async function sendPhoto(connection: MemberConnection, photo: Uint8Array): Promise<string> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await sendPieces(connection, photo);
+    } catch (error) {
+      const mayRetry = failureCode(error) === 'disconnected' && attempt < attempts;
+      if (!mayRetry || !(await isConnectedSoon(connection))) throw error;
+    }
+  }
+}
+
+/** One piece at a time, so that typed letters pass between them. */
+async function sendPieces(connection: MemberConnection, photo: Uint8Array): Promise<string> {
+  const { pieceBytes } = attachmentLimits;
+  for (let offset = 0; ; offset += pieceBytes) {
+    const content = toBase64(photo.subarray(offset, offset + pieceBytes));
+    const { name } = await connection.call('images.addPiece', { content, offset, bytes: photo.length });
+    if (name !== null) return name;
+  }
+}
+
+function isConnectedSoon(connection: MemberConnection): Promise<boolean> {
+  return new Promise((resolve) => {
+    const end = (isConnected: boolean): void => {
+      clearTimeout(timer);
+      stopListening();
+      resolve(isConnected);
+    };
+    const timer = setTimeout(() => end(false), reconnectingMs);
+    const stopListening = connection.onConnected(() => end(true));
+  });
+}

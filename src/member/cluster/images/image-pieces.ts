@@ -1,0 +1,53 @@
+import { attachmentLimits } from '../../../api/attachments/attachments.ts';
+import type { Params } from '../../../api/contract.ts';
+import { ApiError } from '../../errors.ts';
+import { imageTooLargeError } from './identify-image.ts';
+
+export type ImagePiece = Params<'images.addPiece'>;
+
+interface PartialImage {
+  readonly bytes: number;
+  readonly pieces: Buffer[];
+  received: number;
+}
+
+/** The memory for the unfinished images of all clients together. A class can send a photo of 4 MB from each phone at once. */
+const maxHeldBytes = 160 * 1024 * 1024;
+/** Each piece counts with at least this size, so that tiny ones cannot fill the memory. */
+const leastPieceBytes = 1024;
+
+/** Joins the pieces of `images.addPiece`. Each client has one image at a time. */
+export class ImagePieces {
+  readonly #images = new Map<object, PartialImage>();
+
+  /** Returns the image with its last piece, and null before. Throws ApiError, and then forgets the earlier pieces. */
+  add(client: object, { content, offset, bytes }: ImagePiece): Uint8Array | null {
+    const image = offset === 0 ? { bytes, pieces: [], received: 0 } : this.#images.get(client);
+    const piece = Buffer.from(content, 'base64');
+    this.forget(client);
+    if (bytes > attachmentLimits.photoBytes) throw imageTooLargeError();
+    if (image?.bytes !== bytes || image.received !== offset || offset + piece.length > bytes) throw wrongPieceError();
+    image.pieces.push(piece);
+    image.received += piece.length;
+    if (image.received === bytes) return Buffer.concat(image.pieces);
+    if ([image, ...this.#images.values()].reduce((sum, each) => sum + heldBytes(each), 0) > maxHeldBytes)
+      throw new ApiError('busy', 'Too many images arrive at once. Nothing was added. Try again in a moment.');
+    this.#images.set(client, image);
+    return null;
+  }
+
+  /** Call this when the client leaves. */
+  forget(client: object): void {
+    this.#images.delete(client);
+  }
+}
+
+function heldBytes({ received, pieces }: PartialImage): number {
+  return Math.max(received, pieces.length * leastPieceBytes);
+}
+
+const wrongPieceError = (): ApiError =>
+  new ApiError(
+    'invalid-request',
+    'This piece does not continue the image. Nothing was added. Begin again at offset 0.',
+  );

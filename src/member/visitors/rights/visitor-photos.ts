@@ -1,0 +1,58 @@
+import { visitLimits } from '../../../api/visits/visitor.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { ImagePieces, type ImagePiece } from '../../cluster/images/image-pieces.ts';
+import { ApiError } from '../../errors.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import type { VisitLink } from '../links/links-file.ts';
+
+/** A visitor, as far as a photo needs one. */
+interface SendingVisitor {
+  readonly link: VisitLink;
+  readonly parts: Pick<ClusterParts, 'images'>;
+}
+
+/** Takes the photos of all visitors, within the budget of each link. */
+export class VisitorPhotos {
+  readonly #saveLinks: () => Promise<void>;
+  readonly #pieces = new ImagePieces();
+  /** Two photos that arrive together must not both get the last bytes of a budget. */
+  readonly #queue = new SerialQueue();
+
+  constructor(saveLinks: () => Promise<void>) {
+    this.#saveLinks = saveLinks;
+  }
+
+  /** Returns the name of the photo with its last piece, and null before. Throws ApiError. */
+  async addPiece(visitor: SendingVisitor, piece: ImagePiece): Promise<string | null> {
+    const content = this.#pieces.add(visitor, piece);
+    try {
+      requireBudget(visitor.link, piece.bytes);
+    } catch (error) {
+      this.forget(visitor);
+      throw error;
+    }
+    return content && (await this.#queue.run(() => this.#store(visitor, content)));
+  }
+
+  /** Call this when the visitor leaves. */
+  forget(visitor: SendingVisitor): void {
+    this.#pieces.forget(visitor);
+  }
+
+  async #store({ link, parts }: SendingVisitor, content: Uint8Array): Promise<string> {
+    requireBudget(link, content.length);
+    const { name, bytes } = await parts.images.addImage(content);
+    if (!link.photos.some((photo) => photo.name === name)) link.photos.push({ name, bytes });
+    await this.#saveLinks();
+    return name;
+  }
+}
+
+function requireBudget({ photos }: VisitLink, bytes: number): void {
+  const usedBytes = photos.reduce((sum, photo) => sum + photo.bytes, 0);
+  if (usedBytes + bytes <= visitLimits.photoBytes && photos.length < visitLimits.photos) return;
+  throw new ApiError(
+    'photos-full',
+    'This link has no space for the photo. Nothing was added. Ask the host for a new link.',
+  );
+}

@@ -1,0 +1,95 @@
+import { setImmediate as nextRealTurn } from 'node:timers/promises';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { attachmentLimits } from '../../../src/api/attachments/attachments.ts';
+import { visitLimits } from '../../../src/api/visits/visitor.ts';
+import { identifyImage } from '../../../src/member/cluster/images/identify-image.ts';
+import { ImagePieces } from '../../../src/member/cluster/images/image-pieces.ts';
+import { png } from '../../member/support/images.ts';
+import { addInPieces } from '../../member/visitors/support.ts';
+import type { VirtualTime } from '../support/virtual-time.ts';
+import { sharedWork } from './scene.ts';
+import { Writer } from './writer.ts';
+
+beforeAll(async () => void (await identifyImage(png().content)));
+
+/** Like `time.finish`. The member imports its reader of images when it needs it, and that takes turns of the real event loop. */
+async function withRealTurns<Result>(time: VirtualTime, work: Promise<Result>): Promise<Result> {
+  const settled = Promise.allSettled([work]).then(() => true);
+  while (!(await Promise.race([settled, nextRealTurn(false)]))) await time.pass(10);
+  return work;
+}
+
+async function writingVisit() {
+  const scene = await sharedWork('write');
+  const { time, ana, visit } = scene;
+  const noor = new Writer(ana, visit, 'Noor');
+  await time.finish(noor.connect());
+  return { ...scene, noor, add: (content: Buffer, by = noor) => withRealTurns(time, addInPieces(by, content)) };
+}
+
+function limitTo(limits: Partial<Record<'photoBytes' | 'photos', number>>): void {
+  const before = { ...visitLimits };
+  Object.assign(visitLimits, limits);
+  onTestFinished(() => void Object.assign(visitLimits, before));
+}
+
+describe('a photo of a visitor', () => {
+  it('is refused with a sentence if it only claims to be one, or is too large', async () => {
+    const { time, ana, noor, add, call } = await writingVisit();
+    for (const claim of ['', '<svg onload="alert(1)"/>', 'MZ photo.jpg'])
+      await expect(add(Buffer.from(claim))).rejects.toMatchObject({ code: 'not-an-image' });
+    expect(noor.hasSeen('The file is not a PNG, JPEG, GIF or WebP image')).toBe(true);
+    const huge = noor.call('images.addPiece', { content: 'AAAA', offset: 0, bytes: attachmentLimits.photoBytes + 1 });
+    await expect(time.finish(huge)).rejects.toMatchObject({ code: 'image-too-large' });
+    expect(await call(ana, 'files.space', {})).toMatchObject({ count: 0 });
+  });
+
+  it('counts for the budget of its link, and may be written into a note, also after a restart', async () => {
+    limitTo({ photoBytes: 2_500 });
+    const { time, ana, offer, noor, add, call, restart } = await writingVisit();
+    const [first, second] = [png(4, 3, 1_500), png(4, 3, 1_500)];
+    await add(first.content);
+    await restart(ana);
+    await time.finish(noor.connect());
+    await expect(add(second.content)).rejects.toMatchObject({ code: 'photos-full' });
+    expect(await time.finish(noor.write(offer, 'Tents', first.markdown))).toBeNull();
+
+    const eva = new Writer(ana, (await call(ana, 'visits.create', { scope: { type: 'all' }, access: 'write' })).visit);
+    await time.finish(eva.connect());
+    expect(await add(second.content, eva)).toBe(second.name);
+  });
+
+  it('does not share the last place of a link with one that arrives at the same time', async () => {
+    limitTo({ photos: 1 });
+    const { time, mia, noor } = await writingVisit();
+    const results = await withRealTurns(
+      time,
+      Promise.allSettled([mia, noor].map((each) => addInPieces(each, png().content))),
+    );
+    expect(results.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
+  });
+});
+
+describe('the pieces of an image', () => {
+  const piece = (offset: number, bytes = 6) => ({ content: 'AQID', offset, bytes });
+
+  it.each([
+    ['a gap', piece(4)],
+    ['another size', piece(3, 7)],
+    ['too many bytes', piece(0, 2)],
+  ])('are forgotten after %s', (_, wrong) => {
+    const [pieces, client] = [new ImagePieces(), {}];
+    pieces.add(client, piece(0));
+    expect(() => pieces.add(client, wrong)).toThrow('does not continue');
+    expect(() => pieces.add(client, piece(3))).toThrow('does not continue');
+  });
+
+  it('cannot fill the memory, and make room when their client leaves', () => {
+    const [pieces, first, second] = [new ImagePieces(), {}, {}];
+    for (let count = 0; count < 160 * 1024; count += 1) pieces.add(first, piece(3 * count, 1e6));
+    expect(() => pieces.add(second, piece(0))).toThrow('Too many images');
+    pieces.forget(first);
+    pieces.add(second, piece(0));
+    expect(pieces.add(second, piece(3))).toEqual(Buffer.of(1, 2, 3, 1, 2, 3));
+  });
+});
