@@ -410,7 +410,9 @@ export class NoteSession {
     const changes = composed(missed.flatMap((edit) => this.#rebaseOver(edit, null) ?? []));
     this.#waiting.settledUpTo(state.lastSequence(this.note, this.editor));
     if (positions.closeness !== 'same-place') this.#waiting.guardEdits();
-    return this.show(changes === null ? null : { changes, continues: false });
+    if (changes === null) return this.show(null);
+    this.#turns.otherTyped(changes, this.typingAt);
+    return this.show({ changes, continues: false });
   }
 
   /** True if the waiting edits are from a break, and must be checked against the edits from other laptops' breaks. */

@@ -3,7 +3,7 @@ import { longestWord } from '../text/disturbance.ts';
 
 /** A correction by a colleague must not count, so it takes several turns. */
 const turns = 3;
-const withinMs = 10_000;
+const withinMs = 30_000;
 
 /** Notices people who type at one place in turn. Their letters are merged one by one, and a break does not change that. */
 export class TurnTaking {

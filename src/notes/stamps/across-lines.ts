@@ -2,7 +2,8 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import type { Splice } from '../text/splices.ts';
-import { longestComparedLine, splicesOfWords } from './difference.ts';
+import { longestComparedLine, splicesOfWords, withinLine, type WordComparison } from './difference.ts';
+import { equalEnds, equalKeys, type Pairing } from './pair-lines.ts';
 
 /** Neighbouring changed lines. `from` and `to` are in the old text, `newFrom` and `newTo` in the new one. */
 interface ChangedPassage {
@@ -13,8 +14,11 @@ interface ChangedPassage {
   readonly splices: Splice[];
 }
 
-/** Like the words of a line, with each line break as one more word. */
-const wordOrBreak = / +|\n|[^ \n\u2e80-\u{10ffff}]+|[^ ]/gu;
+/** Each line break is one more word. Phrases are paired first, because a new sentence has many of the old words too. */
+const withinPassage: WordComparison = {
+  word: /[ \n]|[^ \n\u2e80-\u{10ffff}]+|[^ ]/gu,
+  pairings: [equalEnds, equalPhrases(12), equalEnds, equalPhrases(5), ...withinLine.pairings],
+};
 
 /**
  * Improves a change that was found line by line. If Enter has split `We go. We stay.`, such a change deletes `We stay.` and inserts it
@@ -25,11 +29,18 @@ export function acrossLines(byLine: ChangeSet, before: Text): ChangeSet {
   const splices = passagesOf(byLine, before, after).flatMap(({ from, to, newFrom, newTo, splices }) => {
     const deleted = deletedLength(splices);
     if (deleted === 0 || to - from + newTo - newFrom > longestComparedLine) return splices;
-    const byWord = splicesOfWords(before.sliceString(from, to), after.sliceString(newFrom, newTo), from, wordOrBreak);
+    const byWord = splicesOfWords(before.sliceString(from, to), after.sliceString(newFrom, newTo), from, withinPassage);
     // Different lines share a few words by chance. A cursor must not follow these into another line.
     return 2 * deletedLength(byWord) <= deleted ? byWord : splices;
   });
   return ChangeSet.of(splices, before.length, '\n');
+}
+
+/** Pairs the first words of equal phrases. `length` counts words and spaces. */
+function equalPhrases(length: number): Pairing<string> {
+  const phrasesOf = (words: readonly string[]): (string | null)[] =>
+    words.map((_, i) => (i + length > words.length ? null : words.slice(i, i + length).join('\0')));
+  return (before, after) => equalKeys(phrasesOf(before), phrasesOf(after));
 }
 
 function passagesOf(changes: ChangeSet, before: Text, after: Text): ChangedPassage[] {

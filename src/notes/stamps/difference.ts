@@ -86,20 +86,25 @@ const commentMark = /(\{>>#\w{6}<<\}\{==|\{==|==\}|\{>>[^{}]*<<\})/;
 /** Above this length, only the common start and end of a line stay. */
 export const longestComparedLine = 20_000;
 
-const wordPairings: readonly Pairing<string>[] = [
-  equalEnds,
-  (before, after) => equalKeys(before.map(unlessBlank), after.map(unlessBlank)),
-  equalEnds,
-];
+/** Says how a text is divided into words, and how these are paired. */
+export interface WordComparison {
+  readonly word: RegExp;
+  readonly pairings: readonly Pairing<string>[];
+}
+
+export const withinLine: WordComparison = {
+  word: wordPattern,
+  pairings: [equalEnds, (before, after) => equalKeys(before.map(unlessBlank), after.map(unlessBlank)), equalEnds],
+};
 
 /** Replaces only the changed words of a line that starts at `at`, so that a cursor between two changes stays. */
-export function splicesOfWords(old: string, text: string, at: number, word = wordPattern): Splice[] {
+export function splicesOfWords(old: string, text: string, at: number, { word, pairings } = withinLine): Splice[] {
   const hasComments = commentMark.test(old) || commentMark.test(text);
   if (!hasComments && old.length + text.length > longestComparedLine) return [withoutSharedEnds(old, text, at)];
   const [before, after] = [wordsOf(old, word), wordsOf(text, word)];
   const splices: Splice[] = [];
   let [nextOld, next, from] = [0, 0, at];
-  for (const [i, j] of [...pairInTurn(before, after, wordPairings), [before.length, after.length] as const]) {
+  for (const [i, j] of [...pairInTurn(before, after, pairings), [before.length, after.length] as const]) {
     const [deleted, insert] = [before.slice(nextOld, i).join(''), after.slice(next, j).join('')];
     const [shorter, longer] = deleted.length < insert.length ? [deleted, insert] : [insert, deleted];
     const to = from + deleted.length;

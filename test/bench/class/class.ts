@@ -6,10 +6,11 @@ import { compared, median, prefixed, type Figures } from '../figures.ts';
 import type { BenchOptions, Report } from '../types.ts';
 import { sleep } from '../usage.ts';
 import { Classroom } from './classroom.ts';
+import { freezeLeader } from './frozen-leader.ts';
 import { probeLink } from './link-probe.ts';
 import { Typists } from './typists.ts';
 
-export const classParts = ['idle', 'typing', 'watching', 'mdns', 'failover', 'wifi'];
+export const classParts = ['idle', 'typing', 'watching', 'mdns', 'freeze', 'failover', 'wifi'];
 
 const wifi = { delayMs: 20, jitterMs: 10, lossPercent: 2 };
 /** The time for the work that follows the last join, such as raising the feature level. */
@@ -73,6 +74,7 @@ async function onCable(
       ...(parts.includes('idle') ? prefixed('idle', await idle(room, seconds ?? 30)) : {}),
       ...(parts.includes('typing') ? prefixed('typing', await typing(room, typists, seconds ?? 30)) : {}),
       ...(parts.includes('watching') ? prefixed('watching', await watching(room, seconds ?? 30)) : {}),
+      ...(parts.includes('freeze') ? prefixed('freeze', await freeze(room)) : {}),
     };
   };
   const [worked, counted] = await Promise.all([work(), counter === null ? {} : mdns(counter, seconds ?? 60)]);
@@ -143,6 +145,13 @@ async function mdns(counter: UdpCounter, laterSeconds: number): Promise<Figures>
     'later.perSecond': (packets - first.packets) / laterSeconds,
     fragments,
     largestBytes,
+  };
+}
+
+async function freeze({ members }: Classroom): Promise<Figures> {
+  return {
+    ...prefixed('ownLines', await freezeLeader(members, 'own-lines')),
+    ...prefixed('onePlace', await freezeLeader(members, 'one-place')),
   };
 }
 

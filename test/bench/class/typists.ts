@@ -9,7 +9,7 @@ const lettersPerSecond = 5;
 const lineLength = 60;
 
 /** Chinese has so many letters that a lost one and a repeated one cannot cancel each other out. */
-const letterAt = (index: number): string => String.fromCharCode(0x4e00 + (index % 20_000));
+export const letterAt = (index: number): string => String.fromCharCode(0x4e00 + (index % 20_000));
 
 /** Ten people who type at the start of one note. */
 export class Typists {
@@ -89,7 +89,7 @@ export class Typists {
 }
 
 /** Counts the letters of `wanted` for which `present` has none left. */
-function countMissing(wanted: Iterable<string>, present: Iterable<string>): number {
+export function countMissing(wanted: Iterable<string>, present: Iterable<string>): number {
   const counts = new Map<string, number>();
   for (const letter of wanted) counts.set(letter, (counts.get(letter) ?? 0) + 1);
   for (const letter of present) counts.set(letter, (counts.get(letter) ?? 0) - 1);

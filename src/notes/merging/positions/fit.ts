@@ -29,6 +29,7 @@ const sentenceEnd = /[.!?;]\s|[。！？；]./;
 /** A tick or a value belongs to all words of its task or row. */
 const taskOrRow = /^\s*(?:\||(?:[-*+]|\d+[.)]) \[.?\])/;
 const markdownMark = /[*_~`=[\]{}|$]/;
+const letters = /^\p{L}+$/u;
 const longestSlip = 2;
 
 export function fitByPosition(base: Text, theirs: ChangeSet, own: Edit, closeness: Closeness): boolean {
@@ -84,7 +85,7 @@ function addsPlainWords({ from, to, insert }: Splice, base: Text): boolean {
   const { start, end } = sharedEnds(old, insert);
   const removed = old.slice(start, old.length - end);
   const letterBefore = base.sliceString(Math.max(line.from, from + start - 1), from + start);
-  return removed === '' || (removed.length <= longestSlip && /^\p{L}{2,}$/u.test(letterBefore + removed));
+  return removed === '' || (removed.length <= longestSlip && letters.test(letterBefore) && letters.test(removed));
 }
 
 /** Returns the spots in lines that both sides changed, and those at which Enter has split a line. */
