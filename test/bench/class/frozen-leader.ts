@@ -47,7 +47,9 @@ export async function freezeLeader(members: readonly MemberProcess[], seating: S
   const backAtMs = performance.now();
   await Promise.all([typing, thawed]);
 
-  const waitsMs = (await Promise.all(commits)).map(({ askedAtMs, doneAtMs }) => doneAtMs - Math.max(askedAtMs, backAtMs));
+  const waitsMs = (await Promise.all(commits)).map(
+    ({ askedAtMs, doneAtMs }) => doneAtMs - Math.max(askedAtMs, backAtMs),
+  );
   const { text } = await watcher.call('notes.read', read);
   const wanted = seating === 'own-lines' ? textOf(typed) : typed.join('') + textOf(typed.map(() => ''));
   return {
@@ -61,8 +63,14 @@ export async function freezeLeader(members: readonly MemberProcess[], seating: S
 }
 
 /** Types at the end of the line that begins with `lineStart`, or else at the start of the note. */
-async function typeLetter(member: MemberProcess, note: string, insert: string, lineStart: string | null): Promise<void> {
-  if (lineStart === null) return void (await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }] }));
+async function typeLetter(
+  member: MemberProcess,
+  note: string,
+  insert: string,
+  lineStart: string | null,
+): Promise<void> {
+  if (lineStart === null)
+    return void (await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }] }));
   const { text, textHash } = await member.call('notes.read', { note, local: true });
   const at = text.indexOf(';', text.indexOf(lineStart));
   try {

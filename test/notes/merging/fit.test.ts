@@ -12,7 +12,8 @@ function neededCloseness(base: string, theirs: Change, own: Change): Closeness |
     return ChangeSet.of({ from, to: from + old.length, insert }, base.length, '\n');
   };
   const edit = { changes: changesOf(own), continues: false };
-  const fits = (closeness: Closeness): boolean => fitByPosition(Text.of(base.split('\n')), changesOf(theirs), edit, closeness);
+  const fits = (closeness: Closeness): boolean =>
+    fitByPosition(Text.of(base.split('\n')), changesOf(theirs), edit, closeness);
   return (['apart', 'same-note', 'same-place'] as const).find(fits) ?? 'never';
 }
 

@@ -40,7 +40,10 @@ it.each(seeds(1))('gives the text of the change by line (seed %i)', (seed) => {
     Array.from({ length: random.below(count) }, () => random.pick(['a', 'to', ' ', ' ', '\n', '水', '😀'])).join('');
   for (let run = 0; run < 2_000; run++) {
     const parts = [words(12), words(12), words(12)];
-    const [before, after] = [textOf(parts.join('')), textOf(parts.map((part) => (random.chance(0.8) ? part : '') + words(5)).join(''))];
+    const [before, after] = [
+      textOf(parts.join('')),
+      textOf(parts.map((part) => (random.chance(0.8) ? part : '') + words(5)).join('')),
+    ];
     const changes = acrossLines(changeBetweenTexts(before, after), before);
     expect(changes.apply(before).toString()).toBe(after.toString());
   }

@@ -54,8 +54,11 @@ export async function playStall({ cut: name, breakMs, language: languageName, se
   const office = await Office.open({ laptops: cut.laptops, seed });
   const { time } = office;
   try {
-    const noteWith = (sentences: readonly string[]): string => `Trip\n\n${sentences.join(space)}\n\nEnd\n`;
-    const note = await office.createNote(noteWith(paragraph));
+    const noteWith = (added: readonly string[]): string => {
+      const ending = (typed = ''): string => (typed.includes('\n') ? typed : typed + space);
+      return `Trip\n\n${paragraph.map((sentence, i) => sentence + ending(added[i])).join('')}\n\nEnd\n`;
+    };
+    const note = await office.createNote(noteWith([]));
     const laptops = [...office.laptops].sort((a, b) => Number(leads(b)) - Number(leads(a)));
     const typists: ProseTypist[] = [];
     for (const [i, number] of cut.typists.entries()) {
@@ -83,7 +86,7 @@ export async function playStall({ cut: name, breakMs, language: languageName, se
     await typeUntil(backAtMs + typingOnMs);
 
     const { text } = (await office.gather())[0]!;
-    const wanted = noteWith(paragraph.map((sentence, i) => sentence + (typists[i]?.typed ?? '')));
+    const wanted = noteWith(typists.map(({ typed }) => typed));
     const isMarked = /^> /m.test(text) || office.doubtsIn(note).length > 0;
     return { text, wanted, isMarked, unseenMs };
   } finally {

@@ -52,8 +52,10 @@ export class ProseTypist {
   }
 
   #press(key: string): void {
+    const { cursor, text } = this.window;
     if (key === '\b') this.window.backspace();
-    else this.window.type(key);
+    // As in the editor, Enter takes the space behind the cursor.
+    else this.window.replace({ from: cursor, to: cursor + Number(key === '\n' && text[cursor] === ' '), insert: key });
     this.typed = key === '\b' ? this.typed.slice(0, -1) : this.typed + key;
   }
 

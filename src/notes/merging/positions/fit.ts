@@ -83,7 +83,8 @@ function addsPlainWords({ from, to, insert }: Splice, base: Text): boolean {
   if (taskOrRow.test(line.text) || markdownMark.test(insert)) return false;
   const old = base.sliceString(from, to);
   const { start, end } = sharedEnds(old, insert);
-  const removed = old.slice(start, old.length - end);
+  // Enter takes the space behind the cursor.
+  const removed = old.slice(start, old.length - end).replace(/ +$/, '');
   const letterBefore = base.sliceString(Math.max(line.from, from + start - 1), from + start);
   return removed === '' || (removed.length <= longestSlip && letters.test(letterBefore) && letters.test(removed));
 }
