@@ -327,12 +327,13 @@ async function startAfterDamage(examples: ExampleRunner, backup: string): Promis
 /** Fay ticks a task, and Gus changes it, each while the other laptop is off. */
 async function settleDoubt(examples: ExampleRunner): Promise<void> {
   let [fay, gus] = (await laptops.cluster('Fay', 'Gus')) as [MemberProcess, MemberProcess];
+  await fay.call('setVotes', { votes: 'keep' });
   const note = await writeNote(fay, 'Trip', '- [ ] Book the bus');
   await notesOf(gus);
-  await gus.end('SIGKILL');
+  await gus.end('SIGTERM');
   await fay.call('notes.edit', { note, splices: [{ from: 3, to: 4, insert: 'x' }] });
   await untilDraft(fay, note);
-  await fay.end('SIGKILL');
+  await fay.end('SIGTERM');
   gus = await laptops.restart(gus);
   await gus.call('notes.edit', { note, splices: [{ from: 6, to: 10, insert: 'Cancel' }] });
   await untilDraft(gus, note);
