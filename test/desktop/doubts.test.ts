@@ -26,19 +26,20 @@ describe('the places where a merge has guessed', () => {
     await member.call('notes.edit', { note, splices: [{ from, to: from + old.length, insert }] });
   };
 
-  // Each of the two writes while the other laptop is off.
+  // Ana and Bo each write while the other laptops are off.
   beforeAll(async () => {
-    [ana, [bo]] = await Promise.all([
+    let chen: MemberProcess;
+    [ana, [bo, chen]] = await Promise.all([
       desktop.start('Ana', '--no-mdns'),
-      desktop.members.cluster('Bo') as Promise<[MemberProcess]>,
+      desktop.members.cluster('Bo', 'Chen') as Promise<[MemberProcess, MemberProcess]>,
     ]);
     await ana.join(bo, 'Ana');
-    await everyoneVotes([bo], 2);
+    await everyoneVotes([bo, chen], 3);
     await bo.call('setVotes', { votes: 'keep', ...patiently });
     note = await writeNote(bo, 'Rules', base);
     await ana.openNote('Rules');
     await ana.untilText(base);
-    await bo.end('SIGTERM');
+    await Promise.all([bo.end('SIGTERM'), chen.end('SIGTERM')]);
     const client = await ana.connectToMember();
     await replace(client, 'opened', 'kept shut');
     await replace(client, '[ ]', '[x]');
@@ -55,7 +56,7 @@ describe('the places where a merge has guessed', () => {
   });
 
   it('are marked until a person has read them', story, async () => {
-    await step('they appear without moving the text, and stay after a reload', async () => {
+    await step('they appear, and have their cards after a reload', async () => {
       await marked().toEqual(['The gate may not be kept shut.', 'Cancel the bus']);
       await ana.untilSaved();
       await ana.screenshot('doubts-arrive');
@@ -74,7 +75,7 @@ describe('the places where a merge has guessed', () => {
 
     await step('the card keeps the focus and its place while a colleague types', async () => {
       await press('F8');
-      await focused().toBe('doubt');
+      await ana.page.locator('[data-testid=doubt]:focus', { hasText: 'gate' }).waitFor();
       const sideOfBo = ana.get('doubt').first().getByTestId('doubt-side').filter({ hasText: 'may not be opened' });
       await sideOfBo.getByTestId('take-side').focus();
       for (const word of ['all', 'will', 'surely']) await replace(bo, 'arrive', `${word} arrive`);

@@ -324,13 +324,14 @@ async function startAfterDamage(examples: ExampleRunner, backup: string): Promis
   await examples.run(damaged, 'unplug');
 }
 
-/** Fay ticks a task, and Gus changes it, each while the other laptop is off. */
+/** Fay ticks a task, and Gus changes it, each while the other laptops are off. */
 async function settleDoubt(examples: ExampleRunner): Promise<void> {
-  let [fay, gus] = (await laptops.cluster('Fay', 'Gus')) as [MemberProcess, MemberProcess];
+  const members = await laptops.cluster('Fay', 'Gus', 'Hal');
+  let [fay, gus] = members as [MemberProcess, MemberProcess];
   await fay.call('setVotes', { votes: 'keep' });
   const note = await writeNote(fay, 'Trip', '- [ ] Book the bus');
   await notesOf(gus);
-  await gus.end('SIGTERM');
+  await Promise.all(members.slice(1).map((member) => member.end('SIGTERM')));
   await fay.call('notes.edit', { note, splices: [{ from: 3, to: 4, insert: 'x' }] });
   await untilDraft(fay, note);
   await fay.end('SIGTERM');
@@ -339,7 +340,6 @@ async function settleDoubt(examples: ExampleRunner): Promise<void> {
   await untilDraft(gus, note);
   fay = await laptops.restart(fay);
   await expect.poll(async () => (await fay.call('doubts.list', {})).total, { timeout: 60_000 }).toBe(1);
-  await untilBothCommit(fay, gus);
   const { doubts } = await examples.run(fay, 'doubts.list');
   await examples.run(fay, 'doubts.settle', { note, doubt: doubts[0]!.doubt });
 }

@@ -146,6 +146,7 @@ it('the history has the text of the side that came back, also of a guess without
   await replace(bo, 'drives', 'walks');
   await replace(ana, 'nine', 'ten');
   await stay('AC');
+  await restart(bo);
   await office.gather();
   expect(doubtedOn(bo)).toEqual([]);
   expect(await versionsOn(chen)).toEqual([

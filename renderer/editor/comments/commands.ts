@@ -51,10 +51,12 @@ export function beginComment(view: EditorView, random = Math.random): boolean {
 
 export const nextComment: Command = (view) => nextCard(view, marginCardsOf(view.state));
 
-/** Turns to the card after the active one, or after the cursor. */
+/** Turns to the card after the active one, or after the cursor. The doubt at the cursor comes first, because no other key enters it. */
 export function nextCard(view: EditorView, cards: readonly MarginCard[]): boolean {
   const { state } = view;
-  const active = cards.findIndex(({ key }) => key === state.field(activeField));
+  const active = cards.findIndex(
+    (card) => card.key === state.field(activeField) && !('doubt' in card && view.hasFocus),
+  );
   const card = (active < 0 ? cards.find(({ to }) => to >= state.selection.main.head) : cards[active + 1]) ?? cards[0];
   if (card === undefined) return dropSelection(view);
   const anchor = outsideOfMarks(state, card.to);

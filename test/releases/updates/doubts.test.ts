@@ -7,18 +7,18 @@ import { untilDraft } from '../../member/support/until-draft.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup } from './updating-group.ts';
 
 const laptops = new Laptops();
-let group: UpdatingGroup<'Ana' | 'Bo'>;
+let group: UpdatingGroup<'Ana' | 'Bo' | 'Chen'>;
 
 beforeAll(async () => void (group = new UpdatingGroup(laptops, await memberOfRelease('1aaf3fc'))), buildTimeoutMs);
 afterAll(() => laptops.close());
 
 it('a mixed group keeps both changes and its notice, and the release stays out after the rise', async () => {
-  await group.create(['Ana', 'Bo']);
+  await group.create(['Ana', 'Bo', 'Chen']);
   await group.on('Ana').call('setVotes', { votes: 'keep' });
   const note = await writeNote(group.on('Ana'), 'Rules', 'The gate may be opened.');
   await readText(group.on('Bo'), note);
 
-  await group.stop('Ana');
+  await group.stop('Ana', 'Chen');
   await group.on('Bo').call('notes.edit', { note, splices: [{ from: 13, to: 13, insert: 'not ' }] });
   await untilDraft(group.on('Bo'), note);
   await group.stop('Bo');
@@ -34,7 +34,7 @@ it('a mixed group keeps both changes and its notice, and the release stays out a
   await group.expectSameDigests();
 
   await group.stop('Bo');
-  await group.start('Bo', 'present');
+  for (const name of ['Bo', 'Chen'] as const) await group.start(name, 'present');
   await group.expectLevel('Bo', supportedFeatureLevel, []);
   await group.stop('Bo');
   await expect(group.start('Bo', 'released')).rejects.toThrow('Update Raftpad');
