@@ -103,6 +103,13 @@ it.each([
   expect([note.text.toString(), findings]).toEqual([merged, []]);
 });
 
+it('each part of a split line is doubted if the other side has moved and reworded that line', () => {
+  const base = committed('Pack the tent, lock the door\nPay');
+  const bo = edited(base, 'Bo', ['{Pack the tent, lock the door\n>}', 'Pay{>\nPack the red tent, lock the door}']);
+  const { note } = merge(edited(base, 'Ana', ['{, >\n}']), bo);
+  expect(note.doubts.map(({ text }) => text)).toEqual(['Pack the tent', 'lock the door']);
+});
+
 it('only the authors of a doubted line are told its place', () => {
   const base = committed('Top\nThe Lisbon hotel costs 80');
   const { note, findings } = merge(edited(base, 'Ana', ['{Lisbon>Porto}']), edited(base, 'Bo', ['{80>95}']));

@@ -47,7 +47,7 @@ export function followDistantJoins(alignment: AlignedLines, sign: Signer, effort
   }
 }
 
-/** Returns the only line into which a side has put an old text word for word, or the only old line that has gained most of it. */
+/** Returns the only line into which a side has put all words of an old text, or the only old line that has gained most of it. */
 function holderOf(old: string, candidates: readonly LinePlace[], side: Side, effort: Effort): LinePlace | undefined {
   const [body, words] = [bodyOf(old), WordBag.of(old)];
   if (words.size < fewestWords || isRow(old) || mayHaveCriticMarks(old)) return undefined;
@@ -55,7 +55,7 @@ function holderOf(old: string, candidates: readonly LinePlace[], side: Side, eff
     if (place.result.length !== 1 || !effort.spend(textOn(place, side).length)) return false;
     const gained = WordBag.of(textOn(place, side)).without(WordBag.of(place.base ?? ''));
     const shared = gained.shared(words);
-    if (resultText(place).includes(body)) return shared === words.size;
+    if (shared === words.size || resultText(place).includes(body)) return shared === words.size;
     return place.base !== null && shared > fewestWords && 3 * shared >= 2 * words.size;
   });
   return more.length === 0 ? holder : undefined;

@@ -2,18 +2,19 @@
 import { parentsIn, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isHeading, isListItem, saysSomething } from '../words/line-syntax.ts';
-import { otherSide, type Both, type Side } from '../words/sides.ts';
+import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
 
 /**
  * Doubts a changed line that the other side has deleted, and a new line that has got another parent: `- stove` was added under
  * `# Gear`, the other side deleted that section, and now it stands under `# Food`.
  */
-export function doubtDisplacedLines({ places }: AlignedLines, parents: Both<Parents>): void {
+export function doubtDisplacedLines({ places, orders }: AlignedLines, parents: Both<Parents>): void {
   const kept = places.filter(({ result }) => result.length > 0);
+  for (const side of sides) findSplitSurvivors(orders[side], side);
   const parentsNow = parentsIn(kept, resultText);
   const doubtedParents = new Set<LinePlace | undefined>();
-  const doubted = new Set<LinePlace | undefined>();
-  for (const [i, place] of kept.entries()) {
+  for (const place of kept) {
     const { owner } = place;
     if (owner === null || !place.lines.includes(null) || !saysSomething(resultText(place))) continue;
     const parent = parentsNow.get(place);
@@ -21,11 +22,26 @@ export function doubtDisplacedLines({ places }: AlignedLines, parents: Both<Pare
     // A deleted line of tags stays deleted, whatever the other side has added to it.
     if (/^(?:\s*#[^\s#]+)+\s*$/.test(place.base ?? '')) continue;
     if (!wasDeleted && isSameParent(parents[owner].get(place), parent, owner)) continue;
-    // One finding is enough for neighbouring lines, and for the new lines below one parent.
-    const isCovered = wasDeleted ? doubted.has(kept[i - 1]) : doubtedParents.has(parent);
-    if (!isCovered) place.finding ??= 'doubt';
-    doubted.add(place);
+    // One finding is enough for the new lines below one parent.
+    if (wasDeleted || !doubtedParents.has(parent)) place.finding ??= 'doubt';
     doubtedParents.add(parent);
+  }
+}
+
+/** If a side has split a line that the other side has deleted, each part has outlasted the deletion. So the new parts get its base. */
+function findSplitSurvivors(order: readonly LinePlace[], side: Side): void {
+  for (const lines of [order, [...order].reverse()]) {
+    let survivor: { readonly base: string; readonly lost: WordBag } | null = null;
+    for (const place of lines) {
+      const { base, result } = place;
+      const isAlone = result.length > 0 && place.lines[otherSide(side)] === null;
+      if (isAlone && base !== null)
+        survivor = { base, lost: WordBag.of(base).without(WordBag.of(textOn(place, side))) };
+      else if (isAlone && survivor !== null) {
+        const words = WordBag.of(textOn(place, side));
+        if (words.size > 0 && 2 * words.shared(survivor.lost) >= words.size) place.base = survivor.base;
+      } else survivor = null;
+    }
   }
 }
 
