@@ -164,7 +164,10 @@ export const faultStories: readonly Story[] = [
     base: 'Cats purr.\n\nDogs bark.\n',
     a: [{ after: 'purr.', type: '[^1]\n[^1]: Cat book' }],
     b: [{ after: 'bark.', type: '[^1]\n[^1]: Dog book' }],
-    right: ['Cats purr.[^1]\n[^1]: Cat book\n\nDogs bark.[^2]\n[^2]: Dog book\n'],
+    right: [
+      'Cats purr.[^1]\n[^1]: Cat book\n\nDogs bark.[^2]\n[^2]: Dog book\n',
+      'Cats purr.[^2]\n[^2]: Cat book\n\nDogs bark.[^1]\n[^1]: Dog book\n',
+    ],
     keep: ['Cat book', 'Dog book'],
   },
 ];
