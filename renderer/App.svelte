@@ -204,7 +204,7 @@
       <TemplateDialog />
     {/await}
   {/if}
-  {#if app.shares.question !== null}
+  {#if app.shares.question !== null && !isProjecting}
     {@const question = app.shares.question}
     {#await import('./screens/sharing/ShareMoreDialog.svelte') then { default: ShareMoreDialog }}
       {#key question}<ShareMoreDialog {question} />{/key}
