@@ -24,6 +24,8 @@ export class RealDoubts {
   readonly #changed: Both<readonly LinePlace[]>;
   readonly #parentsBefore: Both<Parents>;
   readonly #parentsNow: Parents;
+  /** The old parent of each text that both sides deleted. */
+  readonly #parentsOfDeleted: ReadonlyMap<string, LinePlace | undefined>;
 
   constructor(alignment: AlignedLines, effort: Effort) {
     const kept = alignment.places.filter(({ result }) => result.length > 0);
@@ -32,6 +34,8 @@ export class RealDoubts {
     this.#changed = forBoth((side) => kept.filter((place) => place.isChanged[side]));
     this.#parentsBefore = parentsOnSides(alignment);
     this.#parentsNow = parentsIn(kept, resultText);
+    const oldParents = parentsIn(alignment.oldOrder, ({ base }) => base ?? '');
+    this.#parentsOfDeleted = new Map(alignment.deletedByBoth.map(({ text, place }) => [text, oldParents.get(place)]));
   }
 
   isReal({ place, base, texts: [first, second] }: DoubtedPlace): boolean {
@@ -57,11 +61,16 @@ export class RealDoubts {
     return !texts.includes(result) && sentencesOf(result).every((sentence) => sentences.has(sentence.trim()));
   }
 
-  /** A line is harmless if its section is gone and it stands in no other one, or if the other side has added an equal line. */
+  /**
+   * A line is harmless if its section is gone and it stands in no other one, if it was deleted and written again in one section, or if
+   * the other side has added an equal line.
+   */
   #isHarmlessNewLine(place: LinePlace, side: Side): boolean {
-    if (this.#parentsNow.get(place) === undefined && this.#parentsBefore[side].get(place) !== undefined) return true;
+    const [text, parent] = [textOn(place, side), this.#parentsNow.get(place)];
+    if (parent === undefined && this.#parentsBefore[side].get(place) !== undefined) return true;
+    if (this.#parentsOfDeleted.has(text) && this.#parentsOfDeleted.get(text) === parent) return true;
     const other = otherSide(side);
-    return this.#changed[other].some((twin) => newLine(twin, other)?.text === textOn(place, side));
+    return this.#changed[other].some((twin) => newLine(twin, other)?.text === text);
   }
 
   /**
