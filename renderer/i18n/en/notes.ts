@@ -154,7 +154,9 @@ export const notesEn = {
       `Newer features begin as soon as Raftpad is updated on ${names}. You can all keep writing. ${
         featureLevel < 2
           ? 'Until then, the group cannot share changes without a majority, attach files other than images, invite a room or have over nine laptops, and the history may miss deleted text.'
-          : 'Until then, the group cannot invite guests without a vote, and changes that were made apart merge less well.'
+          : featureLevel < 3
+            ? 'Until then, the group cannot invite guests without a vote, and changes that were made apart merge less well.'
+            : 'Until then, changes that were made apart merge less well.'
       } Removing an outdated laptop from the group helps too.`,
     needsUpdate: 'has an older Raftpad',
     mergeEntry: (title: string): string => `Draft of “${title}” offered for merging`,

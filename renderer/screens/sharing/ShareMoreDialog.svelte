@@ -1,12 +1,14 @@
 <!-- Asks before a step shares more notes with browsers. Undo cannot take back what visitors have read. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
   import type { SharingQuestion } from '../../state/notes/shares-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Audience from '../shared/Audience.svelte';
 
   let { question }: { question: SharingQuestion } = $props();
+  const { projector } = useApp();
   const t = $derived(i18n.messages);
   const titles = $derived(question.titles.map((title) => title || t.notes.untitled));
 </script>
@@ -19,8 +21,12 @@
   onclose={() => question.answer(false)}
 >
   <div data-testid="share-more">
-    <p>{t.sharing.more.text(titles)}</p>
-    <Audience links={question.links} />
+    {#if projector.isOn}
+      <p>{t.live.textsHidden}</p>
+    {:else}
+      <p>{t.sharing.more.text(titles)}</p>
+      <Audience links={question.links} />
+    {/if}
   </div>
 </ConfirmDialog>
 

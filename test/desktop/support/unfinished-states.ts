@@ -155,6 +155,20 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   'the dialog that exports': dialog(click('menu-button', 'export-note', 'format-html')),
   'the dialog that copies to another group': dialog(click('menu-button', 'copy-to')),
   'the dialog that shares': dialog(click('menu-button', 'share-note', 'share-access-write'), 'select'),
+  'the question before sharing more': {
+    ...dialog(async (scene) => {
+      const member = await scene.app.connectToMember();
+      await member.call('visits.create', { scope: { type: 'tag', tag: 'clients' } });
+      member.close();
+      await click('menu-button', 'duplicate-note')(scene);
+    }),
+    text: '#clients',
+    async finish({ app }) {
+      const member = await app.connectToMember();
+      for (const { visit } of (await member.call('visits.list', {})).visits) await member.call('visits.end', { visit });
+      member.close();
+    },
+  },
   'the dialog that invites': dialog(click('nav-people', 'invite-button'), 'select'),
   'the question before leaving': dialog(onLaptops('leave-button')),
   'the question before a removal': dialog(onLaptops('remove-member')),
