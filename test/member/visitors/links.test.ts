@@ -137,4 +137,7 @@ it('two members of one laptop take two ports, the lab needs no group, and privat
   await alone.call('create', { clusterName: 'Private' });
   for (const type of ['all', 'lab'] as const)
     await expect(share(alone, { type })).rejects.toMatchObject({ code: 'refused' });
+  await teacher.end('SIGTERM');
+  const offline = await laptops.startIn(teacher.dataDirectory, { name: 'Bo', listen: 'none' });
+  expect(await offline.call('visits.list', {})).toEqual({ visits: [], port: null });
 });

@@ -106,7 +106,7 @@ describe('the port refuses', () => {
     await expect(enterVisit(await socketTo(), keys, greeting, 120_000)).rejects.toMatchObject({ reason: 'ended' });
   });
 
-  it('another origin, and a host name', async () => {
+  it('another origin, a host name, and another path', async () => {
     const name = `rebound.example:${new URL(link.url).port}`;
     expect((await get('/', { Host: name })).statusCode).toBe(403);
     for (const options of [
@@ -117,6 +117,8 @@ describe('the port refuses', () => {
       const [error] = await once(await socketTo(options), 'error');
       expect(String(error)).toContain('403');
     }
+    const { host, origin } = new URL(link.url);
+    expect(String((await once(new WebSocket(`ws://${host}/other`, { origin }), 'error'))[0])).toContain('404');
   });
 
   it('oversized messages, floods and a client that never reads, and the group goes on without an election', async () => {

@@ -1,7 +1,10 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { SharedScope } from '../../../src/api/contract.ts';
 import { visitDurationsMs } from '../../../src/api/visits/visits.ts';
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
+import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
+import { readWhole } from '../../../src/storage/files/file-layer.ts';
+import { dataPath } from '../support/member-process.ts';
 import { MemoryVisitPort } from '../support/visit-port.ts';
 import { Reader } from './reader.ts';
 import { sharedWork } from './scene.ts';
@@ -38,6 +41,19 @@ describe('a link', () => {
     ana.crash();
     await time.finish(ana.start());
     expect((await call(ana, 'visits.list', {})).visits.map((link) => link.visit)).not.toContain(visit);
+  });
+
+  it('is saved without its keys, and ends if its secret is damaged', async () => {
+    const { time, ana, call } = await sharedWork();
+    const [path, files] = [`${dataPath}/visits.json`, ana.disk.forThisProcess(() => Promise.resolve())];
+    const json = Buffer.from(await readWhole(path, files)).toString();
+    expect(json).not.toContain('keys');
+    await writeFileDurably(path, Buffer.from(json.replace(/(?<="secret":")[^"]+/, '')), files);
+    const logged = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    onTestFinished(() => logged.mockRestore());
+    ana.crash();
+    await time.finish(ana.start());
+    expect((await call(ana, 'visits.list', {})).visits).toEqual([]);
   });
 
   it('does not end for the group while its host starts again', async () => {
@@ -85,7 +101,9 @@ describe('a connection', () => {
     });
     await time.pass(100);
     expect([first.end, sockets.at(-2)!.end, sockets.at(-1)!.end]).toEqual(['replaced', null, 'full']);
-    expect((await call(ana, 'visits.list', {})).visits[0]!.visitors.at(-1)!.name).toBe('a b');
+    const { name, visitor } = (await call(ana, 'visits.list', {})).visits[0]!.visitors.at(-1)!;
+    // With the device, another visitor could take this one's place.
+    expect([name, visitor.startsWith('00000000')]).toEqual(['a b', false]);
   });
 
   it('answers calls at a limited pace, and ends with a flood of them', async () => {
@@ -95,6 +113,13 @@ describe('a connection', () => {
     await time.finish(flood(80));
     expect(time.nowMs - beganAtMs).toBeGreaterThan(1_500);
     void flood(2 * visitLimits.waitingCalls);
+    await time.pass(100);
+    expect(mia.socket.end).toBe('too-fast');
+  });
+
+  it('ends with a few calls that are very long together', async () => {
+    const { time, mia } = await sharedWork();
+    for (let count = 0; count < 5; count++) mia.socket.sendToHost('a'.repeat(visitLimits.callBytes - 10));
     await time.pass(100);
     expect(mia.socket.end).toBe('too-fast');
   });

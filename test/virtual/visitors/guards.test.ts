@@ -163,6 +163,14 @@ describe('a visit', () => {
     expect(await ask('notes.list', {})).toContain('not-a-member');
   });
 
+  it('gets no edit twice when it opens a note again', async () => {
+    const { offer, open, batch, rewrite } = await stagedVisit();
+    await open(offer);
+    rewrite(offer, 'Ropes #work');
+    await open(offer);
+    expect(await batch()).not.toContain('"updates"');
+  });
+
   it('opens nothing after its end', async () => {
     const { offer, view, ask } = await stagedVisit();
     view.end();
@@ -223,6 +231,31 @@ describe('an edit of a visitor', () => {
     for (const tag of ['#template ', '#of-bo '])
       expect(await ask('notes.push', insertion(await open(offer), 0, tag))).toContain('tags-protected');
     expect((await call(ana, 'notes.read', { note: offer, local: true })).text).toMatch(/^of-bo template /);
+  });
+
+  it('is not taken if the visit ends before its review', async () => {
+    const { parts, offer, view, ask, open } = await stagedVisit();
+    const state = await open(offer);
+    vi.spyOn(view, 'hasEnded', 'get').mockReturnValue(true);
+    await ask('notes.push', insertion(state, 0, 'a'));
+    expect(parts.documents.use(offer).text.toString()).toBe(state.text);
+  });
+
+  it('is reviewed only after the edit before it', async () => {
+    const { time, offer, view, open } = await stagedVisit();
+    const state = await open(offer);
+    const checks = vi.spyOn(view, 'requireShared');
+    await time.finish(
+      Promise.all(
+        [...'abc'].map((letter) =>
+          view.host.edits.push(view, {
+            ...insertion(state, 0, letter),
+            updates: [{ ...insertion(state, 0, letter).updates[0]!, clientId: letter }],
+          }),
+        ),
+      ),
+    );
+    expect(checks).toHaveBeenCalledTimes(3);
   });
 
   it('is reviewed again if a member has typed during the review', async () => {
