@@ -209,6 +209,8 @@ export interface SharingReport {
   readonly member: MemberId;
   /** Grows with each change, except of the visitors. */
   readonly version: number;
+  /** The last entry that the member had applied when it made this version. */
+  readonly appliedIndex: number;
   /** The links that the member serves. */
   readonly links: readonly AnnouncedLink[];
   /** The links, of any member, for which `cursors` is complete. */

@@ -234,6 +234,7 @@ const sharingNews: fc.Arbitrary<SharingNews> = fc.record(
     report: fc.record({
       member,
       version: wholeNumber,
+      appliedIndex: wholeNumber,
       links: few(announcedLink),
       watched: few(note),
       cursors: few(fc.record({ visit: note, note })),

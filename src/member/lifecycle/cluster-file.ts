@@ -40,6 +40,7 @@ const keptLink = z.object({
 const keptReport = z.object({
   member: z.string().transform(asMemberId),
   version: z.number().int().min(0),
+  appliedIndex: z.number().int().min(0),
   links: z.array(keptLink),
   watched: z.array(z.string()),
   cursors: z.array(z.object({ visit: z.string(), note: z.string() })),

@@ -23,14 +23,15 @@ export function sharingFromWire({ report, decisions, isCatchUp = false }: raftpa
   return { ...(report && { report: reportFromWire(report) }), decisions: decisions.map(decisionFromWire), isCatchUp };
 }
 
-function reportToWire({ member, version, links, watched, cursors }: SharingReport): raftpad.SharingReport {
-  return { member, version, links: links.map(linkToWire), watched: [...watched], cursors: [...cursors] };
+function reportToWire({ links, watched, cursors, ...report }: SharingReport): raftpad.SharingReport {
+  return { ...report, links: links.map(linkToWire), watched: [...watched], cursors: [...cursors] };
 }
 
 function reportFromWire(wire: raftpad.SharingReport): SharingReport {
   return {
     member: memberId(wire.member, 'report.member'),
     version: wholeNumber(wire.version, 'report.version'),
+    appliedIndex: wholeNumber(wire.appliedIndex, 'report.appliedIndex'),
     links: wire.links.map(linkFromWire),
     watched: wire.watched.map((visit) => id(visit, 'report.watched')),
     cursors: wire.cursors.map(({ visit, note }) => ({

@@ -804,6 +804,7 @@ export declare namespace raftpad {
         links: raftpad.AnnouncedLink[];
         watched: string[];
         cursors: raftpad.SharingReport.Cursor[];
+        appliedIndex?: number;
     }
     namespace SharingReport {
         interface Cursor {

@@ -5230,6 +5230,10 @@ export var raftpad;
                             raftpad.SharingReport.Cursor.codec().encode(value, w);
                         }
                     }
+                    if (obj.appliedIndex != null) {
+                        w.uint32(48);
+                        w.uint64Number(obj.appliedIndex);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -5274,6 +5278,10 @@ export var raftpad;
                                 obj.cursors.push(raftpad.SharingReport.Cursor.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.cursors$
                                 }));
+                                break;
+                            }
+                            case 6: {
+                                obj.appliedIndex = reader.uint64Number();
                                 break;
                             }
                             default: {

@@ -88,7 +88,7 @@ class Day {
       this.#sent.add(word);
       if (!this.#secret.has(word) || this.#problems.has(`a visitor was sent ${word}`)) continue;
       this.#problems.add(`a visitor was sent ${word}`);
-      this.#office.trace.add(`LEAK ${word}: ${json.slice(0, 300)}`);
+      this.#office.trace.add(`LEAK ${word}: ${json.slice(Math.max(0, json.indexOf(word) - 300)).slice(0, 400)}`);
     }
   }
 

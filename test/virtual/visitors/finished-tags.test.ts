@@ -75,6 +75,20 @@ describe('a typed tag', () => {
     expect((await call(ana, 'visits.list', {})).visits[0]).toMatchObject({ notes: [], waiting: [salaries] });
   });
 
+  it('waits while the host has heard that the writer went on, but lacks that text', async () => {
+    const { office, time, ana, bo, chen, salaries, mia, type, call } = await sharedWork();
+    await call(ana, 'handOver', { to: bo.member.self }).catch(() => undefined); // Bo may lead already
+    const typist = await type(bo, salaries, '#work');
+    office.arrange('A', 'BC');
+    await time.finish(typist.type('shop'));
+    bo.closeLid();
+    office.arrange('AC');
+    await time.pass(150);
+    chen.closeLid();
+    await time.pass(25_000);
+    expect([mia.titles, mia.hasSeen('71,000')]).toEqual([['Offer'], false]);
+  });
+
   it('does not wait for a writer who finished it before leaving', async () => {
     const { time, bo, salaries, mia, type } = await sharedWork();
     await type(bo, salaries, '#work and');
@@ -142,6 +156,14 @@ describe('a call', () => {
     ana.openLid();
     await time.pass(15_000);
     expect([mia.titles, mia.hasSeen('discount')]).toEqual([['Offer'], false]);
+  });
+
+  it('shares no word whose deletion waits for a majority', async () => {
+    const { office, time, ana, salaries, mia, call } = await sharedWork();
+    office.arrange();
+    await call(ana, 'notes.edit', { note: salaries, splices: [{ from: 0, to: 16, insert: '#work' }] });
+    await time.pass(1_000);
+    expect([mia.titles, mia.hasSeen('71,000')]).toEqual([both, false]);
   });
 
   it('shares no word that stood in the note for a moment, while it had no tag', async () => {

@@ -4,6 +4,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
+import type { Consensus } from '../../raft/consensus.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
@@ -12,7 +13,8 @@ import type { TrustedPeers } from '../membership/peers/trusted-peers.ts';
 export interface GroupLinksOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'membersBelow'>;
+  readonly notes: Pick<NotesState, 'membersBelow' | 'featureLevel'>;
+  readonly consensus: Pick<Consensus, 'status'>;
   readonly trusted: Pick<TrustedPeers, 'membershipOf'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly presence: Pick<Presence, 'tagsOfOthers'>;
@@ -38,7 +40,7 @@ export interface TagLink {
 }
 
 /** Laptops below this feature level neither send reports nor pass them on. */
-export const levelWithReports = 4;
+const levelWithReports = 4;
 const mostReports = 200;
 
 /** The newest report of each member: its links for visitors, and the shared tags at which its cursor stands. */
@@ -47,6 +49,8 @@ export class GroupLinks {
   readonly reported = new Emitter<{ readonly report: KeptReport; readonly isNewer: boolean }>();
   readonly #options: GroupLinksOptions;
   readonly #reports: Map<MemberId, KeptReport>;
+  /** The members whose report has arrived since the start. A saved one may lack the last moment before a crash. */
+  readonly #heard = new Set<MemberId>();
 
   constructor(options: GroupLinksOptions, saved: readonly KeptReport[]) {
     this.#options = options;
@@ -81,7 +85,7 @@ export class GroupLinks {
   }
 
   reportOf(member: MemberId): KeptReport {
-    return this.#reports.get(member) ?? { member, version: 0, links: [], watched: [], cursors: [] };
+    return this.#reports.get(member) ?? { member, version: 0, appliedIndex: 0, links: [], watched: [], cursors: [] };
   }
 
   /** The report of a laptop that is away still counts. */
@@ -89,16 +93,29 @@ export class GroupLinks {
     return this.reports().some(({ cursors }) => cursors.some((each) => each.visit === visit && each.note === note));
   }
 
+  /** False for a member that runs an earlier release, or was away when the link was made. */
+  isWatching(member: MemberId, { visit }: TagLink): boolean {
+    return this.reportOf(member).watched.includes(visit);
+  }
+
+  /** True if the report of a member that is away describes the texts that this laptop has from it, and no later or earlier ones. */
+  fitsTexts(member: MemberId): boolean {
+    const { notes, consensus } = this.#options;
+    const hasItsEdits = consensus.status().appliedIndex >= this.reportOf(member).appliedIndex;
+    return hasItsEdits && this.#heard.has(member) && notes.featureLevel >= levelWithReports;
+  }
+
   /** Changes the report of this laptop. */
   report(changes: Partial<Pick<KeptReport, 'links' | 'watched' | 'cursors'>>): void {
-    const { clock, self } = this.#options;
+    const { clock, self, consensus } = this.#options;
     const before = this.reportOf(self);
     const after = { ...before, ...changes };
     if (JSON.stringify(after) === JSON.stringify(before)) return;
     const isNewer = JSON.stringify(withoutVisitors(after)) !== JSON.stringify(withoutVisitors(before));
+    if (!isNewer) return this.#put(after, false);
     // With the date, the version also grows after the loss of the file.
-    const version = isNewer ? Math.max(before.version + 1, Math.floor(clock.dateMs())) : before.version;
-    this.#put({ ...after, version }, isNewer);
+    const version = Math.max(before.version + 1, Math.floor(clock.dateMs()));
+    this.#put({ ...after, version, appliedIndex: consensus.status().appliedIndex }, true);
   }
 
   /** @param isCatchUp see `SharingNews` */
@@ -107,6 +124,7 @@ export class GroupLinks {
     const { member, version } = report;
     if (member === self || (!this.#reports.has(member) && !this.#makeRoom())) return;
     const known = this.reportOf(member).version;
+    if (version >= known) this.#heard.add(member);
     // On a new stream, a member has the last word about itself, even with a clock that went back.
     const isFirstHand = from === member && (isCatchUp || version === known);
     if (version <= known && !isFirstHand) return;

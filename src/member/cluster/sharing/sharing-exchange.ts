@@ -5,6 +5,7 @@ import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Disk } from '../../disk/disk.ts';
 import { Throttle } from '../../shared/emitter.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Decisions } from './decisions.ts';
 import { withoutVisitors, type GroupLinks, type KeptReport } from './group-links.ts';
@@ -36,7 +37,7 @@ const saveIntervalMs = 500;
 export class SharingExchange {
   readonly #options: SharingExchangeOptions;
   readonly #saving: Throttle;
-  #saved: Promise<void> = Promise.resolve();
+  readonly #writes = new SerialQueue();
   #isUnsaved = false;
   #isStopped = false;
 
@@ -50,6 +51,8 @@ export class SharingExchange {
     });
     decisions.made.listen(({ decisions: made, origin }) => {
       this.#changed();
+      // After a crash, the text of a closed note must not be here without the decision.
+      if (made.some(({ isShared }) => !isShared) && !this.#isStopped) void this.save();
       for (const news of inFrames(made, origin === 'catch-up')) this.#broadcast(news, origin === 'here');
     });
   }
@@ -72,11 +75,12 @@ export class SharingExchange {
   /** Resolves when all changes so far are on the disk, or the disk has refused them. */
   save(): Promise<void> {
     const { links, decisions, save } = this.#options;
-    if (!this.#isUnsaved) return this.#saved;
-    this.#isUnsaved = false;
-    decisions.keepOnly((visit) => links.knows(visit));
-    this.#saved = save({ reports: links.reports().map(withoutVisitors), decisions: decisions.all() });
-    return this.#saved;
+    return this.#writes.run(async () => {
+      if (!this.#isUnsaved) return;
+      this.#isUnsaved = false;
+      decisions.keepOnly((visit) => links.knows(visit));
+      await save({ reports: links.reports().map(withoutVisitors), decisions: decisions.all() });
+    });
   }
 
   stop(): Promise<void> {

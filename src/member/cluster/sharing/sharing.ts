@@ -18,7 +18,7 @@ export interface SharingFile extends Pick<SharingExchangeOptions, 'save'> {
 
 export interface SharingOptions
   extends
-    Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted'>,
+    Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted' | 'consensus'>,
     Pick<SharingExchangeOptions, 'network' | 'disk'>,
     Pick<TaggedNotesOptions, 'noteIndex'>,
     Pick<TagWatchOptions, 'noteList' | 'versions'> {

@@ -4,7 +4,6 @@ import { isAtTag } from '../../../notes/markdown/tags/tag-at-cursor.ts';
 import { isWithin } from '../../../notes/markdown/tags/tag-names.ts';
 import { writtenTags } from '../../../notes/markdown/tags/written-tags.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
-import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
@@ -16,12 +15,11 @@ import type { NoteVersions } from '../catalog/note-versions.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Decisions } from './decisions.ts';
-import { levelWithReports, type GroupLinks, type TagLink } from './group-links.ts';
+import type { GroupLinks, TagLink } from './group-links.ts';
 
 export interface WaitingNotesOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'featureLevel'>;
   readonly noteList: Pick<NoteList, 'line'>;
   readonly versions: Pick<NoteVersions, 'authors'>;
   readonly presence: Pick<Presence, 'cursorsIn'>;
@@ -99,22 +97,20 @@ export class WaitingNotes {
   }
 
   /**
-   * Members that watch the link report their own cursors. The others run an earlier release, or were away when the link was made.
-   * Their cursors come from presence, which ends with the connection. So the note also waits while such a writer is away.
+   * Members that watch the link report their own cursors. Those of other people come from presence, which ends with the connection.
+   * So the note also waits while a writer is away without a report that fits the text.
    */
   #isHeld(note: NoteId, text: Text, { writers }: NoteWait): boolean {
-    const { self, notes, presence, connected, links } = this.#options;
-    const watches = (member: MemberId): boolean => links.reportOf(member).watched.includes(this.#link.visit);
+    const { self, presence, connected, links } = this.#options;
+    const link = this.#link;
     const unreported = presence
       .cursorsIn(note)
-      .filter(({ member, isVisitor }) => isVisitor || !watches(member))
-      .filter(({ isVisitor, selection }) =>
-        selection === null ? !isVisitor : isAtTag(text, selection, this.#link.tag),
-      );
+      .filter(({ member, isVisitor }) => isVisitor || !links.isWatching(member, link))
+      .filter(({ isVisitor, selection }) => (selection === null ? !isVisitor : isAtTag(text, selection, link.tag)));
     for (const { member, isVisitor } of unreported) if (!isVisitor) writers.add(member);
     const isKnown = (member: MemberId): boolean =>
-      member === self || connected.has(member) || (watches(member) && notes.featureLevel >= levelWithReports);
-    return links.hasCursorAt(this.#link, note) || unreported.length > 0 || ![...writers].every(isKnown);
+      member === self || connected.has(member) || (links.isWatching(member, link) && links.fitsTexts(member));
+    return links.hasCursorAt(link, note) || unreported.length > 0 || ![...writers].every(isKnown);
   }
 
   /** Returns the last authors of the note, and of each line with the tag. */

@@ -156,10 +156,7 @@ export class VisitorEvents {
     if (states.has('list')) return [notification('notes', { type: 'replaced' })];
     if (changed.size === 0) return [];
     const candidates = await view.shared([...changed]);
-    const notes = await view.listed(
-      [...candidates].flatMap((note) => view.parts.noteList.line(note) ?? []),
-      (line) => line,
-    );
+    const notes = await view.listed([...candidates].flatMap((note) => view.parts.noteList.line(note) ?? []));
     const remaining = new Set(notes.map(({ note }) => note));
     const deleted = [...changed].filter((note) => !remaining.has(note) && view.listedNotes.delete(note));
     return notes.length + deleted.length === 0 ? [] : [notification('notes', { type: 'changed', notes, deleted })];

@@ -57,12 +57,19 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       const lines = view.parts.noteList.lines(
         ({ note, title }) => shared.has(note) && (named === undefined || note === named || title === named),
       );
-      return { notes: await view.listed(lines, (line) => line) };
+      return { notes: await view.listed(lines) };
     },
     search: async ({ text, limit = defaultHits, operators = false, all = false }) => {
       const request = { text, limit: all ? Infinity : limit, operators, among: await view.shared() };
       const hits = await host.searches.run(() => view.parts.search.find(view, request));
-      return { hits: hits && (await view.listed(hits, ({ line }) => line)) };
+      if (hits === null) return { hits };
+      const lines = new Map((await view.listed(hits.map(({ line }) => line))).map((line) => [line.note, line]));
+      return {
+        hits: hits.flatMap((hit) => {
+          const line = lines.get(hit.line.note);
+          return line === undefined ? [] : { ...hit, line };
+        }),
+      };
     },
 
     'notes.open': async ({ note }) => {

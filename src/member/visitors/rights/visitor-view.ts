@@ -1,6 +1,7 @@
 import type { DocumentState, EventTopic, NoteLine, NoteSelection } from '../../../api/contract.ts';
 import { visitLimits } from '../../../api/visits/visitor.ts';
 import { visitorPrefix } from '../../../notes/session/client-ids.ts';
+import { previewOf } from '../../../notes/state/note.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
@@ -91,11 +92,12 @@ export class VisitorView implements Client {
     return this.host.shared.attachmentsAmong(this.link, candidates);
   }
 
-  /** Keeps the items whose notes are shared now, and remembers that the visitor knows them. */
-  async listed<Item>(items: readonly Item[], lineOf: (item: Item) => NoteLine): Promise<Item[]> {
-    const shared = await this.shared(items.map((item) => lineOf(item).note));
+  /** Keeps the lines whose notes are shared now, and remembers that the visitor knows them. */
+  async listed(lines: readonly NoteLine[]): Promise<NoteLine[]> {
+    const present = lines.map((line) => this.#withLocalPreview(line));
+    const shared = await this.shared(lines.map(({ note }) => note));
     for (const note of shared) this.listedNotes.add(note);
-    return items.filter((item) => shared.has(lineOf(item).note));
+    return present.filter(({ note }) => shared.has(note));
   }
 
   /** Call `requireShared` afterwards, before the result leaves the laptop. */
@@ -152,6 +154,12 @@ export class VisitorView implements Client {
   withoutPrefix<Update extends { readonly clientId: string }>(update: Update): Update {
     const { clientId } = update;
     return this.isOwn(clientId) ? { ...update, clientId: clientId.slice(visitorPrefix(this.id).length) } : update;
+  }
+
+  /** The committed text may still have words that were deleted before the note was shared. */
+  #withLocalPreview(line: NoteLine): NoteLine {
+    const local = this.parts.documents.local(line.note);
+    return local === null ? line : { ...line, preview: previewOf(local.text) };
   }
 
   #release(note: NoteId): void {
