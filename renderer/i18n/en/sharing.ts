@@ -88,7 +88,7 @@ export const sharingEn = {
   more: {
     title: (added: number): string => `Share ${count(added, 'more note', 'more notes')} with visitors?`,
     text: (titles: readonly string[]): string =>
-      `People outside the group would get ${list(titles.map((title) => `“${title}”`))}. Undo cannot take back what they have read.`,
+      `People outside the group would get ${list(titles.map((title) => `“${title}”`))}. What they have read cannot be taken back.`,
     actions: {
       'add-tag': 'Add and share',
       'rename-tag': 'Rename and share',

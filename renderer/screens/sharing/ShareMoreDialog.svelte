@@ -20,7 +20,7 @@
   onconfirm={() => question.answer(true)}
   onclose={() => question.answer(false)}
 >
-  <div data-testid="share-more">
+  <div class="share-more" data-testid="share-more">
     {#if projector.isOn}
       <p>{t.live.textsHidden}</p>
     {:else}
@@ -35,5 +35,9 @@
     display: grid;
     gap: 10px;
     overflow-wrap: anywhere;
+  }
+  /* The dialog of the step waits below, and returns after Cancel. */
+  :global(body:has(.share-more) dialog:not(:has(.share-more))) {
+    opacity: 0;
   }
 </style>

@@ -86,7 +86,7 @@ export class OwnEdits {
   /** A script that sends `#wor` and then `k` types like a person. */
   async #givesWhole(edit: OwnEdit, tag: string, hadTag: boolean): Promise<boolean> {
     if (edit.kind === 'typing') return false;
-    if (edit.kind === 'revision' && !hadTag) return true;
+    if (edit.before.length === 0 || (edit.kind === 'revision' && !hadTag)) return true;
     const written = (await runInSlices(this.#options.clock, writtenTags(edit.after.toString()), sliceMs, {})) ?? [];
     const changes = changesOf(edit);
     return written.some((each) => isWithin(each.name, tag) && isInserted(each, changes));

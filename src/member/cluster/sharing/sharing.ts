@@ -21,7 +21,7 @@ export interface SharingOptions
     Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted' | 'consensus'>,
     Pick<SharingExchangeOptions, 'network' | 'disk'>,
     Pick<TaggedNotesOptions, 'noteIndex'>,
-    Pick<TagWatchOptions, 'noteList' | 'versions'> {
+    Pick<TagWatchOptions, 'noteList' | 'versions' | 'directory'> {
   readonly notes: NotesState;
   readonly documents: Documents;
   readonly presence: Presence;

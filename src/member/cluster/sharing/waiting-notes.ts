@@ -14,6 +14,7 @@ import type { NoteList } from '../catalog/note-list.ts';
 import type { NoteVersions } from '../catalog/note-versions.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Decisions } from './decisions.ts';
 import type { GroupLinks, TagLink } from './group-links.ts';
 
@@ -24,6 +25,7 @@ export interface WaitingNotesOptions {
   readonly versions: Pick<NoteVersions, 'authors'>;
   readonly presence: Pick<Presence, 'cursorsIn'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
+  readonly directory: Pick<MemberDirectory, 'peers'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
 }
@@ -32,6 +34,8 @@ interface NoteWait {
   readonly round: number;
   /** The members that may have typed the tag. */
   readonly writers: Set<MemberId>;
+  /** False while `writers` lacks the authors in the history. */
+  hasAuthors: boolean;
   /** Null: a cursor is at the tag. */
   quietSinceMs: number | null;
 }
@@ -69,7 +73,8 @@ export class WaitingNotes {
     this.#closeUntagged(new Set(tagged.map(({ note }) => note)));
     const waits = new Map<NoteId, NoteWait>();
     for (const { note, text } of waiting) {
-      const wait = await this.#waitOf(note, text);
+      const wait = this.#waitOf(note);
+      if (!wait.hasAuthors && this.#isAnyoneAway()) await this.#addAuthors(wait, note, text);
       if (hasGap) wait.quietSinceMs = null;
       wait.quietSinceMs = this.#isHeld(note, text, wait) ? null : (wait.quietSinceMs ?? clock.awakeMs());
       waits.set(note, wait);
@@ -90,10 +95,15 @@ export class WaitingNotes {
       if (clock.awakeMs() - sinceMs >= tagQuietMs) decisions.close(this.#link, note);
   }
 
-  async #waitOf(note: NoteId, text: Text): Promise<NoteWait> {
+  #waitOf(note: NoteId): NoteWait {
     const round = this.#options.decisions.roundOf(this.#link, note);
     const known = this.#waits.get(note);
-    return known?.round === round ? known : { round, writers: await this.#writersOf(note, text), quietSinceMs: null };
+    return known?.round === round ? known : { round, writers: new Set(), hasAuthors: false, quietSinceMs: null };
+  }
+
+  #isAnyoneAway(): boolean {
+    const { directory, connected } = this.#options;
+    return [...directory.peers().keys()].some((member) => !connected.has(member));
   }
 
   /**
@@ -113,13 +123,15 @@ export class WaitingNotes {
     return links.hasCursorAt(link, note) || unreported.length > 0 || ![...writers].every(isKnown);
   }
 
-  /** Returns the last authors of the note, and of each line with the tag. */
-  async #writersOf(note: NoteId, text: Text): Promise<Set<MemberId>> {
+  /** Adds the last authors of the note, and of each line with the tag. Parses the whole note. */
+  async #addAuthors(wait: NoteWait, note: NoteId, text: Text): Promise<void> {
     const { clock, noteList } = this.#options;
     const written = (await runInSlices(clock, writtenTags(text.toString()), sliceMs, {})) ?? [];
     const places = written.flatMap(({ name, range }) => (isWithin(name, this.#link.tag) ? (range?.from ?? 0) : []));
     const ofLines = places.slice(0, mostPlaces).flatMap((place) => this.#authorsAt(note, place));
-    return new Set([noteList.line(note)?.changedByMember ?? [], ofLines].flat().map(asMemberId));
+    for (const member of [noteList.line(note)?.changedByMember ?? [], ofLines].flat())
+      wait.writers.add(asMemberId(member));
+    wait.hasAuthors = true;
   }
 
   #authorsAt(note: NoteId, place: number): string[] {
