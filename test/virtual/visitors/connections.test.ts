@@ -36,9 +36,12 @@ describe('a link', () => {
     const { time, ana, visit, call } = await sharedWork();
     await call(ana, 'visits.create', { scope: { type: 'all' } });
     await time.pass(1_000);
-    ana.disk.failOn('rename', Object.assign(new Error('no space'), { code: 'ENOSPC' }));
+    const logged = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    onTestFinished(() => logged.mockRestore());
+    ana.disk.spaceBytes = 0;
     await call(ana, 'visits.end', { visit });
     ana.crash();
+    ana.disk.spaceBytes = Infinity;
     await time.finish(ana.start());
     expect((await call(ana, 'visits.list', {})).visits.map((link) => link.visit)).not.toContain(visit);
   });

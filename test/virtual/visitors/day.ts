@@ -23,7 +23,7 @@ interface OwnedNote {
   early: string[] | null;
 }
 
-const stepsOfPerson = 4;
+const stepsOfPerson = 3;
 const wordPattern = /w\d+x/g;
 const finishedTag = /#work(?![\w-])/;
 const rooms = [['ABC'], ['ABC'], ['A', 'BC'], ['AB', 'C'], ['AC', 'B'], ['AC', 'BC'], ['AB', 'BC'], []];

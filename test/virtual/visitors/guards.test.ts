@@ -186,8 +186,8 @@ describe('a visit', () => {
   });
 
   it('sees neither the group, nor addresses, nor the editors of others', async () => {
-    const { time, bo, offer, ask, open, type } = await stagedVisit();
-    await type(bo, offer, ' a');
+    const { time, ana, offer, ask, open, type } = await stagedVisit();
+    await type(ana, offer, ' a');
     await time.pass(100);
     expect((await open(offer)).received).toEqual([]);
     expect(await ask('status', {})).not.toMatch(/Office|127\.0\.0\.1|\/data/);
@@ -244,18 +244,12 @@ describe('an edit of a visitor', () => {
   it('is reviewed only after the edit before it', async () => {
     const { time, offer, view, open } = await stagedVisit();
     const state = await open(offer);
-    const checks = vi.spyOn(view, 'requireShared');
-    await time.finish(
-      Promise.all(
-        [...'abc'].map((letter) =>
-          view.host.edits.push(view, {
-            ...insertion(state, 0, letter),
-            updates: [{ ...insertion(state, 0, letter).updates[0]!, clientId: letter }],
-          }),
-        ),
-      ),
-    );
-    expect(checks).toHaveBeenCalledTimes(3);
+    const checks = vi.spyOn(view, 'requireShared').mockImplementation(() => time.delay(100));
+    for (const letter of 'ab') void view.host.edits.push(view, insertion(state, 0, letter));
+    await time.pass(50);
+    expect(checks).toHaveBeenCalledTimes(1);
+    await time.pass(500);
+    expect(checks).toHaveBeenCalledTimes(2);
   });
 
   it('is reviewed again if a member has typed during the review', async () => {

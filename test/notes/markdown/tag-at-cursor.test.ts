@@ -1,6 +1,6 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { isAtTag } from '../../../../src/notes/markdown/tags/tag-at-cursor.ts';
+import { isAtTag } from '../../../src/notes/markdown/tags/tag-at-cursor.ts';
 
 /** `|` marks the cursor. */
 function isAtWork(marked: string): boolean {
