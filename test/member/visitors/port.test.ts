@@ -78,6 +78,7 @@ describe('the pages', () => {
       '/member.cjs',
       '/../member.cjs',
       '/assets/../../member.cjs',
+      '/assets/../../lab/assets/main.js',
       '/assets/%2e%2e/index.html',
       '/assets/main.js.map',
       '/assets/',
