@@ -35,12 +35,14 @@ describe('a change to a paragraph that the other side has rewritten or deleted i
   const list: [name: string, base: string, a: Action[], b: Action[], first: string, second: string][] = [
     ['deleted', old, [`{${old}\n\n>}`], ['{nine>ten}'], '', old.replace('nine', 'ten')],
     ['emptied', old, [`{${old}>}`], ['{nine>ten}'], '', old.replace('nine', 'ten')],
+    ['emptied line by line', old, lines.map((line) => `{${line}>}`), ['{nine>ten}'], '', old.replace('nine', 'ten')],
     ['deleted, and a new line within', old, [`{${old}\n\n>}`], ['leaves a{>\nvery}'], '', old.replace('a\n', 'a\nvery\n')],
     ['pasted over', old, [paste(`{${old}>${other}}`)], ['{nine>ten}'], other, old.replace('nine', 'ten')],
     ['typed over', old, [`{${old}>${other}}`], ['{later>earlier}'], other, old.replace('later', 'earlier')],
     ['new breaks and another word', old, [rewrap, '{nine>eight}'], ['{nine>ten}'], rewrapped.replace('nine', 'eight'), old.replace('nine', 'ten')],
     ['Chinese', chinese, [`{${chinese}\n\n>}`], ['{稍后>马上}'], '', chinese.replace('稍后', '马上')],
     ['one line, typed anew', single, [`{${single}>Lunch is at one.}`], ['{us>Friday}'], 'Lunch is at one.', 'The van is booked for Friday.'],
+    ['one line, emptied, and another one below', single, [`us.{>\nLunch is at one.}`, `{${single}>}`], ['{van>bus}'], 'Lunch is at one.', 'The bus is booked for us.'],
     ['one line, pasted over', single, [paste(`{${single}>Lunch begins at one.}`)], ['{van>bus}'], 'Lunch begins at one.', 'The bus is booked for us.'],
   ];
   it.each(list)('%s', (_name, base, a, b, first, second) => {

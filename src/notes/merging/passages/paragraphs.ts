@@ -67,7 +67,7 @@ export class Paragraphs {
     const base = oldLines.map((place) => place.base).join('\n');
     const isWrittenAnew = (side: Side): boolean => {
       const words = this.#ofSides[side].span(places).flatMap((place) => wordsOf(textOn(place, side)));
-      const keepsNoLine = oldLines.every(({ lines }) => lines[side] === null);
+      const keepsNoLine = oldLines.every((place) => isGone(place, side));
       return keepsNoLine && words.length > 0 && words.join(' ') !== wordsOf(base).join(' ');
     };
     return { places: [...places], base: sides.some(isWrittenAnew) ? null : base };
@@ -76,7 +76,7 @@ export class Paragraphs {
   /** Like `around`, for a paragraph of one line that one side has changed. Null unless the other side has written another one in its place. */
   withReplacement(place: LinePlace): ParagraphSpan | null {
     const old = this.#old.paragraphOf(place);
-    const [deleter, ...more] = sides.filter((side) => place.lines[side] === null);
+    const [deleter, ...more] = sides.filter((side) => isGone(place, side));
     if (deleter === undefined || more.length > 0 || old.length !== 1 || !isProse(place.base ?? '')) return null;
     return this.#replacementOf(old, deleter).length === 0 ? null : this.around(old);
   }
@@ -88,7 +88,7 @@ export class Paragraphs {
     return sides.some((side) => {
       const other = otherSide(side);
       if (!differs(place, side)) return false;
-      const isLost = place.lines[side] === null || isReplaced(place.base ?? '', textOn(place, side));
+      const isLost = isGone(place, side) || isReplaced(place.base ?? '', textOn(place, side));
       const hasNewNeighbour = (each: Side): boolean =>
         this.#ofSides[each].neighboursOf(place).some((neighbour) => newLine(neighbour, each) !== null);
       if (differs(place, other))
@@ -116,7 +116,7 @@ export class Paragraphs {
       return shared > 0 && 3 * shared >= Math.min(phrases.size, lost.size);
     });
     if (similar.length > 0) return similar.flat();
-    const isDeleted = ({ lines, base }: LinePlace): boolean => lines[side] === null && saysSomething(base ?? '');
+    const isDeleted = (place: LinePlace): boolean => isGone(place, side) && saysSomething(place.base ?? '');
     const isOnlyDeletion = old.every(isDeleted) && near.filter(isDeleted).every((place) => old.includes(place));
     const additions = near.filter((place) => saysSomething(newLine(place, side)?.text ?? ''));
     const [only = []] = fresh;
@@ -169,6 +169,11 @@ class ParagraphIndex {
     });
     return ends.length === 0 ? [] : this.#order.slice(Math.min(...ends), Math.max(...ends) + 1);
   }
+}
+
+/** Returns true if a side has deleted or emptied a line. */
+function isGone(place: LinePlace, side: Side): boolean {
+  return !saysSomething(textOn(place, side));
 }
 
 function differs({ lines, base }: LinePlace, side: Side): boolean {

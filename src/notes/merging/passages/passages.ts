@@ -44,7 +44,7 @@ export function changedPassages(alignment: AlignedLines, quoted: ReadonlySet<Lin
     const linked = flows.linkedWith(start);
     const wide = linked.length > 1 ? passageOfLines(linked, flows) : null;
     if (wide?.places.some((place) => quoted.has(place)) === false && take(wide)) continue;
-    take(passageOfLine(start) ?? passageOfParagraphs(paragraphs.withReplacement(start), flows));
+    if (!take(passageOfParagraphs(paragraphs.withReplacement(start), flows))) take(passageOfLine(start));
   }
   return passages;
 }

@@ -8,6 +8,7 @@ import type { Effort } from '../words/effort.ts';
 import { isRuler } from '../words/line-syntax.ts';
 import { isAgreed } from '../words/merged-text.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { hasWords } from '../words/tokens.ts';
 import { unwrapped } from '../words/wrapping.ts';
 import { mergePassage, textOf } from './merge-passage.ts';
 import { changedPassages, type Passage } from './passages.ts';
@@ -46,7 +47,7 @@ export function settlePassages(alignment: AlignedLines, sign: Signer, effort: Ef
   const context = { stamp, sign, effort, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
   const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1]]), effort);
   for (const passage of passages) {
-    const deleter = sides.find((side) => passage.lines[side].length === 0);
+    const deleter = sides.find((side) => passage.areParagraphs === true && !hasWords(textOf(passage.lines[side])));
     if (deleter === undefined) {
       updateUnseenQuotes(passage, context);
       settle(passage, context);
@@ -105,9 +106,18 @@ function quoteDeletedParagraph(
   { stamp, sign }: Context,
 ): void {
   const changed = lastChanged(lines[side]);
-  const start = order.indexOf(host);
-  for (const place of places) vacate(place);
-  if (changed === undefined || unwrapped(textOf(lines[side])) === unwrapped(base ?? '')) return;
+  const start = order.findIndex((place) => places.includes(place));
+  for (const place of places) {
+    const emptied = place.lines[otherSide(side)];
+    vacate(place);
+    if (emptied !== null) place.result = [{ ...emptied, stamp }];
+  }
+  if (
+    changed === undefined ||
+    !hasWords(textOf(lines[side])) ||
+    unwrapped(textOf(lines[side])) === unwrapped(base ?? '')
+  )
+    return;
   const { edit } = changed;
   const version = textOf(lines[side]).split('\n');
   const texts = edit === null ? version : ['', ...quoteVersion(version, sign(edit), 1)];
