@@ -62,12 +62,12 @@ export class Founding {
     if (readOnly === null) throw new ApiError('refused', 'The cluster of this laptop is not damaged.');
     const keptIn = await unusedDamagedPath(directory, clock.dateMs());
     const anew = { keptIn, clusterName: clusterName ?? readOnly.phase().clusterName };
-    let needsBackup = false;
+    const backup = { isNeeded: false };
     try {
       await readOnly.backUp(directory, keptIn);
       await this.#foundAnew(anew, async () => {
         // A write that fails may still have reached the disk.
-        needsBackup = true;
+        backup.isNeeded = true;
         // A crash before this write leaves the laptop read-only. After it, the next start continues with the backup.
         await record.save({ cluster: null, removed: null, members: undefined, anew });
         this.#current.readOnly = null;
@@ -75,7 +75,7 @@ export class Founding {
       return keptIn;
     } catch (error) {
       if (this.#current.readOnly === null) throw record.file.anew === undefined ? error : this.#halt(error);
-      if (!needsBackup) await directory.files.removeTree(keptIn).catch(() => undefined); // report the first error
+      if (!backup.isNeeded) await directory.files.removeTree(keptIn).catch(() => undefined); // report the first error
       throw unchangedError(error);
     }
   }

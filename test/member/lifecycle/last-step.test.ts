@@ -127,8 +127,8 @@ describe.each(['ENOSPC', 'EIO'] as const)('after %s at any step', (code) => {
           id: member.recordedCluster?.id,
           titles: titlesOf(member),
         };
-        let hasHalted = false;
-        member.events.halted.listen(() => (hasHalted = true));
+        const halts: Error[] = [];
+        member.events.halted.listen((error) => halts.push(error));
         const didFail = failAt(step, code, member);
         const message = await operation.run(member).then(() => null, String);
         hasFailed = didFail();
@@ -140,7 +140,7 @@ describe.each(['ENOSPC', 'EIO'] as const)('after %s at any step', (code) => {
             /^ApiError: .*(Nothing (else )?was changed|is kept|is lost|are safe|keeps a copy)/,
           );
         const saysUnchanged = message?.includes('Nothing was changed') === true;
-        if (hasHalted || !saysUnchanged) {
+        if (halts.length > 0 || !saysUnchanged) {
           await member.stop();
           member = await start('trial');
         }
