@@ -176,6 +176,8 @@ async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<v
   await examples.run(ana, 'visits.shareNow', { notes: ['0'.repeat(32)] });
   await examples.run(ana, 'visits.preview');
   await examples.run(ana, 'visits.previewRename');
+  // A link that ends at once causes no event, so another one stays.
+  await ana.call('visits.create', { scope: { type: 'tag', tag: 'guests' }, access: 'read', duration: 'day' });
   await examples.run(ana, 'visits.end', { visit });
 }
 

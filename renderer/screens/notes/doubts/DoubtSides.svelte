@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
+  import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
   import type { DoubtCard } from '../../../editor/comments/doubts.ts';
   import { activate } from '../../../editor/comments/threads.ts';
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
@@ -22,9 +23,10 @@
   const app = useApp();
   const t = $derived(i18n.messages.doubts);
   const doubt = $derived(card.doubt);
+  const result = $derived(withoutCriticMarks(doubt.text));
   const explanation = $derived.by(() => {
     if (doubt.isCut) return t.isCut;
-    return doubt.sides.some(({ text }) => text === null || text === doubt.text) ? t.placed : t.joined;
+    return doubt.sides.some(({ text }) => text === null || text === result) ? t.placed : t.joined;
   });
   let isSettling = false;
 
@@ -78,7 +80,7 @@
         <CommentAuthor {name} />
         <b class="one-line" dir="auto">{name}</b>
         {#if atMs > 0}<time class="hint one-line" title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>{/if}
-        {#if !doubt.isCut && text !== doubt.text}
+        {#if !doubt.isCut && text !== result}
           <button
             type="button"
             class="button soft"
