@@ -147,7 +147,8 @@ export function audienceOf(link: AnyLink): string {
 
 /** Returns the label of the mark of a shared note. */
 export function sharedLabel(links: readonly AnyLink[]): string {
-  return [i18n.messages.sharing.sharedWith, ...new Set(links.map(audienceOf))].join('\n');
+  const audiences = links.map(audienceOf).filter((each, index, all) => all.indexOf(each) === index);
+  return [i18n.messages.sharing.sharedWith, ...audiences].join('\n');
 }
 
 export const visitorCount = (links: readonly AnyLink[]): number =>

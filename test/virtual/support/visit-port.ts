@@ -60,7 +60,7 @@ export class PlainSocket implements VisitorSocket {
       ended: new Promise((resolve) => (reportEnd = resolve)),
       secure: () => Promise.resolve(),
       listen: (take) => void (this.#take = take),
-      close: (reason = 'lost') => reportEnd((this.end ??= reason)),
+      close: (reason?: ChannelEnd) => reportEnd((this.end ??= reason ?? 'lost')),
     };
   }
 

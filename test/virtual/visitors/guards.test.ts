@@ -52,11 +52,11 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
     ask,
     open: async (note: string) => JSON.parse(await ask('notes.open', { note })).result,
     batch: async (): Promise<string> => JSON.stringify(await time.finish(events.take())),
-    rewrite(note: string, insert: string): void {
+    rewrite: (note: string, insert: string): void => {
       void parts.documents.edit(note, [{ from: 0, to: parts.documents.use(note).text.length, insert }], null);
     },
     /** Runs `step` before the check with this number, counted from now. */
-    beforeCheck(number: number, step: () => void): void {
+    beforeCheck: (number: number, step: () => void): void => {
       const among = shared.among.bind(shared);
       let count = 0;
       shared.among = async (...question) => {

@@ -31,12 +31,12 @@ export async function sharedWork(access: VisitAccess = 'read') {
     mia,
     call,
     /** Opens the note, types at its end, and leaves the cursor there. */
-    async type(laptop: Laptop, note: string, letters: string): Promise<Typist> {
+    type: async (laptop: Laptop, note: string, letters: string): Promise<Typist> => {
       const typist = await time.finish(Typist.open(time, laptop, note));
       await time.finish(typist.type(letters));
       return typist;
     },
-    async restart(laptop: Laptop): Promise<void> {
+    restart: async (laptop: Laptop): Promise<void> => {
       laptop.crash();
       await time.finish(laptop.start());
       if (laptop === ana) await time.finish(mia.connect());

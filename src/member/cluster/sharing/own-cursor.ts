@@ -44,7 +44,8 @@ export class OwnCursor {
     // The place of the cursor is unknown while the window opens its note again.
     const isUnknown = (note: NoteId): boolean => cursor?.note === note && cursor.place === null;
     const held = new Set(earlier.filter((note) => isUnknown(note) || this.#hostLacksEdits(link, note)));
-    if (cursor?.place != null && isAtTag(cursor.place.text, cursor.place.selection, link.tag)) held.add(cursor.note);
+    const place = cursor?.place ?? null;
+    if (cursor !== null && place !== null && isAtTag(place.text, place.selection, link.tag)) held.add(cursor.note);
     return [...held].filter((note) => !decisions.isShared(link, note));
   }
 
