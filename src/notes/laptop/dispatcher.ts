@@ -1,14 +1,12 @@
 import type { DraftMessage } from '../drafts/messages.ts';
 import type { Standing } from '../drafts/neighbours.ts';
 import { rulesOf } from '../feature-levels.ts';
-import { fitByPosition } from '../merging/positions/fit.ts';
 import type { LocalEditResult } from '../session/document-change.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import { stalledMs } from '../session/waiting-commands.ts';
 import { findingsAbout } from '../stamps/findings.ts';
 import type { Applied } from '../state/applied.ts';
-import { isFromBreak } from '../state/rebase-edit.ts';
 import { disturbs, takesLineOf, type Disturbance } from '../text/disturbance.ts';
 import type { Splice } from '../text/splices.ts';
 import type { ApplyContext, Command, EditorId, NoteId, Outcome } from '../types.ts';
@@ -21,8 +19,6 @@ import { DraftRelay } from './draft-relay.ts';
 import { LogContact } from './log-contact.ts';
 import { Neighbourhood } from './neighbourhood.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
-
-const needsMerge: Disturbance = (other, edits, text) => !fitByPosition(text, other, edits, 'same-note');
 
 /**
  * Decides where the changes of this laptop go: to the log, into a draft, or to the neighbours.
@@ -129,11 +125,14 @@ export class Dispatcher {
   }
 
   caughtUp(): void {
-    const wasShortBreak = this.#contact.isInShortBreak;
+    const { isInShortBreak, isOutdated } = this.#contact;
+    const { guardsEditsAfterBreak } = rulesOf(this.#parts.notes.featureLevel);
     if (!this.#contact.caughtUp()) return;
     for (const open of [...this.#inUse.open.values()]) {
-      if (wasShortBreak) this.#drafts.takeBack(open, this.#index);
+      const wasApart = isOutdated || open.session.hasDraft;
+      if (isInShortBreak) this.#drafts.takeBack(open, this.#index);
       open.session.shareDraft();
+      if (wasApart && guardsEditsAfterBreak) open.session.guardEdits();
       if (open.session.needsLineMerge) this.#committed.mergeByLine(open, this.#index);
       else this.#sendWaitingCommands(open.session);
     }
@@ -341,7 +340,7 @@ export class Dispatcher {
     // After a short break, such as an election, the person has not seen what the others did to a word.
     if (this.#contact.isBehind) return !meets(disturbs);
     // The log returns a guarded edit that has missed another laptop's return, so that this laptop can check it first.
-    if (session.isGuarded && edits.some(isFromBreak) && meets(needsMerge)) return false;
+    if (edits.some((edit) => session.needsMergeWith(edit))) return false;
     // Below feature level 3, a draft would not help: the log still glues the edit in flight to another line.
     return !(rulesOf(this.#parts.notes.featureLevel).returnsEditsOfDeletedText && meets(takesLineOf));
   }

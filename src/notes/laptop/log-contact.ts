@@ -1,5 +1,4 @@
 import { rulesOf } from '../feature-levels.ts';
-import { longBreakMs } from '../merging/positions/fit.ts';
 import { stalledMs } from '../session/waiting-commands.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 
@@ -16,6 +15,9 @@ type Contact =
   /** `askedAtMs`: the time of the last call of `LocalHost.catchUp`. */
   | { readonly type: 'heard'; readonly askedAtMs: number | null }
   | { readonly type: 'caught-up' };
+
+/** After this time, the edits of a break are a version of their own, with their time in the history. */
+const longBreakMs = 10 * 60_000;
 
 /** Tracks how well this laptop knows the log. */
 export class LogContact {

@@ -4,7 +4,7 @@ import { applyChanges } from '../text/apply-changes.ts';
 import { parseChanges } from '../text/change-json.ts';
 import { rebaseAll, type Edit } from '../text/rebase.ts';
 import type { AcceptedEdit, EditorId } from '../types.ts';
-import { appendEdit, composed, isEdit, type Listed, type NoteCommand } from './listed-commands.ts';
+import { appendEdit, composed, isEdit, type Listed, type NoteCommand, type WaitingEdit } from './listed-commands.ts';
 import type { TakenText } from './waiting-commands.ts';
 
 /**
@@ -12,19 +12,19 @@ import type { TakenText } from './waiting-commands.ts';
  * at which the person typed. They live only in memory.
  */
 export class KeptPositions {
-  readonly closeness: Closeness;
   readonly #sent: NoteCommand | null;
-  #commands: readonly Listed[];
+  #commands: readonly Listed[] = [];
+  /** True if each insertion has continued own text. */
+  #continues = true;
 
   /** Returns null if a command is no edit. */
-  static of(taken: TakenText, closeness: Closeness): KeptPositions | null {
-    return taken.commands.every(isEdit) ? new KeptPositions(taken, closeness) : null;
+  static of(taken: TakenText): KeptPositions | null {
+    return taken.commands.every(isEdit) ? new KeptPositions(taken) : null;
   }
 
-  private constructor({ commands, sent }: TakenText, closeness: Closeness) {
-    this.#commands = commands;
+  private constructor({ commands, sent }: TakenText) {
     this.#sent = sent;
-    this.closeness = closeness;
+    for (const command of commands.filter(isEdit)) this.#append(command);
   }
 
   get text(): TakenText {
@@ -33,14 +33,11 @@ export class KeptPositions {
 
   add(edit: Edit, atMs: number): void {
     if (edit.changes.empty) return;
-    const added = { type: 'edit-note', ...edit, isRest: false, sinceMs: atMs, upTo: 0, atMs } as const;
-    // Nothing joins the edit in flight.
-    const fixed = this.#sent === null ? 0 : 1;
-    this.#commands = [...this.#commands.slice(0, fixed), ...appendEdit(this.#commands.slice(fixed), added)];
+    this.#append({ type: 'edit-note', ...edit, isRest: false, sinceMs: atMs, upTo: 0, atMs });
   }
 
   /** Returns true if the edits may be rebased over those that the log has accepted since `base`. */
-  fitWith(missed: readonly AcceptedEdit[], base: Text, self: EditorId): boolean {
+  fitWith(missed: readonly AcceptedEdit[], base: Text, self: EditorId, closeness: Closeness): boolean {
     const sequence = this.#sent?.type === 'edit-note' ? this.#sent.sequence : null;
     const isSent = (edit: AcceptedEdit): boolean => edit.editor === self && edit.sequence === sequence;
     const edits = this.#commands.filter(isEdit);
@@ -61,6 +58,16 @@ export class KeptPositions {
     }
     const changes = composed(edits);
     if (changes === null || theirs.empty) return true;
-    return fitByPosition(start, theirs, { changes, continues: edits.every((each) => each.continues) }, this.closeness);
+    return fitByPosition(start, theirs, { changes, continues: this.#continues }, closeness);
+  }
+
+  /** Joins also edits of different places, so that another laptop that returns can check them as a whole. */
+  #append(edit: Listed<WaitingEdit>): void {
+    this.#continues &&= edit.continues;
+    // Nothing joins the edit in flight.
+    const fixed = this.#sent === null ? 0 : 1;
+    const open = this.#commands.slice(fixed);
+    const continues = open.filter(isEdit).at(-1)?.continues ?? edit.continues;
+    this.#commands = [...this.#commands.slice(0, fixed), ...appendEdit(open, { ...edit, continues })];
   }
 }

@@ -16,6 +16,8 @@ import { hasOnlyMechanicalEdits } from '../drafts/changed-by.ts';
 import type { VersionId } from '../drafts/messages.ts';
 import type { OwnWriter } from '../drafts/own-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
+import { fitByPosition, type Closeness } from '../merging/positions/fit.ts';
+import { isFromBreak } from '../state/rebase-edit.ts';
 import type { NoteDocument } from '../state/notebook.ts';
 import type { NotesState } from '../state/state-machine.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../types.ts';
@@ -74,6 +76,8 @@ export class NoteSession {
   #mode: SessionMode;
   #confirmed: Text;
   #received: readonly ReceivedUpdates[];
+  /** At the start of the last draft. */
+  #closeness: Closeness = 'apart';
   #visitRevisionAtMs = -Infinity;
 
   private constructor({ waiting, confirmed, received, draft, needsLineMerge }: SessionParts, epoch: string) {
@@ -376,7 +380,7 @@ export class NoteSession {
     const draft = SessionDraft.begin(committed, this.note, this.editor, writer, firstLogStep);
     draft.compareWith(committed);
     const settledBefore = this.#waiting.settledCount;
-    const isSamePlace = this.#turns.wasGoingOn(this.#waiting.edits[0]?.sinceMs ?? 0);
+    this.#closeness = this.#turns.closenessAt(this.#waiting.edits[0]?.sinceMs ?? 0);
     const { commands, sent } = this.#waiting.takeText();
     const steps = sent !== null || commands[0]?.type === 'create-note' ? 1 : 0;
     draft.take({ commands: commands.slice(0, steps), sent }, writer, true);
@@ -384,7 +388,7 @@ export class NoteSession {
       0,
       commands.slice(steps).filter(({ type }) => type !== 'begin-revision'),
     );
-    const positions = isPrivate ? KeptPositions.of({ commands, sent }, isSamePlace ? 'same-place' : 'same-note') : null;
+    const positions = isPrivate ? KeptPositions.of({ commands, sent }) : null;
     const held = { draft, settledBefore };
     this.#mode =
       positions === null ? { type: 'has-draft', ...held } : { type: 'has-private-draft', positions, ...held };
@@ -403,21 +407,26 @@ export class NoteSession {
     if (this.#mode.type !== 'has-private-draft' || this.isDeleted || state.document(this.note) === null) return null;
     const { positions } = this.#mode;
     const missed = state.history(this.note, this.#waiting.version);
-    if (missed === null || !positions.fitWith(missed, this.#confirmed, this.editor)) return null;
+    if (missed === null || !positions.fitWith(missed, this.#confirmed, this.editor, this.#closeness)) return null;
     this.#waiting.putBack(positions.text);
     this.#mode = { type: 'follows-log' };
     // As one update, because a window can only follow a limited number of them.
     const changes = composed(missed.flatMap((edit) => this.#rebaseOver(edit, null) ?? []));
     this.#waiting.settledUpTo(state.lastSequence(this.note, this.editor));
-    if (positions.closeness !== 'same-place') this.#waiting.guardEdits();
     if (changes === null) return this.show(null);
     this.#turns.otherTyped(changes, this.typingAt);
     return this.show({ changes, continues: false });
   }
 
-  /** True if the waiting edits are from a break, and must be checked against the edits from other laptops' breaks. */
-  get isGuarded(): boolean {
-    return this.#waiting.isGuarded;
+  /** The waiting edits are from a break. The log will return them if they miss the edits from another laptop's break. */
+  guardEdits(): void {
+    if (this.#mode.type === 'follows-log' && this.#closeness !== 'same-place') this.#waiting.guardEdits();
+  }
+
+  /** Returns true if guarded edits do not fit with the next accepted edit. Ask before `applied`. */
+  needsMergeWith(edit: AcceptedEdit): boolean {
+    if (!this.#waiting.isGuarded || !isFromBreak(edit)) return false;
+    return this.isDisturbedBy(edit, (other, edits, text) => !fitByPosition(text, other, edits, this.#closeness));
   }
 
   /** Shows the effect of a change of the draft. */

@@ -1,28 +1,41 @@
 import type { ChangeSet } from '@codemirror/state';
+import type { Closeness } from '../merging/positions/fit.ts';
 import { longestWord } from '../text/disturbance.ts';
 
-/** A correction by a colleague must not count, so it takes several turns. */
-const turns = 3;
+/** An own edit that followed the edit of a colleague. */
+interface Turn {
+  readonly atMs: number;
+  /** The colleague typed beside the own cursor. */
+  readonly isClose: boolean;
+}
+
+/** One correction by a colleague must not count, so it takes several turns. */
+const neededTurns = 3;
 const withinMs = 30_000;
 
-/** Notices people who type at one place in turn. Their letters are merged one by one, and a break does not change that. */
+/** Notices people who type in turn. Their letters are merged one by one, and a break does not change that. */
 export class TurnTaking {
-  #hasOtherTyped = false;
-  /** The last own edits that followed a colleague's edit beside the cursor. Oldest first. */
-  #turnsAtMs: readonly number[] = [];
+  /** The edits of colleagues since the last own one. */
+  #others: 'none' | 'elsewhere' | 'close' = 'none';
+  /** Oldest first. */
+  #turns: readonly Turn[] = [];
 
   /** `typingAt`: the position of the last own edit, in the text before `changes`. */
   otherTyped(changes: ChangeSet, typingAt: number | null): void {
-    if (typingAt === null) return;
-    this.#hasOtherTyped ||= changes.touchesRange(typingAt - longestWord, typingAt + longestWord) !== false;
+    if (typingAt === null || this.#others === 'close') return;
+    const isClose = changes.touchesRange(typingAt - longestWord, typingAt + longestWord) !== false;
+    this.#others = isClose ? 'close' : 'elsewhere';
   }
 
   typed(atMs: number): void {
-    if (this.#hasOtherTyped) this.#turnsAtMs = [...this.#turnsAtMs, atMs].slice(-turns);
-    this.#hasOtherTyped = false;
+    if (this.#others === 'none') return;
+    this.#turns = [...this.#turns, { atMs, isClose: this.#others === 'close' }].slice(-neededTurns);
+    this.#others = 'none';
   }
 
-  wasGoingOn(atMs: number): boolean {
-    return this.#turnsAtMs.filter((turnMs) => Math.abs(atMs - turnMs) < withinMs).length === turns;
+  closenessAt(atMs: number): Closeness {
+    const recent = this.#turns.filter((turn) => Math.abs(atMs - turn.atMs) < withinMs);
+    if (recent.length < neededTurns) return 'apart';
+    return recent.every(({ isClose }) => isClose) ? 'same-place' : 'same-note';
   }
 }

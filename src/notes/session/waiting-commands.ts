@@ -29,7 +29,7 @@ export const stalledMs = 3_000;
 export const pieceLength = 32_768;
 
 /** Each round lets one laptop through. If many return together, they stop checking each other, so that no edit waits long. */
-const mostGuardedRounds = 4;
+const mostGuardedRounds = 6;
 
 /** The effect of an accepted edit on the waiting ones. */
 export type AppliedEdit =
@@ -191,7 +191,9 @@ export class WaitingCommands {
 
   /** Guards the edits that wait now. The one in flight keeps its number, so it counts once even if its first copy still arrives. */
   guardEdits(): void {
-    this.#guard = { upTo: this.#added, rounds: mostGuardedRounds };
+    if (!this.has('edit-note')) return;
+    // Restored commands are not counted in `added`.
+    this.#guard = { upTo: Math.max(1, this.#added), rounds: mostGuardedRounds };
     const sent = this.sentEdit;
     if (sent === null || this.#inFlight?.type !== 'edit-note') return;
     this.#inFlight = { ...this.#inFlight, base: this.#version, changes: changesToJson(sent.changes), afterBreak: true };

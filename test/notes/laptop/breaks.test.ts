@@ -98,6 +98,14 @@ describe('after a short break', () => {
       expect(merges(office)).toBe(1);
     });
 
+    it('to words that both add to one sentence', () => {
+      const { office, a, b } = parted(rooms, { text: 'The gate may be opened' });
+      type(a, 'may', ' not');
+      type(b, 'opened', ' by nobody');
+      move(office, everyone);
+      expect(merges(office)).toBe(1);
+    });
+
     it('to equal items at different places', () => {
       const { office, a, b } = parted(rooms, { text: '- tea\n- rice\n- salt' });
       type(a, 'tea', '\n- milk');
@@ -105,6 +113,31 @@ describe('after a short break', () => {
       move(office, everyone);
       expect(committed(office).match(/milk/g)).toHaveLength(1);
     });
+  });
+
+  it('people who typed in turn may add words to one sentence', () => {
+    const { office, a, b } = parted([everyone], { text: `Ana: ${'and '.repeat(10)}Bo:` });
+    for (let turn = 0; turn < 8; turn++) {
+      if (turn === 4) move(office, 'ACDE');
+      type(a, 'Ana:', ' x');
+      office.wait(200, 200);
+      type(b, 'Bo:', ' y');
+      office.wait(200, 200);
+    }
+    move(office, everyone);
+    expect(committed(office)).toBe(`Ana:${' x'.repeat(8)} ${'and '.repeat(10)}Bo:${' y'.repeat(8)}`);
+    expect(merges(office)).toBe(0);
+  });
+
+  it('two laptops that restart with young edits check them against each other', () => {
+    const { office, a, b } = parted([everyone], { text: 'Price: 1' });
+    office.arrange();
+    type(a, 'Price: 1', '0');
+    type(b, 'Price: 1', '5');
+    office.drain();
+    for (const laptop of [a, b]) office.crash(laptop);
+    move(office, everyone);
+    expect(committed(office)).toMatch(/^Price: 1[05]\n> .*\n> Price: 1[05]\n$/);
   });
 
   it('people who typed at one place in turn go on letter by letter', () => {

@@ -9,12 +9,6 @@ import { sameEdit, type EditName, type LineId, type StampedLine } from '../../st
 import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
 import { applyChanges } from '../../text/apply-changes.ts';
 
-export interface CommonText {
-  readonly text: Text;
-  /** The time of its last known edit, or 0. */
-  readonly atMs: number;
-}
-
 /** The present and the earlier lines of both versions. */
 interface KnownLines {
   readonly present: readonly StampedLine[];
@@ -28,7 +22,7 @@ interface KnownLines {
  *
  * @param arrived edits that `own` has made again, and that `theirs` has got too. They are part of the common text
  */
-export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditName[]): CommonText | null {
+export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditName[]): Text | null {
   const [theirLines, ownLines] = [linesOf(theirs), linesOf(own)];
   const earlier = [...theirs.earlier, ...own.earlier];
   const known = { present: [...theirLines, ...ownLines], earlier, order: orderOf(theirLines, earlier, ownLines) };
@@ -43,8 +37,7 @@ export function commonText(theirs: StampedNote, own: StampedNote, arrived: reado
     if (withKey === null) return null;
     lateKeys = lateKeys.compose(changeByWord(text, textOf(withKey)).map(lateKeys));
   }
-  const atMs = lines.reduce((last, { edit }) => Math.max(last, edit?.atMs ?? 0), 0);
-  return { text: applyChanges(lateKeys, text), atMs };
+  return applyChanges(lateKeys, text);
 }
 
 export function changeByWord(before: Text, after: Text): ChangeSet {

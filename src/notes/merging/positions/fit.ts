@@ -13,13 +13,10 @@ import { mergeFinely } from '../merge-finely.ts';
  * Says how closely the authors worked together before they lost sight of each other. They may both add plain words to:
  *
  * - `apart`: different sentences.
- * - `same-note`: one sentence, because they wrote in this note a moment ago.
- * - `same-place`: even one word, because they were already typing there in turn.
+ * - `same-note`: one sentence, because they were typing in this note in turn.
+ * - `same-place`: even one word, because they were typing there in turn.
  */
 export type Closeness = 'apart' | 'same-note' | 'same-place';
-
-/** After this time, people have worked apart: words that fit by position may still say what nobody meant. */
-export const longBreakMs = 10 * 60_000;
 
 interface ChangedSpot extends Splice {
   readonly isOwn: boolean;
@@ -43,6 +40,11 @@ export function fitByPosition(base: Text, theirs: ChangeSet, own: Edit, closenes
 /** Returns true if the changes have a part that a merge by line can get wrong. */
 export function needsPositions(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
   return !theirs.empty && !own.empty && spotsWithinLines(base, spotsOf(theirs, own)).size > 0;
+}
+
+/** Returns true if Enter has moved a part of a line to another one. */
+export function splitsLine(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
+  return spotsOf(theirs, own).some((spot) => isSplit(spot, base));
 }
 
 function spotsOf(theirs: ChangeSet, own: ChangeSet): ChangedSpot[] {
@@ -93,9 +95,11 @@ function addsPlainWords({ from, to, insert }: Splice, base: Text): boolean {
 function spotsWithinLines(base: Text, spots: readonly ChangedSpot[]): ReadonlySet<ChangedSpot> {
   const inText = spots.filter((spot) => !isOfWholeLines(spot, base));
   const shared = sharedGroups(inText, (from, to) => to <= base.lineAt(from).to).flat();
-  const splitsLine = ({ from, to, insert }: Splice): boolean =>
-    insert.includes('\n') && base.lineAt(from).from < from && to < base.lineAt(to).to;
-  return new Set([...shared, ...inText.filter(splitsLine)]);
+  return new Set([...shared, ...inText.filter((spot) => isSplit(spot, base))]);
+}
+
+function isSplit({ from, to, insert }: Splice, base: Text): boolean {
+  return insert.includes('\n') && base.lineAt(from).from < from && to < base.lineAt(to).to;
 }
 
 function isOfWholeLines({ from, to, insert }: Splice, base: Text): boolean {

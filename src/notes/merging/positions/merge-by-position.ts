@@ -10,7 +10,7 @@ import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
 import { applyStep } from '../../stamps/steps.ts';
 import { comesFirst, mostLines, withUniqueIds } from '../merge-finely.ts';
 import { changeByWord, commonText } from './common-text.ts';
-import { fitByPosition, longBreakMs, needsPositions } from './fit.ts';
+import { fitByPosition, needsPositions, splitsLine } from './fit.ts';
 
 /** A version, with the change that leads to it from the common text. */
 interface PartedVersion {
@@ -31,15 +31,15 @@ export function positionMerger(theirs: StampedNote, own: StampedNote, arrived: r
   if (base === null) return null;
   const parted = (note: StampedNote, other: StampedNote): PartedVersion => ({
     note,
-    changes: changeByWord(base.text, note.text),
+    changes: changeByWord(base, note.text),
     lastEdit: lastUnseenEdit(note, other),
   });
   const [a, b] = [parted(theirs, own), parted(own, theirs)];
   const [first, second] = comesFirst(theirs.clock, own.clock) ? [a, b] : [b, a];
-  if (!needsPositions(base.text, first.changes, second.changes)) return null;
-  const isRecent = ({ lastEdit }: PartedVersion): boolean => Math.abs((lastEdit?.atMs ?? 0) - base.atMs) < longBreakMs;
-  const closeness = isRecent(first) && isRecent(second) ? 'same-note' : 'apart';
-  if (!fitByPosition(base.text, first.changes, { changes: second.changes, continues: false }, closeness)) return null;
+  if (!needsPositions(base, first.changes, second.changes)) return null;
+  // Versions do not show who typed in turn. Without a split, `mergeFinely` gets a shared sentence right too, and doubts it.
+  const closeness = splitsLine(base, first.changes, second.changes) ? 'same-note' : 'apart';
+  if (!fitByPosition(base, first.changes, { changes: second.changes, continues: false }, closeness)) return null;
   return (_theirs, _own, stamp) => mergedLines(first, second, stamp);
 }
 
