@@ -108,7 +108,9 @@ export class Person {
   }
 
   async #isAcknowledged(window: NoteWindow): Promise<boolean> {
-    while (window.takesKeys && !window.session.isSettled) await this.#place.office.time.delay(20);
+    // After a crash, `unsent` also has the edits that the member had shown, but not persisted.
+    while (window.takesKeys && (!window.session.isSettled || window.session.unsent !== null))
+      await this.#place.office.time.delay(20);
     return window.takesKeys;
   }
 

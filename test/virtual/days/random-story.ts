@@ -24,7 +24,9 @@ export async function playRandomStory(seed: number): Promise<DayResult> {
   const texts = { base, Ana: textAfter(base, a), Bo: textAfter(base, b), result: ending.text };
   const trace = [...ending.trace, ...Object.entries(texts).map(([name, text]) => `--- ${name}\n${text}`)];
   if (order.meetsHalfWord !== true && ending.fault === null) {
-    const calm = await playStory({ base, a, b }, calmOrder, seed);
+    let calm = await playStory({ base, a, b }, calmOrder, seed);
+    if (order.mayMergeAnasDraft === true && !hasSameLines(ending.text, calm.text, base))
+      calm = await playStory({ base, a: b, b: a }, calmOrder, seed);
     if (!hasSameLines(ending.text, calm.text, base)) problems.push(calm.fault ?? 'the calm return gives other lines');
     trace.push(`--- calm return\n${calm.text}`);
   }
