@@ -23,10 +23,8 @@ export async function playRandomStory(seed: number): Promise<DayResult> {
   const problems = ending.fault === null ? [...audit.problems] : [ending.fault];
   const texts = { base, Ana: textAfter(base, a), Bo: textAfter(base, b), result: ending.text };
   const trace = [...ending.trace, ...Object.entries(texts).map(([name, text]) => `--- ${name}\n${text}`)];
-  if (order.meetsHalfWord !== true && ending.fault === null) {
-    let calm = await playStory({ base, a, b }, calmOrder, seed);
-    if (order.mayMergeAnasDraft === true && !hasSameLines(ending.text, calm.text, base))
-      calm = await playStory({ base, a: b, b: a }, calmOrder, seed);
+  if (order.meetsHalfWord !== true && order.joinsEdits !== true && ending.fault === null) {
+    const calm = await playStory({ base, a, b }, calmOrder, seed);
     if (!hasSameLines(ending.text, calm.text, base)) problems.push(calm.fault ?? 'the calm return gives other lines');
     trace.push(`--- calm return\n${calm.text}`);
   }

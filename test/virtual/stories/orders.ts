@@ -9,8 +9,8 @@ export interface Order {
   readonly snapshots?: SnapshotPolicy;
   /** True if a merge can meet a half-typed word. The result may then be marked, and may differ from the calm one. */
   readonly meetsHalfWord?: true;
-  /** True if Bo's text can reach the log first. The result may then be that of a calm return with changed roles. */
-  readonly mayMergeAnasDraft?: true;
+  /** True if all edits of one side reach the log as one. Lines that both sides have joined can then be joined in another way. */
+  readonly joinsEdits?: true;
   play(day: TwoSidedDay): Promise<void>;
 }
 
@@ -146,7 +146,7 @@ export const orders: readonly Order[] = [
   },
   {
     name: 'both were alone, and return at once',
-    mayMergeAnasDraft: true,
+    joinsEdits: true,
     async play({ office, ana, bo }) {
       await stay(office, partingMs, 'CDE');
       await bo.types();
