@@ -91,7 +91,7 @@ export const sharingEn = {
   more: {
     title: (added: number): string => `Share ${count(added, 'more note', 'more notes')} with visitors?`,
     text: (titles: readonly string[]): string =>
-      `People outside the group would get ${list(titles.map((title) => `“${title}”`))}. Undo cannot take back what they have read.`,
+      `People outside the group would get ${list(titles.map((title) => `“${title}”`))}. What they have read cannot be taken back.`,
     actions: {
       'add-tag': 'Add and share',
       'move-tag': 'Move and share',

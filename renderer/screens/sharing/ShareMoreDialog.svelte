@@ -1,12 +1,14 @@
 <!-- Asks before a step shares more notes with browsers. Undo cannot take back what visitors have read. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
   import type { SharingQuestion } from '../../state/notes/shares-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Audience from '../shared/Audience.svelte';
 
   let { question }: { question: SharingQuestion } = $props();
+  const { projector } = useApp();
   const t = $derived(i18n.messages);
   const titles = $derived(question.titles.map((title) => title || t.notes.untitled));
 </script>
@@ -18,9 +20,13 @@
   onconfirm={() => question.answer(true)}
   onclose={() => question.answer(false)}
 >
-  <div data-testid="share-more">
-    <p>{t.sharing.more.text(titles)}</p>
-    <Audience links={question.links} />
+  <div class="share-more" data-testid="share-more">
+    {#if projector.isOn}
+      <p>{t.live.textsHidden}</p>
+    {:else}
+      <p>{t.sharing.more.text(titles)}</p>
+      <Audience links={question.links} />
+    {/if}
   </div>
 </ConfirmDialog>
 
@@ -29,5 +35,9 @@
     display: grid;
     gap: 10px;
     overflow-wrap: anywhere;
+  }
+  /* The dialog of the step waits below, and returns after Cancel. */
+  :global(body:has(.share-more) dialog:not(:has(.share-more))) {
+    opacity: 0;
   }
 </style>

@@ -92,6 +92,7 @@ describe('the pages', () => {
       '/member.cjs',
       '/../member.cjs',
       '/assets/../../member.cjs',
+      '/assets/../../lab/assets/main.js',
       '/assets/%2e%2e/index.html',
       '/assets/main.js.map',
       '/assets/',
@@ -127,7 +128,7 @@ describe('the port refuses', () => {
     });
   });
 
-  it('another origin, and a host name', async () => {
+  it('another origin, a host name, and another path', async () => {
     const name = `rebound.example:${new URL(link.url).port}`;
     expect((await get('/', { Host: name })).statusCode).toBe(403);
     for (const options of [
@@ -138,6 +139,8 @@ describe('the port refuses', () => {
       const [error] = await once(await socketTo(options), 'error');
       expect(String(error)).toContain('403');
     }
+    const { host, origin } = new URL(link.url);
+    expect(String((await once(new WebSocket(`ws://${host}/other`, { origin }), 'error'))[0])).toContain('404');
     for (const headers of [{ origin: 'http://other.example' }, {}])
       expect((await post(link.visit, { headers })).status).toBe(403);
   });

@@ -9,6 +9,8 @@ export interface Order {
   readonly snapshots?: SnapshotPolicy;
   /** True if a merge can meet a half-typed word. The result may then be marked, and may differ from the calm one. */
   readonly meetsHalfWord?: true;
+  /** True if all edits of one side reach the log as one. Lines that both sides have joined can then be joined in another way. */
+  readonly joinsEdits?: true;
   play(day: TwoSidedDay): Promise<void>;
 }
 
@@ -144,6 +146,7 @@ export const orders: readonly Order[] = [
   },
   {
     name: 'both were alone, and return at once',
+    joinsEdits: true,
     async play({ office, ana, bo }) {
       await stay(office, partingMs, 'CDE');
       await bo.types();

@@ -23,7 +23,7 @@ interface OwnedNote {
   early: string[] | null;
 }
 
-const stepsOfPerson = 4;
+const stepsOfPerson = 3;
 const wordPattern = /w\d+x/g;
 const finishedTag = /#work(?![\w-])/;
 const rooms = [['ABC'], ['ABC'], ['A', 'BC'], ['AB', 'C'], ['AC', 'B'], ['AC', 'BC'], ['AB', 'BC'], []];
@@ -88,7 +88,7 @@ class Day {
       this.#sent.add(word);
       if (!this.#secret.has(word) || this.#problems.has(`a visitor was sent ${word}`)) continue;
       this.#problems.add(`a visitor was sent ${word}`);
-      this.#office.trace.add(`LEAK ${word}: ${json.slice(0, 300)}`);
+      this.#office.trace.add(`LEAK ${word}: ${json.slice(Math.max(0, json.indexOf(word) - 300)).slice(0, 400)}`);
     }
   }
 

@@ -67,11 +67,11 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
     ask,
     open: async (note: string) => JSON.parse(await ask('notes.open', { note })).result,
     batch: async (): Promise<string> => JSON.stringify(await time.finish(events.take())),
-    rewrite(note: string, insert: string): void {
+    rewrite: (note: string, insert: string): void => {
       void parts.documents.edit(note, [{ from: 0, to: parts.documents.use(note).text.length, insert }], null);
     },
     /** Runs `step` before the check with this number, counted from now. */
-    beforeCheck(number: number, step: () => void): void {
+    beforeCheck: (number: number, step: () => void): void => {
       const among = shared.among.bind(shared);
       let count = 0;
       shared.among = async (...question) => {
@@ -178,6 +178,14 @@ describe('a visit', () => {
     expect(await ask('notes.list', {})).toContain('not-a-member');
   });
 
+  it('gets no edit twice when it opens a note again', async () => {
+    const { offer, open, batch, rewrite } = await stagedVisit();
+    await open(offer);
+    rewrite(offer, 'Ropes #work');
+    await open(offer);
+    expect(await batch()).not.toContain('"updates"');
+  });
+
   it('opens nothing after its end', async () => {
     const { offer, view, ask } = await stagedVisit();
     view.end();
@@ -193,8 +201,8 @@ describe('a visit', () => {
   });
 
   it('sees neither the group, nor addresses, nor the editors of others', async () => {
-    const { time, bo, offer, ask, open, type } = await stagedVisit();
-    await type(bo, offer, ' a');
+    const { time, ana, offer, ask, open, type } = await stagedVisit();
+    await type(ana, offer, ' a');
     await time.pass(100);
     expect((await open(offer)).received).toEqual([]);
     expect(await ask('status', {})).not.toMatch(/Office|127\.0\.0\.1|\/data/);
@@ -238,6 +246,25 @@ describe('an edit of a visitor', () => {
     for (const tag of ['#template ', '#of-bo '])
       expect(await ask('notes.push', insertion(await open(offer), 0, tag))).toContain('tags-protected');
     expect((await call(ana, 'notes.read', { note: offer, local: true })).text).toMatch(/^of-bo template /);
+  });
+
+  it('is not taken if the visit ends before its review', async () => {
+    const { parts, offer, view, ask, open } = await stagedVisit();
+    const state = await open(offer);
+    vi.spyOn(view, 'hasEnded', 'get').mockReturnValue(true);
+    await ask('notes.push', insertion(state, 0, 'a'));
+    expect(parts.documents.use(offer).text.toString()).toBe(state.text);
+  });
+
+  it('is reviewed only after the edit before it', async () => {
+    const { time, offer, view, open } = await stagedVisit();
+    const state = await open(offer);
+    const checks = vi.spyOn(view, 'requireShared').mockImplementation(() => time.delay(100));
+    for (const letter of 'ab') void view.host.edits.push(view, insertion(state, 0, letter));
+    await time.pass(50);
+    expect(checks).toHaveBeenCalledTimes(1);
+    await time.pass(500);
+    expect(checks).toHaveBeenCalledTimes(2);
   });
 
   it('is reviewed again if a member has typed during the review', async () => {

@@ -92,7 +92,7 @@ export class OwnEdits {
     if (edit.kind === 'typing') return false;
     const note = { note: edit.session.note, text: edit.after };
     if ((await this.#options.earlier.allowed(link, [note])).length === 0) return false;
-    if (edit.kind === 'revision' && !hadTag) return true;
+    if (edit.before.length === 0 || (edit.kind === 'revision' && !hadTag)) return true;
     const written = (await runInSlices(this.#options.clock, writtenTags(edit.after.toString()), sliceMs, {})) ?? [];
     const changes = changesOf(edit);
     return written.some((each) => isWithin(each.name, link.tag) && isInserted(each, changes));

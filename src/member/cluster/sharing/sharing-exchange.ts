@@ -5,6 +5,7 @@ import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Disk } from '../../disk/disk.ts';
 import { Throttle } from '../../shared/emitter.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Decisions } from './decisions.ts';
 import type { AgreedNote, EarlierLinks } from './earlier-links.ts';
@@ -39,7 +40,7 @@ const saveIntervalMs = 500;
 export class SharingExchange {
   readonly #options: SharingExchangeOptions;
   readonly #saving: Throttle;
-  #saved: Promise<void> = Promise.resolve();
+  readonly #writes = new SerialQueue();
   #isUnsaved = false;
   #isStopped = false;
 
@@ -53,6 +54,8 @@ export class SharingExchange {
     });
     decisions.made.listen(({ decisions: made, origin }) => {
       this.#changed();
+      // After a crash, the text of a closed note must not be here without the decision.
+      if (made.some(({ isShared }) => !isShared) && !this.#isStopped) void this.save();
       for (const news of inFrames(made, origin === 'catch-up')) this.#broadcast(news, origin === 'here');
     });
   }
@@ -75,12 +78,13 @@ export class SharingExchange {
   /** Resolves when all changes so far are on the disk, or the disk has refused them. */
   save(): Promise<void> {
     const { links, decisions, earlier, save } = this.#options;
-    if (!this.#isUnsaved) return this.#saved;
-    this.#isUnsaved = false;
-    decisions.keepOnly((visit) => links.knows(visit));
-    const agreed = earlier.agreed().filter(({ visit }) => links.knows(visit));
-    this.#saved = save({ reports: links.reports().map(withoutVisitors), decisions: decisions.all(), agreed });
-    return this.#saved;
+    return this.#writes.run(async () => {
+      if (!this.#isUnsaved) return;
+      this.#isUnsaved = false;
+      decisions.keepOnly((visit) => links.knows(visit));
+      const agreed = earlier.agreed().filter(({ visit }) => links.knows(visit));
+      await save({ reports: links.reports().map(withoutVisitors), decisions: decisions.all(), agreed });
+    });
   }
 
   stop(): Promise<void> {

@@ -20,10 +20,10 @@ export interface SharingFile extends Pick<SharingExchangeOptions, 'save'> {
 
 export interface SharingOptions
   extends
-    Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted'>,
+    Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted' | 'consensus'>,
     Pick<SharingExchangeOptions, 'network' | 'disk'>,
     Pick<TaggedNotesOptions, 'noteIndex'>,
-    Pick<TagWatchOptions, 'noteList' | 'versions'> {
+    Pick<TagWatchOptions, 'noteList' | 'versions' | 'directory'> {
   readonly notes: NotesState;
   readonly documents: Documents;
   readonly presence: Presence;

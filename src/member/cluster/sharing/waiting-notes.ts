@@ -4,7 +4,6 @@ import { isAtTag } from '../../../notes/markdown/tags/tag-at-cursor.ts';
 import { isWithin } from '../../../notes/markdown/tags/tag-names.ts';
 import { writtenTags } from '../../../notes/markdown/tags/written-tags.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
-import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
@@ -15,18 +14,19 @@ import type { NoteList } from '../catalog/note-list.ts';
 import type { NoteVersions } from '../catalog/note-versions.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Decisions } from './decisions.ts';
 import type { EarlierLinks } from './earlier-links.ts';
-import { levelWithReports, type GroupLinks, type TagLink } from './group-links.ts';
+import type { GroupLinks, TagLink } from './group-links.ts';
 
 export interface WaitingNotesOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'featureLevel'>;
   readonly noteList: Pick<NoteList, 'line'>;
   readonly versions: Pick<NoteVersions, 'authors'>;
   readonly presence: Pick<Presence, 'cursorsIn'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
+  readonly directory: Pick<MemberDirectory, 'peers'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
   readonly earlier: EarlierLinks;
@@ -36,6 +36,8 @@ interface NoteWait {
   readonly round: number;
   /** The members that may have typed the tag. */
   readonly writers: Set<MemberId>;
+  /** False while `writers` lacks the authors in the history. */
+  hasAuthors: boolean;
   /** Null: a cursor is at the tag. */
   quietSinceMs: number | null;
 }
@@ -74,7 +76,8 @@ export class WaitingNotes {
     this.#closeUntagged(new Set(tagged.map(({ note }) => note)));
     const waits = new Map<NoteId, NoteWait>();
     for (const { note, text } of waiting) {
-      const wait = await this.#waitOf(note, text);
+      const wait = this.#waitOf(note);
+      if (!wait.hasAuthors && this.#isAnyoneAway()) await this.#addAuthors(wait, note, text);
       if (hasGap) wait.quietSinceMs = null;
       wait.quietSinceMs = this.#isHeld(note, text, wait) ? null : (wait.quietSinceMs ?? clock.awakeMs());
       waits.set(note, wait);
@@ -95,38 +98,43 @@ export class WaitingNotes {
       if (clock.awakeMs() - sinceMs >= tagQuietMs) decisions.close(this.#link, note);
   }
 
-  async #waitOf(note: NoteId, text: Text): Promise<NoteWait> {
+  #waitOf(note: NoteId): NoteWait {
     const round = this.#options.decisions.roundOf(this.#link, note);
     const known = this.#waits.get(note);
-    return known?.round === round ? known : { round, writers: await this.#writersOf(note, text), quietSinceMs: null };
+    return known?.round === round ? known : { round, writers: new Set(), hasAuthors: false, quietSinceMs: null };
+  }
+
+  #isAnyoneAway(): boolean {
+    const { directory, connected } = this.#options;
+    return [...directory.peers().keys()].some((member) => !connected.has(member));
   }
 
   /**
-   * Members that watch the link report their own cursors. The others run an earlier release, or were away when the link was made.
-   * Their cursors come from presence, which ends with the connection. So the note also waits while such a writer is away.
+   * Members that watch the link report their own cursors. Those of other people come from presence, which ends with the connection.
+   * So the note also waits while a writer is away without a report that fits the text.
    */
   #isHeld(note: NoteId, text: Text, { writers }: NoteWait): boolean {
-    const { self, notes, presence, connected, links } = this.#options;
-    const watches = (member: MemberId): boolean => links.reportOf(member).watched.includes(this.#link.visit);
+    const { self, presence, connected, links } = this.#options;
+    const link = this.#link;
     const unreported = presence
       .cursorsIn(note)
-      .filter(({ member, isVisitor }) => isVisitor || !watches(member))
-      .filter(({ isVisitor, selection }) =>
-        selection === null ? !isVisitor : isAtTag(text, selection, this.#link.tag),
-      );
+      .filter(({ member, isVisitor }) => isVisitor || !links.isWatching(member, link))
+      .filter(({ isVisitor, selection }) => (selection === null ? !isVisitor : isAtTag(text, selection, link.tag)));
     for (const { member, isVisitor } of unreported) if (!isVisitor) writers.add(member);
     const isKnown = (member: MemberId): boolean =>
-      member === self || connected.has(member) || (watches(member) && notes.featureLevel >= levelWithReports);
-    return links.hasCursorAt(this.#link, note) || unreported.length > 0 || ![...writers].every(isKnown);
+      member === self || connected.has(member) || (links.isWatching(member, link) && links.fitsTexts(member));
+    return links.hasCursorAt(link, note) || unreported.length > 0 || ![...writers].every(isKnown);
   }
 
-  /** Returns the last authors of the note, and of each line with the tag. */
-  async #writersOf(note: NoteId, text: Text): Promise<Set<MemberId>> {
+  /** Adds the last authors of the note, and of each line with the tag. Parses the whole note. */
+  async #addAuthors(wait: NoteWait, note: NoteId, text: Text): Promise<void> {
     const { clock, noteList } = this.#options;
     const written = (await runInSlices(clock, writtenTags(text.toString()), sliceMs, {})) ?? [];
     const places = written.flatMap(({ name, range }) => (isWithin(name, this.#link.tag) ? (range?.from ?? 0) : []));
     const ofLines = places.slice(0, mostPlaces).flatMap((place) => this.#authorsAt(note, place));
-    return new Set([noteList.line(note)?.changedByMember ?? [], ofLines].flat().map(asMemberId));
+    for (const member of [noteList.line(note)?.changedByMember ?? [], ofLines].flat())
+      wait.writers.add(asMemberId(member));
+    wait.hasAuthors = true;
   }
 
   #authorsAt(note: NoteId, place: number): string[] {
