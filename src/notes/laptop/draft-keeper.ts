@@ -10,7 +10,7 @@ import type { OutboxEntries } from '../session/outbox-records.ts';
 import { SessionDraft } from '../session/session-draft.ts';
 import { mergeFinely, type FineMerge } from '../merging/merge-finely.ts';
 import type { Signer } from '../merging/passages/settle-passage.ts';
-import { positionMerger } from '../merging/positions/merge-by-position.ts';
+import { positionMerger } from '../merging/merge-by-position.ts';
 import { covers, hasSeen, isLogWriter, type Clock, type Stamp } from '../stamps/clock.ts';
 import { mergeVersions, type LineMerger } from '../stamps/merge.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';

@@ -2,7 +2,6 @@
  * The merge that a laptop makes as a step of its own. The state machine does not use it, so it can improve in any release.
  * docs/merge-rules.md lists the rules. Each folder uses only those below it:
  *
- *     positions/  the merge of whole texts, which asks this one about whole lines
  *     doubts/     the doubted places that stay marked in the note
  *     structure/  rules about the whole note: tags, footnotes, properties and code
  *     lines/      rules about whole lines: moves, columns, equal and new lines

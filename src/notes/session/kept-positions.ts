@@ -1,5 +1,5 @@
 import { ChangeSet, type Text } from '@codemirror/state';
-import { fitByPosition, type Closeness } from '../merging/positions/fit.ts';
+import { fitByPosition, type Closeness } from '../merging/fit-by-position.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { parseChanges } from '../text/change-json.ts';
 import { rebaseAll, type Edit } from '../text/rebase.ts';

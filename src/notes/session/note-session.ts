@@ -18,7 +18,7 @@ import { hasOnlyMechanicalEdits } from '../drafts/changed-by.ts';
 import type { VersionId } from '../drafts/messages.ts';
 import type { OwnWriter } from '../drafts/own-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
-import { fitByPosition, type Closeness } from '../merging/positions/fit.ts';
+import { fitByPosition, type Closeness } from '../merging/fit-by-position.ts';
 import { isFromBreak } from '../state/rebase-edit.ts';
 import type { NoteDocument } from '../state/notebook.ts';
 import type { NotesState } from '../state/state-machine.ts';

@@ -1,5 +1,5 @@
 import type { ChangeSet } from '@codemirror/state';
-import type { Closeness } from '../merging/positions/fit.ts';
+import type { Closeness } from '../merging/fit-by-position.ts';
 import { longestWord } from '../text/disturbance.ts';
 
 /** An own edit that followed the edit of a colleague. */

@@ -3,14 +3,14 @@
  * paragraph to another line. So this merge compares whole texts with the text from which they parted.
  */
 import type { ChangeSet } from '@codemirror/state';
-import { covers, hasSeen, type Stamp } from '../../stamps/clock.ts';
-import type { EditName, StampedLine } from '../../stamps/lines.ts';
-import { alignLines, type LineMerger } from '../../stamps/merge.ts';
-import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
-import { applyStep } from '../../stamps/steps.ts';
-import { comesFirst, mostLines, withUniqueIds } from '../merge-finely.ts';
+import { covers, hasSeen, type Stamp } from '../stamps/clock.ts';
+import type { EditName, StampedLine } from '../stamps/lines.ts';
+import { alignLines, type LineMerger } from '../stamps/merge.ts';
+import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
+import { applyStep } from '../stamps/steps.ts';
+import { comesFirst, mostLines, withUniqueIds } from './merge-finely.ts';
 import { changeByWord, commonText } from './common-text.ts';
-import { fitByPosition, needsPositions, splitsLine } from './fit.ts';
+import { fitByPosition, needsPositions, splitsLine } from './fit-by-position.ts';
 
 /** A version, with the change that leads to it from the common text. */
 interface PartedVersion {

@@ -1,13 +1,13 @@
 /** Rebuilds the text from which two versions parted, out of the earlier lines that drafts keep. */
 import { ChangeSet, Text } from '@codemirror/state';
-import { acrossLines } from '../../stamps/across-lines.ts';
-import { hasSeen, isLogWriter, sameStamp, type Stamp } from '../../stamps/clock.ts';
-import { changeBetweenTexts } from '../../stamps/difference.ts';
-import { orderOf } from '../../stamps/draft-versions.ts';
-import type { EarlierLine } from '../../stamps/earlier-lines.ts';
-import { sameEdit, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
-import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
-import { applyChanges } from '../../text/apply-changes.ts';
+import { acrossLines } from '../stamps/across-lines.ts';
+import { hasSeen, isLogWriter, sameStamp, type Stamp } from '../stamps/clock.ts';
+import { changeBetweenTexts } from '../stamps/difference.ts';
+import { orderOf } from '../stamps/draft-versions.ts';
+import type { EarlierLine } from '../stamps/earlier-lines.ts';
+import { sameEdit, type EditName, type LineId, type StampedLine } from '../stamps/lines.ts';
+import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
+import { applyChanges } from '../text/apply-changes.ts';
 
 /** The present and the earlier lines of both versions. */
 interface KnownLines {

@@ -1,13 +1,13 @@
 /** Decides if two changes of one text may simply both apply, each at its position. Otherwise they need the rules of `mergeFinely`. */
 import { ChangeSet, type Text } from '@codemirror/state';
-import { sharedEnds } from '../../stamps/pair-lines.ts';
-import { stampWhole } from '../../stamps/stamped-note.ts';
-import { applyStep } from '../../stamps/steps.ts';
-import { applyChanges } from '../../text/apply-changes.ts';
-import { disturbs } from '../../text/disturbance.ts';
-import type { Edit } from '../../text/rebase.ts';
-import type { Splice } from '../../text/splices.ts';
-import { mergeFinely } from '../merge-finely.ts';
+import { sharedEnds } from '../stamps/pair-lines.ts';
+import { stampWhole } from '../stamps/stamped-note.ts';
+import { applyStep } from '../stamps/steps.ts';
+import { applyChanges } from '../text/apply-changes.ts';
+import { disturbs } from '../text/disturbance.ts';
+import type { Edit } from '../text/rebase.ts';
+import type { Splice } from '../text/splices.ts';
+import { mergeFinely } from './merge-finely.ts';
 
 /**
  * Says how closely the authors worked together before they lost sight of each other. They may both add plain words to:

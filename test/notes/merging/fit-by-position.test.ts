@@ -1,6 +1,6 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { fitByPosition, type Closeness } from '../../../src/notes/merging/positions/fit.ts';
+import { fitByPosition, type Closeness } from '../../../src/notes/merging/fit-by-position.ts';
 
 /** Replaces `old` behind the first `before`. */
 type Change = readonly [before: string, insert: string, old?: string];
