@@ -1,13 +1,13 @@
 /** Reads the names and values of properties: as YAML if they are valid, and else line by line. Positions refer to the given text. */
 import { isMap, isScalar, isSeq, parseDocument, type Document, type Scalar } from 'yaml';
 
-interface Span {
+interface YamlRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Reaches from its name to the end of its last line. */
-export interface Property extends Span {
+export interface Property extends YamlRange {
   readonly name: string;
   readonly nameTo: number;
   readonly isList: boolean;
@@ -16,7 +16,7 @@ export interface Property extends Span {
 }
 
 /** The range includes quotation marks, and the text does not. */
-export interface PropertyValue extends Span {
+export interface PropertyValue extends YamlRange {
   readonly text: string;
 }
 
@@ -74,7 +74,7 @@ const itemBetweenCommas = /("[^"\n]*"|'[^'\n]*'|[^\s,][^,\n]*)/dg;
 /** The rest of the first line or the indented line below it, and each item of a list below. */
 const lineOrItem = /(?:^[ \t]*(?:\n[ \t]+(?!-))?|\n[ \t]*-[ \t]*)(\S.*)/dg;
 
-function looseValues(yaml: string, { from, to }: Span): Pick<Property, 'isList' | 'values'> {
+function looseValues(yaml: string, { from, to }: YamlRange): Pick<Property, 'isList' | 'values'> {
   const source = yaml.slice(from, to);
   const [listFrom, listTo] = (inBrackets.exec(source) ?? quotedItems.exec(source))?.indices?.[1] ?? [];
   const hasCommas = listFrom !== undefined;
