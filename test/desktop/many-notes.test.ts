@@ -104,7 +104,7 @@ describe('a person who keeps many notes in order', () => {
     await tag('art').dragTo(tag('trip'));
     await askByKeys(tag('trip/art'), 'nest-tag', '');
     await keyboard.press('Enter');
-    await app.page.getByText('Renamed to #art').waitFor();
+    await app.page.getByText('Renamed to #art').first().waitFor();
 
     await app.reload();
     await tag('art').waitFor();

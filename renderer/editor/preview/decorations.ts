@@ -1,7 +1,7 @@
 /** The look of each kind of Markdown node. */
 import { Decoration } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
-import { isAmong, nameOf, type NodeName } from '../../../src/notes/markdown/node-kinds.ts';
+import { nameOf, nodeTest, type NodeName } from '../../../src/notes/markdown/node-kinds.ts';
 import { isFirstBlock } from '../../../src/notes/markdown/parsed-note.ts';
 import { highlightCode } from './code-highlighting.ts';
 import { decorateDiagram } from './diagrams.ts';
@@ -49,7 +49,7 @@ const textStyles: Readonly<Partial<Record<NodeName, Decoration>>> = {
 
 /** These nodes need nothing but the styles above, and their hidden marks. */
 // prettier-ignore
-const plainNodes = [
+const isPlain = nodeTest([
   'BulletList', 'OrderedList', 'FootnoteDefinition', 'TableHeader', 'TableRow', 'Paragraph', 'TableCell', 'ATXHeading1',
   'ATXHeading2', 'ATXHeading3', 'ATXHeading4', 'ATXHeading5', 'ATXHeading6', 'LinkReference', 'Emphasis',
   'StrongEmphasis', 'Strikethrough', 'Highlight', 'Subscript', 'Superscript', 'Summary', 'Comment', 'InlineCode',
@@ -57,7 +57,7 @@ const plainNodes = [
   'FormulaMark', 'CommentMark', 'LinkMark', 'EmphasisMark', 'StrikethroughMark', 'HighlightMark', 'TagMark',
   'TaskMarker', 'CodeInfo', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'FootnoteLabel', 'HTMLBlock',
   'CommentBlock', 'ProcessingInstructionBlock', 'ProcessingInstruction',
-] as const;
+]);
 
 const underline = line('cm-underline');
 const firstOfBox = line('cm-code-first');
@@ -73,7 +73,7 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
   const [lineStyle, textStyle] = [lineStyles[name], textStyles[name]];
   if (lineStyle !== undefined) preview.eachLine(from, to, (each) => preview.add(lineStyle, each.from));
   if (textStyle !== undefined) preview.add(textStyle, from, to);
-  if (isAmong(name, plainNodes)) return void preview.hideMarks(node);
+  if (isPlain(name)) return void preview.hideMarks(node);
   switch (name) {
     case 'SetextHeading1':
     case 'SetextHeading2':

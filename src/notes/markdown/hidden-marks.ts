@@ -2,7 +2,7 @@
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { decodeHTMLStrict } from 'entities/decode';
 import { showsCalloutType } from './callouts.ts';
-import { imageNodes, isAmong, nameOf } from './node-kinds.ts';
+import { imageNodes, isAmong, nameOf, nodeTest } from './node-kinds.ts';
 import { addressNodeOf, isFirstBlock, linkTextOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
 
 export interface HiddenMark extends SourceRange {
@@ -15,7 +15,7 @@ const none: readonly HiddenMark[] = [];
 
 /** These nodes are shown as they are, or the node around them hides them. */
 // prettier-ignore
-const withoutOwnMarks = [
+const hasNoOwnMarks = nodeTest([
   'Document', 'Section', 'Blockquote', 'BulletList', 'OrderedList', 'ListItem', 'FootnoteDefinition', 'Table',
   'TableHeader', 'TableRow', 'Paragraph', 'TableCell', 'ATXHeading1', 'ATXHeading2', 'ATXHeading3', 'ATXHeading4',
   'ATXHeading5', 'ATXHeading6', 'SetextHeading1', 'SetextHeading2', 'LinkReference', 'CodeBlock', 'FrontMatter',
@@ -23,12 +23,12 @@ const withoutOwnMarks = [
   'LinkMark', 'EmphasisMark', 'StrikethroughMark', 'HighlightMark', 'TagMark', 'TaskMarker', 'CodeInfo', 'CodeIndent',
   'CodeText', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'HTMLBlock', 'CommentBlock',
   'ProcessingInstructionBlock', 'ProcessingInstruction',
-] as const;
+]);
 
 /** Returns the marks of one node in the order of the text, without those of the nodes within it. */
 export function hiddenMarksOf(ref: SyntaxNodeRef, note: ParsedNote): readonly HiddenMark[] {
   const name = nameOf(ref);
-  if (isAmong(name, withoutOwnMarks)) return none;
+  if (hasNoOwnMarks(name)) return none;
   const { from, to } = ref;
   switch (name) {
     case 'Emphasis':

@@ -12,6 +12,7 @@ import {
   kindOf,
   nameOf,
   nodeKinds,
+  nodeTest,
   type NodeName,
   type NodeNames,
 } from './node-kinds.ts';
@@ -76,13 +77,13 @@ const isFixed = (name: NodeName): name is keyof typeof fixedMarkup => name in fi
 
 /** These nodes have no element of their own. */
 // prettier-ignore
-const withoutElement = [
+const hasNoElement = nodeTest([
   'Document', 'Section', 'Escape', 'Entity', 'LineBreak', 'HTMLTag', 'HardBreak', 'HeaderMark', 'QuoteMark', 'ListMark',
   'CalloutMark', 'FrontMatterMark', 'CodeMark', 'FormulaMark', 'CommentMark', 'LinkMark', 'EmphasisMark',
   'StrikethroughMark', 'HighlightMark', 'TagMark', 'PassageMark', 'TaskMarker', 'TableDelimiter', 'CodeInfo',
   'CodeIndent', 'CodeText', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'HTMLBlock', 'CommentBlock',
   'ProcessingInstructionBlock', 'ProcessingInstruction',
-] as const;
+]);
 
 /** The blocks that have the direction of their own text. Rows and cells follow their table. */
 const directedBlocks: NodeNames = [
@@ -220,7 +221,7 @@ class HtmlWriter {
   #ownMarkup(node: SyntaxNode): Markup {
     const [note, target, name] = [this.#note, this.#target, nameOf(node)];
     if (isFixed(name)) return fixedMarkup[name];
-    if (isAmong(name, withoutElement)) return contentOnly;
+    if (hasNoElement(name)) return contentOnly;
     switch (name) {
       case 'Paragraph':
         return hasOwnElement(node) ? block('p') : contentOnly;

@@ -156,6 +156,12 @@ export function isAmong<Name extends NodeName>(name: string | undefined, names: 
   return (names as readonly (string | undefined)[]).includes(name);
 }
 
+/** Like `isAmong`, for a long list that is asked about every node of a note. */
+export function nodeTest<Name extends NodeName>(names: readonly Name[]): (name: NodeName) => name is Name {
+  const set = new Set<NodeName>(names);
+  return (name): name is Name => set.has(name);
+}
+
 /** Asks only the node itself. */
 export function permits(node: NamedNode, use: TextUse): boolean {
   const uses: readonly TextUse[] = usesOf[kindOf(node).content];
