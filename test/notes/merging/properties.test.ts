@@ -35,6 +35,7 @@ it.each<[string, Change[], Change[], object, string]>([
   ['by:\n  - Ana', ['Ana{>\nday: 1}'], ['Ana{>\n  - Bo}'], { day: 1, by: ['Ana', 'Bo'] }, 'Text'],
   ['tags: [a, b]', ['{b>c}'], ['{b>d}'], { tags: ['a', 'c', 'd'] }, 'Text'],
   ['tags: [a, b]', ['{b>c}'], ['{a, b>d, b, a}'], { tags: ['a', 'c', 'd'] }, 'Text'],
+  ['by:\n  - alpha\n  - kappa\ntags:\n  - delta', ['kappa{\ntags:\n  - delta>}'], ['{by:\n  - alpha\n  - kappa\n>}', 'delta{>\n  - alpha}'], { tags: ['alpha'] }, 'Text'],
   ['tags: []', ['[{>x}]'], ['[{>y}]'], { tags: ['x', 'y'] }, 'Text'],
   ['tags: a, b', ['{, b>}'], ['b{>, c}'], { tags: ['a', 'c'] }, 'Text'],
   ['tags: [a, b]', ['{ [a, b]>\n  - a\n  - c}'], ['b{>, d}'], { tags: ['a', 'c', 'd'] }, 'Text'],

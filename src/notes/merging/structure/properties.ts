@@ -49,15 +49,15 @@ function keepChangedOn({ stamp }: AlignedLines, { blocks, single }: PairedProper
     }
   };
   const block = blocks[side];
-  const changed = single[side].filter(
-    ({ places }) => places.every(isDeleted) && places.some(({ result }) => result.length > 0),
-  );
+  const staysChanged = (place: LinePlace): boolean =>
+    place.result.length > 0 && (place.isChanged[side] || isDeleted(place));
   const dashes =
     blocks[otherSide(side)].length === 0 && block.every(isDeleted) ? [...block.slice(0, 1), ...block.slice(-1)] : [];
-  for (const { places } of changed) {
+  for (const { places } of single[side]) {
     const [head] = places;
+    if (head === undefined || !isDeleted(head) || !places.some(staysChanged)) continue;
     const deleted = [...places, ...dashes].filter(({ result }) => result.length === 0);
-    if (head !== undefined && deleted.length > 0) doubtStructure(head);
+    if (deleted.length > 0) doubtStructure(head);
     keep(deleted);
   }
 }
