@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { attachmentMarkdown } from '../../src/api/attachments/attachments.ts';
 import { click, startFirefox, startWebKit, typeKeys, type DrivenBrowser } from './support/other-browsers.ts';
@@ -11,8 +13,15 @@ describe('the page of a visitor lets a person read, write, tick and undo', { tag
 
   it('in Firefox', { tags: 'firefox' }, () => visitIn('firefox', startFirefox));
   it('in WebKit', { tags: 'webkit' }, () => visitIn('webkit', startWebKit));
+  it('in WebKit, while no WebSocket opens', { tags: 'webkit' }, () =>
+    visitIn('webkit-requests', startWebKit, withoutWebSockets),
+  );
 
-  async function visitIn(name: string, start: (folder: string) => Promise<DrivenBrowser>): Promise<void> {
+  async function visitIn(
+    name: string,
+    start: (folder: string) => Promise<DrivenBrowser>,
+    route = (url: string) => Promise.resolve(url),
+  ): Promise<void> {
     const ana = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]))[0]!;
     const { note } = await ana.call('notes.create', { title: 'Lake trip' });
     const image = await ana.call('images.add', { path: `${process.cwd()}/build/icons/icon.png` });
@@ -23,7 +32,7 @@ describe('the page of a visitor lets a person read, write, tick and undo', { tag
 
     const browser = await start(await desktop.members.folder());
     onTestFinished(() => saveScreenshot(browser, name).finally(() => browser.stop()));
-    await browser.open(urls.find((url) => url.includes(lanAddress))!);
+    await browser.open(await route(urls.find((url) => url.includes(lanAddress))!));
     expect(await browser.evaluate('isSecureContext')).toBe(false);
     await click(browser, '[data-testid=visitor-name]');
     await typeKeys(browser, 'mia');
@@ -41,6 +50,28 @@ describe('the page of a visitor lets a person read, write, tick and undo', { tag
     await expect.poll(() => browser.evaluate(`${editorView}.state.doc.toString()`)).toBe(await hostsText());
   }
 });
+
+/** Returns the link through a relay that never answers the request for a WebSocket. */
+async function withoutWebSockets(link: string): Promise<string> {
+  const url = new URL(link);
+  const port = Number(url.port);
+  let blocked = 0;
+  const relay = createServer((browser) => {
+    const member = connect(port, lanAddress).on('error', () => browser.destroy());
+    member.pipe(browser);
+    browser.on('error', () => undefined).on('close', () => member.destroy());
+    browser.on('data', (bytes) =>
+      /^upgrade: websocket/im.test(bytes.toString()) ? (blocked += 1) : member.write(bytes),
+    );
+  });
+  await once(relay.listen(0, lanAddress), 'listening');
+  onTestFinished(() => {
+    relay.close();
+    expect(blocked).toBeGreaterThan(0);
+  });
+  url.port = String((relay.address() as AddressInfo).port);
+  return url.href;
+}
 
 async function saveScreenshot(browser: DrivenBrowser, name: string): Promise<void> {
   await mkdir('test-results/screenshots', { recursive: true });

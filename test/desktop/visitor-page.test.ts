@@ -163,7 +163,8 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
         await expect.poll(() => chen.page.evaluate(`document.querySelector('${image}')?.naturalWidth > 0`)).toBe(true);
       await checkPhone(chen, 'reader');
       const sent = requests.filter((each) => each.startsWith('http')).map((each) => new URL(each));
-      expect(sent.filter(({ pathname, search }) => !/^\/(assets\/[\w.-]+)?$/.test(pathname + search))).toEqual([]);
+      const usual = /^\/(assets\/[\w.-]+|visit\/1\/[0-9a-f]{32}(\/[a-z]+)?)?$/;
+      expect(sent.filter(({ pathname, search }) => !usual.test(pathname + search))).toEqual([]);
       expect(sent.filter(({ pathname }) => pathname.startsWith('/assets/en-'))).toEqual([]);
     });
 
