@@ -3,6 +3,7 @@ import { applyChanges } from '../text/apply-changes.ts';
 import { authorOf, type Author } from '../text/author-ids.ts';
 import { parseChanges } from '../text/change-json.ts';
 import { byVisitor } from '../text/edit-authors.ts';
+import { deletedRanges } from '../text/deleted-ranges.ts';
 import { visitorOf } from './client-ids.ts';
 import { documentChange, pendingRangesOf, refusedEdit } from './document-change.ts';
 import type { DocumentChange, LocalEditResult, PendingRanges } from './document-change.ts';
@@ -431,7 +432,9 @@ export class NoteSession {
 
   /** The waiting edits are from a break. The log will return them if they miss the edits from another laptop's break. */
   guardEdits(): void {
-    if (this.#mode.type === 'follows-log' && this.#closeness !== 'same-place') this.#waiting.guardEdits();
+    const deletes = this.#waiting.edits.some(({ changes }) => deletedRanges(changes).length > 0);
+    // The letters of a crowd fit anyway, and need not wait for each other.
+    if (this.#mode.type === 'follows-log' && (deletes || this.#closeness !== 'same-place')) this.#waiting.guardEdits();
   }
 
   /** Returns true if guarded edits do not fit with the next accepted edit. Ask before `applied`. */
