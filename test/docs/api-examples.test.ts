@@ -335,6 +335,8 @@ async function settleDoubt(examples: ExampleRunner): Promise<void> {
   await fay.call('setVotes', { votes: 'keep' });
   const note = await writeNote(fay, 'Trip', '- [ ] Book the bus');
   await notesOf(gus);
+  // The write of the next entry also persists that the note is committed, which Gus must know after a start without the others.
+  await gus.call('registers.set', { name: 'next', value: '' });
   await Promise.all(members.slice(1).map((member) => member.end('SIGTERM')));
   await fay.call('notes.edit', { note, splices: [{ from: 3, to: 4, insert: 'x' }] });
   await untilDraft(fay, note);
