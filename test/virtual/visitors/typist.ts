@@ -14,7 +14,13 @@ export class Typist {
 
   /** Puts the cursor at the end of the note. */
   static async open(time: VirtualTime, laptop: Laptop, note: string): Promise<Typist> {
-    const typist = new Typist(time, laptop, await laptop.open(note));
+    let window = await laptop.open(note);
+    // A member that has just started opens a note only when it has caught up with its own waiting edits.
+    for (let attempt = 0; !window.takesKeys && attempt < 100; attempt++) {
+      await time.delay(200);
+      window = await laptop.open(note);
+    }
+    const typist = new Typist(time, laptop, window);
     await typist.moveTo(typist.window.text.length);
     return typist;
   }
@@ -46,7 +52,9 @@ export class Typist {
 
   /** Selects the first match, and replaces it with one key or paste. */
   async replace(pattern: RegExp, insert = ''): Promise<void> {
-    const { index: from, 0: found } = pattern.exec(this.window.text)!;
+    const match = pattern.exec(this.window.text);
+    if (match === null) throw new Error(`${String(pattern)} is not in ${JSON.stringify(this.window.text)}`);
+    const { index: from, 0: found } = match;
     this.window.replace({ from, to: from + found.length, insert });
     await this.#afterKey();
   }

@@ -43,14 +43,14 @@ export class OwnCursor {
     const earlier = links.reportOf(self).cursors.flatMap(({ visit, note }) => (visit === link.visit ? note : []));
     // The place of the cursor is unknown while the window opens its note again.
     const isUnknown = (note: NoteId): boolean => cursor?.note === note && cursor.place === null;
-    const held = new Set(earlier.filter((note) => isUnknown(note) || this.#hostLacksEdits(link, note)));
+    const held = new Set(earlier.filter((note) => isUnknown(note) || this.hostLacksEdits(link, note)));
     const place = cursor?.place ?? null;
     if (cursor !== null && place !== null && isAtTag(place.text, place.selection, link.tag)) held.add(cursor.note);
     return [...held].filter((note) => !decisions.isShared(link, note));
   }
 
   /** The host may still see `#work` where this laptop has `#workshop`. */
-  #hostLacksEdits({ host }: TagLink, note: NoteId): boolean {
+  hostLacksEdits({ host }: TagLink, note: NoteId): boolean {
     const { self, documents } = this.#options;
     const session = documents.local(note);
     return host !== self && session?.isWaiting === true && !session.holders.has(host);

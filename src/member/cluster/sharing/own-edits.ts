@@ -12,6 +12,7 @@ import type { Presence } from '../editing/presence.ts';
 import type { Decisions } from './decisions.ts';
 import type { EarlierLinks } from './earlier-links.ts';
 import type { GroupLinks, TagLink } from './group-links.ts';
+import type { OwnCursor } from './own-cursor.ts';
 import type { TaggedNotes } from './tagged-notes.ts';
 
 export interface OwnEditsOptions {
@@ -21,6 +22,14 @@ export interface OwnEditsOptions {
   readonly decisions: Decisions;
   readonly earlier: EarlierLinks;
   readonly tagged: TaggedNotes;
+  readonly cursor: Pick<OwnCursor, 'hostLacksEdits'>;
+}
+
+/** The decision to share a round of a note. */
+interface HeldDecision {
+  readonly link: TagLink;
+  readonly note: NoteId;
+  readonly round: number;
 }
 
 /**
@@ -36,6 +45,7 @@ export class OwnEdits {
   /** A call on this laptop has shared the note. */
   readonly shared = new Emitter<NoteId>();
   readonly #options: OwnEditsOptions;
+  #held: readonly HeldDecision[] = [];
 
   constructor(options: OwnEditsOptions) {
     this.#options = options;
@@ -68,6 +78,15 @@ export class OwnEdits {
       for (const note of waiting) shared.add(note);
     }
     return [...shared];
+  }
+
+  /** Takes the held decisions whose text has reached the host. Call this after each change of a note. */
+  release(): void {
+    const { cursor, decisions } = this.#options;
+    const ready = this.#held.filter(({ link, note }) => !cursor.hostLacksEdits(link, note));
+    if (ready.length === 0) return;
+    this.#held = this.#held.filter((each) => !ready.includes(each));
+    decisions.take(ready.map(({ link, note, round }) => ({ visit: link.visit, note, round, isShared: true })));
   }
 
   async #judge(edit: OwnEdit, links: readonly TagLink[], atCursor: readonly string[]): Promise<void> {
@@ -106,8 +125,16 @@ export class OwnEdits {
     );
   }
 
+  /** A decision must not arrive before its text if the host may still have an earlier round, with words that are deleted here. */
   #share(link: TagLink, notes: readonly NoteId[]): void {
-    this.#options.decisions.share(link, notes);
+    const { cursor, decisions } = this.#options;
+    const mustWait = (note: NoteId): boolean => decisions.roundOf(link, note) > 0 && cursor.hostLacksEdits(link, note);
+    const held = notes.filter(mustWait).map((note) => ({ link, note, round: decisions.roundOf(link, note) }));
+    this.#held = [...this.#held, ...held];
+    decisions.share(
+      link,
+      notes.filter((note) => !mustWait(note)),
+    );
     for (const note of notes) this.shared.emit(note);
   }
 }

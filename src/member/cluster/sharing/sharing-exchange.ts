@@ -4,6 +4,7 @@ import { sharingLimits, type PeerFrame, type SharingDecision, type SharingNews }
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Disk } from '../../disk/disk.ts';
+import type { Consensus } from '../../raft/consensus.ts';
 import { Throttle } from '../../shared/emitter.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
@@ -22,6 +23,7 @@ export interface SharingExchangeOptions {
   readonly self: MemberId;
   readonly network: Pick<Network, 'send'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany'>;
+  readonly consensus: Pick<Consensus, 'status'>;
   readonly disk: Pick<Disk, 'status'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
@@ -67,12 +69,13 @@ export class SharingExchange {
   }
 
   received(from: MemberId, { report, decisions: heard, isCatchUp }: SharingNews): void {
-    const { links, decisions } = this.#options;
+    const { consensus, links, decisions } = this.#options;
     if (report !== undefined) links.take(report, from, isCatchUp);
     const running = new Set([...new Set(heard.map(({ visit }) => visit))].filter((visit) => links.knows(visit)));
     const known = heard.filter(({ visit }) => running.has(visit));
-    if (isCatchUp) decisions.take(this.#withLateSharing(known), 'catch-up');
-    else decisions.take(known, 'live');
+    // Without a leader, this laptop gets the texts later than the decisions. Only an earlier round can have left a tag in them.
+    const mayLackText = consensus.status().leader === null && known.some(({ round }) => round > 0);
+    decisions.take(isCatchUp || mayLackText ? this.#withLateSharing(known) : known, isCatchUp ? 'catch-up' : 'live');
   }
 
   /** Resolves when all changes so far are on the disk, or the disk has refused them. */

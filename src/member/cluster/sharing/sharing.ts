@@ -59,11 +59,12 @@ export class Sharing {
       tagged: this.tagged,
     };
     this.exchange = new SharingExchange({ ...parts, save });
-    this.ownEdits = new OwnEdits(parts);
     this.#cursor = new OwnCursor(parts);
+    this.ownEdits = new OwnEdits({ ...parts, cursor: this.#cursor });
     this.#watch = new TagWatch(parts);
 
     documents.editedHere.listen((edit) => this.ownEdits.edited(edit));
+    documents.noteChanged.listen(() => this.ownEdits.release());
     documents.noteChanged.listen(() => this.#cursor.update());
     presence.shown.listen(() => this.#cursor.update());
     presence.tagsChanged.listen(() => this.changed());
