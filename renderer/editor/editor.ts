@@ -8,6 +8,7 @@ import type { FailureCode } from '../client/rpc.ts';
 import { comments } from './comments/comments.ts';
 import { keptDrafts, type DraftKeeper } from './comments/kept-drafts.ts';
 import { commentLook } from './comments/look.ts';
+import { composedWord } from './composed-word.ts';
 import { directTyping } from './direct-typing.ts';
 import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
 import { foundText } from './found-text.ts';
@@ -60,8 +61,6 @@ export interface EditorVisit {
   /** Absent: all formats. */
   readonly formats?: readonly Format[];
   onLocalChange(): void;
-  /** An input method has finished a word. */
-  onCompositionEnd(): void;
   /** A change was refused because the note would be too long. */
   onTooLong(): void;
   /** Shows a message after the editor has closed. */
@@ -98,6 +97,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       foundText,
       directTyping,
       compositionCursor,
+      composedWord,
       currentVisit.of(extensionsOf(options)),
     ],
   });
@@ -134,8 +134,6 @@ function extensionsOf(visit: EditorVisit): Extension {
     tableControls(words.table),
     EditorState.phrases.of(words.search),
     placeholder(words.placeholder),
-    // CodeMirror reads the composed word after this event.
-    EditorView.domEventHandlers({ compositionend: () => void setTimeout(() => visit.onCompositionEnd(), 50) }),
     EditorView.contentAttributes.of({
       'aria-label': words.label,
       'data-testid': 'editor',

@@ -87,10 +87,10 @@ const outsideEvents: Readonly<Record<string, (note: string) => Promise<unknown>>
 };
 
 /** Waits until the window has drawn all that the group has. */
-async function untilDrawn(note: string, holds: 'text' | 'list' | undefined): Promise<void> {
+async function untilDrawn(note: string, holds: 'list' | undefined): Promise<void> {
   const { notes: lines } = await ana.call('notes.list', { linearizable: true, ...patiently });
   const { text, title } = await ana.call('notes.read', { note, local: true });
-  if (holds !== 'text' && (await app.get('editor').count()) > 0) await app.untilText(text);
+  if ((await app.get('editor').count()) > 0) await app.untilText(text);
   if (holds !== 'list') {
     const isPinned = lines.some(({ pinned }) => pinned);
     await rowOf(note).filter({ hasText: title }).waitFor();

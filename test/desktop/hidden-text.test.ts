@@ -217,7 +217,7 @@ describe('keys, clicks and input methods in a window', () => {
     await editor.press('Mod-End');
     await editor.compose('和水', async () => {
       await editor.sendAsColleague('1. 帐篷'.length, '\n2. 绳子');
-      await app.get('note-item').filter({ hasText: '绳子' }).waitFor();
+      await app.untilText('1. 帐篷\n2. 绳子\n2. 地图he');
     });
     await app.untilText('1. 帐篷\n2. 绳子\n2. 地图和水');
   });

@@ -39,13 +39,7 @@ describe('while another person writes in the same note', () => {
       await devTools.send('Input.imeSetComposition', { text, selectionStart: end, selectionEnd: end });
       await typeAtStart(bo, String(index));
     }
-    const member = await ana.connectToMember();
-    const { notes } = await member.call('notes.list', {});
-    const { note } = notes.find(({ title }) => title === 'Pinyin')!;
-    // The letters of the other person have arrived here, and wait.
-    await expect.poll(async () => (await member.call('notes.read', { note, local: true })).text).toMatch(/^43210x /);
-    member.close();
-    expect(await ana.text()).toBe('x ni hao');
+    await ana.untilText('43210x ni hao');
     await devTools.send('Input.insertText', { text: '你好' });
     for (const app of [ana, bo]) await app.untilText('43210x 你好');
   });

@@ -3,9 +3,10 @@
  * marks cannot run while it composes. They run before the word, with a sample letter, and after the word, with its real letters.
  */
 import { history } from '@codemirror/commands';
-import { ChangeSet } from '@codemirror/state';
-import type { EditorState, Extension, Text, Transaction, TransactionSpec } from '@codemirror/state';
+import { ChangeSet, StateEffect, StateField, Transaction } from '@codemirror/state';
+import type { EditorState, Extension, Text, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { diffText } from '../../../src/notes/text/text-diff.ts';
 import { setStyles, typingState } from './typing-state.ts';
 
 interface Composition {
@@ -17,6 +18,15 @@ interface Composition {
 
 const compositions = new WeakMap<EditorView, Composition>();
 const textsWithRoom = new WeakSet<Text>();
+
+/** The number of characters by which other people have made the text longer. */
+const addedByOthers = StateField.define<number>({
+  create: () => 0,
+  update: (added, transaction) =>
+    transaction.annotation(Transaction.remote) === true
+      ? added + transaction.changes.newLength - transaction.changes.length
+      : added,
+});
 
 export function beginComposition(view: EditorView): void {
   const before = view.state;
@@ -45,23 +55,35 @@ export function endComposition(view: EditorView, text: string): void {
   compositions.delete(view);
   if (composition === undefined || view.state.readOnly) return;
   const { before, room, start } = composition;
-  const composed = start.replaceSelection(text).changes;
-  const word = start.changes(composed);
-  // The keyboards of phones also compose words that are already there.
-  if (!word.apply(start.doc).eq(view.state.doc)) return;
+  const word = start.changes(start.replaceSelection(text).changes);
+  const composed = word.apply(start.doc);
+  if (!isNewWord(text, start, composed, view.state)) return;
   const { state: wanted, changes, effects } = typed(before, text);
   const { styles } = wanted.field(typingState);
-  const isSame = wanted.doc.eq(view.state.doc);
+  const isSame = wanted.doc.eq(composed);
   if (isSame && styles.length === 0) return;
-  const undoComposition = room.compose(word).invert(before.doc);
+  const correction = isSame ? ChangeSet.empty(composed.length) : room.compose(word).invert(before.doc).compose(changes);
+  // Other people may have written during the word.
+  const ofOthers = diffText(composed, view.state.doc);
+  const afterCorrection = ofOthers.mapDesc(correction, true);
   view.dispatch({
-    changes: isSame ? [] : undoComposition.compose(changes),
-    selection: wanted.selection,
-    effects: [...(styles.length === 0 ? [] : [setStyles.of(styles)]), ...effects],
+    changes: correction.map(ofOthers),
+    selection: wanted.selection.map(afterCorrection),
+    effects: [
+      ...(styles.length === 0 ? [] : [setStyles.of(styles)]),
+      ...StateEffect.mapEffects(effects, afterCorrection),
+    ],
     // This event joins the word's step of undo.
     userEvent: 'input.type.compose',
     filter: false,
   });
+}
+
+/** The keyboards of phones also compose words that are already there. `composed`: the text of `start` with the word. */
+function isNewWord(text: string, start: EditorState, composed: Text, state: EditorState): boolean {
+  const { head } = state.selection.main;
+  const ownLength = state.doc.length - (state.field(addedByOthers) - start.field(addedByOthers));
+  return ownLength === composed.length && state.sliceDoc(Math.max(0, head - text.length), head) === text;
 }
 
 /** Returns all that a typed letter would change, but the letter. Null: the browser can replace the selection by itself. */
@@ -108,4 +130,4 @@ const events = EditorView.domEventObservers({
   compositionend: ({ data }, view) => queueMicrotask(() => queueMicrotask(() => endComposition(view, data))),
 });
 
-export const inputMethods: Extension = [events, oneStep];
+export const inputMethods: Extension = [events, oneStep, addedByOthers];

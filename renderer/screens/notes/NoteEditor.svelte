@@ -12,6 +12,7 @@
   import { isFocusFree } from '../../ui/input/keep-focus.ts';
   import { Steady } from '../../ui/steady.svelte.ts';
   import type { DocumentSession } from '../../state/sync/document-session.ts';
+  import { editorOnScreen } from '../../state/sync/editor-on-screen.ts';
   import type { SessionState } from '../../state/sync/session-view.ts';
   import { closeEditor, makeEditor, resumeEditor, setReadOnly, type EditorVisit } from '../../editor/editor.ts';
   import { findBar } from '../../editor/find/find-bar.ts';
@@ -113,7 +114,6 @@
         isTooLong = false;
         opened.send();
       },
-      onCompositionEnd: () => opened.compositionEnded(),
       onTooLong: () => (isTooLong = true),
       notify: (message) => app.toast.show(message),
     };
@@ -147,12 +147,12 @@
           openLink: (address) => void app.shell.openLink(address),
         });
         show(made);
-        return made;
+        return editorOnScreen(made);
       },
       resumeEditor(state) {
         const resumed = resumeEditor(visit, state);
         show(resumed);
-        return resumed;
+        return editorOnScreen(resumed);
       },
       showPending(ranges) {
         pendingCount = ranges.length;

@@ -3,32 +3,26 @@
  * collaborative editing: local changes go to it one batch at a time and count as confirmed when they come back in an
  * event, between the changes of everyone else. Typing never waits for any of it.
  */
-import { EditorState, Text } from '@codemirror/state';
-import type { Transaction } from '@codemirror/state';
+import { Text } from '@codemirror/state';
+import type { EditorState, Transaction } from '@codemirror/state';
 import type { DocumentState, Events, NoteSelection } from '../../../src/api/contract.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { diffText } from '../../../src/notes/text/text-diff.ts';
 import type { TextSelection } from '../../../src/notes/text/selections.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, Member } from '../../client/rpc.ts';
+import { confirmOwn, endOfOwnText, progressOf, receiveAll, restart } from '../../editor/synchronization.ts';
+import { undoOnce } from '../../editor/undo-once.ts';
+import { BatchInFlight } from './batch-in-flight.ts';
 import { nextBatch, toChange } from './batches.ts';
-import { carryOver, textAfter } from './carry-over.ts';
-import { pendingInEditor, revealRange, selectionAtMember, selectionInEditor, type Range } from './editor-positions.ts';
+import { carryOver } from './carry-over.ts';
+import { pendingInEditor, selectionAtMember, selectionInEditor, type Range } from './editor-positions.ts';
+import { EditorSlot } from './editor-slot.ts';
 import { editorSteps } from './editor-steps.ts';
-import { EventQueue, type QueuedEvent } from './event-queue.ts';
-import { noView, type Editor, type SessionState, type SessionView } from './session-view.ts';
+import { IncomingEvents, type QueuedEvent, type QueuedUpdates } from './incoming-events.ts';
+import type { Editor, SessionState, SessionView } from './session-view.ts';
 import { SyncedText } from './synced-text.ts';
 import { unsentEdits, type UnsentEdits } from './unsent-edits.ts';
-import {
-  confirmOwn,
-  endOfOwnText,
-  progressOf,
-  receiveAll,
-  restart,
-  synchronization,
-} from '../../editor/synchronization.ts';
-import { packEditor, unpackEditor, type PackedEditor } from '../../editor/packed-editor.ts';
-import { undoOnce } from '../../editor/undo-once.ts';
 
 export interface SessionOptions {
   readonly member: Member;
@@ -44,44 +38,48 @@ export interface SessionOptions {
   readonly onDoubt?: ((unsent: UnsentEdits) => void) | undefined;
 }
 
+/**
+ * Each phase is a new object. The answer to a call counts only while the phase of the call lasts.
+ *
+ *     opening ──▶ open ◀──▶ reopening      Each of them can lead to `failed` or `deleted`, and `rest` leads back to `opening`.
+ */
+type SessionPhase = Exclude<SessionState, { type: 'open' }> | OpenPhase;
+
+/** The member has the note open. */
+interface OpenPhase {
+  readonly type: 'open';
+  readonly incoming: IncomingEvents;
+  readonly batch: BatchInFlight;
+  state: Extract<SessionState, { type: 'open' }>;
+}
+
+/** The step of undo that the member makes for this person: see `undoable`. */
+type AskedStep =
+  | { readonly type: 'none' }
+  | { readonly type: 'awaited'; hasChanged: boolean }
+  | { readonly type: 'latest'; readonly onOutdated: () => void };
+
+/** The `clientId` of edits that the member makes for a call. */
+const memberClientId = 'script';
+
 export class DocumentSession {
   readonly #options: SessionOptions;
-  #view: SessionView;
-  #editor: Editor | null = null;
-  /** The editor is from `resume` or `pack`, and lacks the extensions of a view. */
-  #isBare = false;
-  #packed: PackedEditor | null = null;
-  #isResting = false;
-  #wasEdited = false;
-  #state: SessionState = { type: 'opening' };
-  #epoch = '';
+  readonly #slot: EditorSlot;
+  #phase: SessionPhase = { type: 'opening' };
   /** The editor's text without its unconfirmed changes. */
   #synced = new SyncedText(Text.empty, 0);
-  /** Changes that were sent and have not come back. */
-  #inFlight = 0;
-  /** The number of batches that the member has not persisted yet. */
+  #askedStep: AskedStep = { type: 'none' };
+  /** The number of batches that the member has not persisted yet, also from earlier phases. */
   #unanswered = 0;
-  /** Ranges of the member's text that are not on a majority. */
-  #pending: readonly Range[] = [];
-  readonly #postponed = new EventQueue();
-  /**
-   * - `composition`: all events wait, because an input method repeats its letters if its line is drawn again. A change anywhere can
-   *   cause this, such as a new item above a numbered one.
-   * - `window`: the edits of others wait and are drawn together. One by one, a busy window would fall further and further behind.
-   */
-  #waitsFor: 'composition' | 'window' | null = null;
-  #retry: ReturnType<typeof setTimeout> | undefined;
-  /** The call of `reveal` that waits until the text is open. */
-  #toReveal: { readonly range: Range | undefined } | null = null;
-  /** Set during `undoable`. */
-  #asked: { hasChanged: boolean } | null = null;
-  #onNextEdit: (() => void) | null = null;
-  #opening = 0;
-  #batch = 0;
+  #wasEdited = false;
 
   constructor(options: SessionOptions, view: SessionView) {
     this.#options = options;
-    this.#view = view;
+    this.#slot = new EditorSlot(view);
+  }
+
+  get #editor(): Editor | null {
+    return this.#slot.editor;
   }
 
   /** True if the member has confirmed that all typed text is on this disk. */
@@ -100,7 +98,7 @@ export class DocumentSession {
   }
 
   get state(): SessionState {
-    return this.#state;
+    return this.#phase.type === 'open' ? this.#phase.state : this.#phase;
   }
 
   /** The text with all that was typed; null: it was never opened. */
@@ -110,125 +108,86 @@ export class DocumentSession {
 
   /** The selection of the editor, in the member's text. Null: the member does not have the note open. */
   get selection(): NoteSelection | null {
-    if (this.#editor === null || this.#state.type !== 'open') return null;
-    return { note: this.#options.note, epoch: this.#epoch, ...selectionAtMember(this.#editor.state) };
+    if (this.#editor === null || this.#phase.type !== 'open') return null;
+    return { note: this.#options.note, epoch: this.#synced.epoch, ...selectionAtMember(this.#editor.state) };
+  }
+
+  /** The ranges of the editor's text that no majority has yet. */
+  get pendingRanges(): readonly Range[] {
+    const { pending, text } = this.#synced;
+    return this.#editor === null ? [] : pendingInEditor(this.#editor.state, pending, text.length);
   }
 
   /** Converts a selection in the member's text into one of the editor. Null: the editor shows another version. */
   toEditor(selection: Omit<NoteSelection, 'note'>): TextSelection | null {
-    if (this.#editor === null || selection.epoch !== this.#epoch) return null;
+    if (this.#editor === null || selection.epoch !== this.#synced.epoch) return null;
     return selectionInEditor(this.#editor.state, selection);
   }
 
   /** Continues an earlier session with the same `clientId`. Call it first, and then `open`. */
-  resume({ count, text, edits }: UnsentEdits): void {
-    this.#synced = new SyncedText(text, count);
-    this.#editor = noView.makeEditor(textAfter(edits, text).toString(), synchronization(0, edits));
-    this.#isBare = true;
-    this.#state = { type: 'reopening' };
+  resume(unsent: UnsentEdits): void {
+    this.#synced = new SyncedText(unsent.text, unsent.count);
+    this.#slot.resume(unsent);
+    this.#enter({ type: 'reopening' });
   }
 
   attach(view: SessionView): void {
-    if (this.#editor !== null && this.#isBare) {
-      const { state } = this.#editor;
-      const { version, unconfirmed } = progressOf(state);
-      const unpacked = this.#packed === null ? [] : unpackEditor(this.#packed);
-      this.#editor = view.makeEditor(state.doc.toString(), [synchronization(version, unconfirmed), unpacked]);
-      this.#isBare = false;
-      this.#packed = null;
-    } else if (this.#editor !== null) this.#editor = view.resumeEditor(this.#editor.state);
-    this.#useView(view);
-  }
-
-  #useView(view: SessionView): void {
-    this.#view = view;
-    view.onState(this.#state);
-    this.#showPending(this.#pending);
-    // A view that is gone does not report the end of its composition.
-    if (this.#waitsFor === 'composition') queueMicrotask(() => this.compositionEnded());
+    this.#slot.attach(view);
+    view.onState(this.state);
+    this.#showPending(this.#synced.pending);
   }
 
   /** Removes the view. The session continues to send typed text. */
   detach(onState: (state: SessionState) => void): void {
-    if (this.#editor !== null) this.#editor = noView.resumeEditor(this.#editor.state);
-    this.#useView({ ...noView, onState });
+    this.#slot.detach(onState);
+    onState(this.state);
   }
 
   /** Opens the note, or opens it again and carries over the edits that the member lacks. */
   async open(): Promise<void> {
-    if (this.#state.type === 'deleted') return;
-    const opening = this.#cutOff();
-    this.#enter({ type: this.#editor === null || this.#isResting ? 'opening' : 'reopening' });
+    if (this.#phase.type === 'deleted') return;
+    const phase = this.#enter({
+      type: this.#editor === null || this.#phase.type === 'opening' ? 'opening' : 'reopening',
+    });
     try {
       const document = await this.#options.member.call('notes.open', { note: this.#options.note });
-      if (opening === this.#opening) this.#takeDocument(document);
+      if (this.#phase === phase) this.#takeDocument(document);
     } catch (error) {
-      if (opening === this.#opening) this.#fail(failureCode(error));
+      if (this.#phase === phase) this.#openFailed(failureCode(error));
     }
   }
 
   /** Opens a deleted note again, in the same editor. */
   restored(): void {
-    if (this.#state.type !== 'deleted') return;
-    this.#isResting = true;
-    this.#state = { type: 'opening' };
+    if (this.#phase.type !== 'deleted') return;
+    this.#enter({ type: 'opening' });
     void this.open();
   }
 
   /** The member is away: typing goes on, sending waits for `open`. */
   disconnected(): void {
-    if (this.#state.type === 'deleted') return;
-    this.#cutOff();
-    this.#enter({ type: this.#editor === null ? 'opening' : 'reopening' });
+    if (this.#phase.type !== 'deleted') this.#enter({ type: this.#editor === null ? 'opening' : 'reopening' });
   }
 
   /** Closes the note at the member. Keeps the text and its undo history for the next `attach` and `open`. */
   rest(): void {
-    this.detach(() => undefined);
-    this.#cutOff();
-    this.#isResting = true;
-    this.#state = { type: 'opening' };
-    this.#closeAtMember();
-  }
-
-  /** Frees most of the memory of a session at rest. Returns the number of characters that it still keeps. */
-  pack(): number {
-    if (this.#editor !== null && !this.#isBare) {
-      const { state } = this.#editor;
-      const extensions = synchronization(progressOf(state).version);
-      this.#packed = packEditor(state);
-      this.#editor = noView.resumeEditor(EditorState.create({ doc: state.doc, extensions }));
-      this.#isBare = true;
-    }
-    return this.#synced.text.length + (this.#packed?.history?.length ?? 0);
+    this.#closeAs({ type: 'opening' });
   }
 
   /** Ends the session, even if typed text waits. The caller destroys the editor. */
   close(): void {
-    this.#cutOff();
-    this.#state = { type: 'deleted' };
-    this.#closeAtMember();
+    this.#closeAs({ type: 'deleted' });
   }
 
-  #closeAtMember(): void {
-    this.#options.member.call('notes.close', { note: this.#options.note }).catch(() => {
-      // A member that is away has forgotten the note anyway.
-    });
+  /** Frees most of the memory of a session at rest. Returns the number of characters that it still keeps. */
+  pack(): number {
+    return this.#synced.text.length + this.#slot.pack();
   }
 
   /** Gives the focus to the text as soon as the note is open, and shows `range` (see `revealRange`). */
   reveal(range?: Range): void {
-    this.#toReveal = { range };
-    if (this.#state.type === 'open') this.#reveal();
-  }
-
-  #reveal(): void {
-    const editor = this.#editor;
-    if (editor === null || this.#toReveal === null) return;
-    const { range } = this.#toReveal;
-    this.#toReveal = null;
-    if (range !== undefined) editor.update([revealRange(editor.state, range)]);
-    editor.focus?.();
+    this.#slot.askToReveal(range);
+    if (this.#phase.type === 'open') this.#slot.reveal();
   }
 
   /**
@@ -236,17 +195,19 @@ export class DocumentSession {
    * Resolves with false if nothing changed. `onOutdated` is called as soon as the change is not the last step any more.
    */
   async undoable(call: () => Promise<unknown>, onOutdated: () => void): Promise<boolean> {
-    const asked = { hasChanged: false };
-    this.#asked = asked;
+    const earlier = this.#askedStep;
+    const step: AskedStep = { type: 'awaited', hasChanged: false };
+    this.#askedStep = step;
     try {
       await call();
-      this.catchUp();
-    } finally {
-      this.#asked = null;
+    } catch (error) {
+      this.#askedStep = earlier.type === 'latest' ? earlier : { type: 'none' };
+      throw error;
     }
-    this.#wasEdited ||= asked.hasChanged;
-    this.#onNextEdit = onOutdated;
-    return asked.hasChanged;
+    this.catchUp();
+    this.#wasEdited ||= step.hasChanged;
+    this.#askedStep = { type: 'latest', onOutdated };
+    return step.hasChanged;
   }
 
   /** Takes back the last step, like Ctrl+Z in the editor. */
@@ -258,180 +219,131 @@ export class DocumentSession {
 
   /** To be called after each local change of the editor. */
   send(): void {
-    const editor = this.#editor;
-    if (editor === null || this.#state.type !== 'open' || this.#inFlight > 0) return;
+    const [editor, phase, step] = [this.#editor, this.#phase, this.#askedStep];
+    if (editor === null || phase.type !== 'open' || phase.batch.exists) return;
     const { version, unconfirmed } = progressOf(editor.state);
-    const updates = nextBatch(unconfirmed);
-    if (updates.length === 0) return;
+    const edits = nextBatch(unconfirmed);
+    if (edits.length === 0) return;
     this.#wasEdited = true;
-    this.#onNextEdit?.();
-    this.#onNextEdit = null;
-    this.#inFlight = updates.length;
-    const batch = ++this.#batch;
-    void this.#push(batch, updates, version);
+    if (step.type === 'latest') {
+      this.#askedStep = { type: 'none' };
+      step.onOutdated();
+    }
+    void this.#push(phase, edits, version);
   }
 
   receive(event: Events['document']): void {
-    if (event.note !== this.#options.note || this.#state.type !== 'open') return;
-    this.#postponed.add(event);
-    const { clientId } = this.#options;
+    const { note, clientId } = this.#options;
+    if (event.note !== note || this.#phase.type !== 'open') return;
     const confirmsOwn = event.type === 'updates' && event.updates.some((update) => update.clientId === clientId);
-    if (confirmsOwn || event.type === 'deleted') this.catchUp();
-    else if (this.#waitsFor === null) this.#catchUpAndWait();
+    this.#phase.incoming.add(event, confirmsOwn || event.type === 'deleted');
   }
 
-  /** Applies the postponed events, unless they wait for an input method. */
+  /** Applies the events that wait for an idle window. */
   catchUp(): void {
-    while (this.#editor !== null && this.#state.type === 'open' && this.#waitsFor !== 'composition') {
-      const event = this.#postponed.first;
-      if (event === undefined) return;
-      if (this.#editor.composing === true && hasChangesOfOthers(event, this.#options.clientId))
-        this.#waitsFor = 'composition';
-      else {
-        this.#postponed.removeFirst();
-        this.#apply(this.#editor, event);
-      }
-    }
+    if (this.#phase.type === 'open') this.#phase.incoming.catchUp();
   }
 
-  #catchUpAndWait(): void {
-    if (this.#view.whenIdle !== undefined) this.#waitsFor = 'window';
-    this.#view.whenIdle?.(() => {
-      if (this.#waitsFor !== 'window') return;
-      this.#waitsFor = null;
-      if (this.#postponed.first !== undefined) this.#catchUpAndWait();
-    });
-    this.catchUp();
+  #apply(event: QueuedEvent): void {
+    const [editor, phase] = [this.#editor, this.#phase];
+    if (editor === null || phase.type !== 'open') return;
+    if (event.type === 'deleted') {
+      // The member still accepts what was typed before, and the note comes back.
+      if (this.isSettled) this.#enter({ type: 'deleted' });
+      else this.send();
+    } else if (event.epoch !== this.#synced.epoch) void this.open();
+    else if (event.type === 'updates') this.#applyUpdates(editor, phase.batch, event);
+    else if (event.version === progressOf(editor.state).version) this.#showPending(event.pending);
   }
 
-  #apply(editor: Editor, event: QueuedEvent): void {
-    switch (event.type) {
-      case 'updates':
-        return this.#receiveUpdates(editor, event);
-      case 'pending':
-        if (event.epoch !== this.#epoch) void this.open();
-        else if (event.version === progressOf(editor.state).version) this.#showPending(event.pending);
-        return undefined;
-      case 'deleted':
-        // The member still accepts what was typed before, and the note comes back.
-        return this.isSettled ? this.#enter({ type: 'deleted' }) : this.send();
-      default:
-        return unreachable(event);
-    }
-  }
-
-  /** To be called when the input method is done. */
-  compositionEnded(): void {
-    this.#waitsFor = null;
-    this.catchUp();
-  }
-
-  #receiveUpdates(editor: Editor, event: UpdatesEvent): void {
+  #applyUpdates(editor: Editor, batch: BatchInFlight, event: QueuedUpdates): void {
     const known = progressOf(editor.state).version - event.fromVersion;
-    if (event.epoch !== this.#epoch || known < 0) return void this.open();
+    if (known < 0) return void this.open();
+    const awaited = this.#askedStep.type === 'awaited' ? this.#askedStep : null;
+    const standsAlone = (clientId: string): boolean => clientId === this.#options.clientId || awaited !== null;
     const transactions: Transaction[] = [];
-    const standsAlone = (clientId: string): boolean => clientId === this.#options.clientId || this.#asked !== null;
     for (const { clientId, edits, by } of editorSteps(event.updates.slice(known), standsAlone)) {
       const state = transactions.at(-1)?.state ?? editor.state;
       const isOwn = clientId === this.#options.clientId;
-      const asked = clientId === memberClientId ? this.#asked : null;
-      if (asked !== null) asked.hasChanged = true;
-      const origin = { by, isUndoable: asked !== null };
-      const transaction = isOwn ? confirmOwn(state) : receiveAll(state, edits, origin);
+      const isUndoable = awaited !== null && clientId === memberClientId;
+      const transaction = isOwn ? confirmOwn(state) : receiveAll(state, edits, { by, isUndoable });
       transactions.push(transaction);
-      if (isOwn) this.#inFlight = Math.max(0, this.#inFlight - 1);
+      if (isOwn) batch.confirmed();
+      if (isUndoable) awaited.hasChanged = true;
       this.#synced.received(edits, isOwn, transaction.state);
     }
-    if (transactions.length > 0) {
-      editor.update(transactions);
-      if (this.#inFlight === 0) clearTimeout(this.#retry);
-    }
-    this.#showPending(event.pending);
-    this.send();
-    this.#tellIfSettled();
+    if (transactions.length > 0) editor.update(transactions);
+    this.#goOn(event.pending);
   }
 
-  /** Discards waiting events and running calls. Returns the number of the next opening. */
-  #cutOff(): number {
-    this.#postponed.clear();
-    this.#waitsFor = null;
-    clearTimeout(this.#retry);
-    return ++this.#opening;
-  }
-
-  async #push(batch: number, updates: readonly Edit[], version: number): Promise<void> {
-    const opening = this.#opening;
+  async #push(phase: OpenPhase, edits: readonly Edit[], version: number): Promise<void> {
     const { member, note, clientId } = this.#options;
-    const params = {
-      note,
-      epoch: this.#epoch,
-      version,
-      updates: updates.map(({ changes, continues }) => ({ clientId, changes: toChange(changes), continues })),
-    };
-    const upTo = this.#synced.confirmed + updates.length;
+    const { epoch, confirmed } = this.#synced;
+    const updates = edits.map(({ changes, continues }) => ({ clientId, changes: toChange(changes), continues }));
+    const sent = phase.batch.sent(edits.length);
     this.#unanswered++;
     try {
-      const { refused } = await member.call('notes.push', params).finally(() => this.#unanswered--);
-      if (opening !== this.#opening) return;
-      this.#synced.persisted(upTo);
-      if (this.#state.type === 'open' && (this.#state.unkept !== null || this.#state.refused !== refused))
-        this.#enter({ type: 'open', unkept: null, refused });
+      const answer = member.call('notes.push', { note, epoch, version, updates });
+      const { refused } = await answer.finally(() => this.#unanswered--);
+      if (this.#phase !== phase) return;
+      this.#synced.persisted(confirmed + edits.length);
+      // If the event is lost, opening the note again shows which edits are persisted.
+      phase.batch.answered(sent, () => void this.open());
+      if (phase.state.unkept !== null || phase.state.refused !== refused) this.#report(phase, null, refused);
       this.#tellIfSettled();
-      // The confirming event should follow now. If it is lost, opening the note again shows which edits are persisted.
-      if (batch !== this.#batch || this.#inFlight === 0) return;
-      clearTimeout(this.#retry);
-      this.#retry = setTimeout(() => this.#openUnlessPostponed(), confirmationTimeoutMs);
     } catch (error) {
-      if (opening === this.#opening) this.#pushFailed(failureCode(error));
+      if (this.#phase === phase) this.#pushFailed(phase, failureCode(error));
     }
   }
 
-  /** The confirmation may be among the postponed events. */
-  #openUnlessPostponed(): void {
-    if (this.#waitsFor !== 'composition') void this.open();
+  /** After a crash of the member, the batch may be persisted. After any other failure, it is not. */
+  #pushFailed(phase: OpenPhase, code: FailureCode): void {
+    if (code === 'disconnected') this.disconnected();
+    else if (code === 'stale-document') void this.open();
+    else if (code === 'unknown-note') this.#enter({ type: 'deleted' });
+    else {
+      phase.batch.failed(() => this.send());
+      this.#report(phase, code, null);
+    }
   }
 
-  #pushFailed(code: FailureCode): void {
-    // After a crash of the member, the batch may be persisted. After any other failure, it is not.
-    if (code === 'disconnected') return this.disconnected();
-    this.#inFlight = 0;
-    clearTimeout(this.#retry);
-    if (code === 'stale-document') return void this.open();
-    if (code === 'unknown-note') return this.#enter({ type: 'deleted' });
-    this.#enter({ type: 'open', unkept: code, refused: null });
-    this.#retry = setTimeout(() => this.send(), retryDelayMs);
-    return undefined;
+  #openFailed(code: FailureCode): void {
+    if (code === 'disconnected') this.disconnected();
+    else this.#enter(code === 'unknown-note' ? { type: 'deleted' } : { type: 'failed', code });
   }
 
   #takeDocument({ epoch, version, text, pending, received }: DocumentState): void {
-    const synced = Text.of(text.split('\n'));
+    const current = Text.of(text.split('\n'));
     const { count = 0, end = 0 } = received.find(({ clientId }) => clientId === this.#options.clientId) ?? {};
-    const doubtful = count === 0 ? this.#doubtful(synced) : null;
-    if (this.#editor === null) this.#editor = this.#view.makeEditor(text, synchronization(version));
-    else if (doubtful !== null) {
-      const { state } = this.#editor;
-      this.#editor.update([restart(state, { version, unconfirmed: [], difference: diffText(state.doc, synced) })]);
-      this.#options.onDoubt?.(doubtful);
+    const doubtful = count === 0 ? this.#doubtful(current) : null;
+    const editor = this.#editor;
+    if (editor === null) this.#slot.fill(text, version);
+    else if (doubtful === null) {
+      editor.update([restart(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) })]);
     } else {
-      const { unconfirmed } = progressOf(this.#editor.state);
-      const local = {
-        synced: this.#synced.text,
-        unconfirmed,
-        reversals: this.#synced.reversals(),
-        held: count - this.#synced.confirmed,
-        endOfOwnText: endOfOwnText(this.#editor.state),
-      };
-      this.#editor.update([restart(this.#editor.state, { version, ...carryOver(local, synced, end) })]);
+      editor.update([
+        restart(editor.state, { version, unconfirmed: [], difference: diffText(editor.state.doc, current) }),
+      ]);
+      this.#options.onDoubt?.(doubtful);
     }
-    this.#isResting = false;
-    this.#epoch = epoch;
-    this.#synced = new SyncedText(synced, count);
-    this.#inFlight = 0;
-    this.#enter({ type: 'open', unkept: null, refused: null });
-    this.#showPending(pending);
-    this.#reveal();
-    this.send();
-    this.#tellIfSettled();
+    this.#synced = new SyncedText(current, count, epoch);
+    const incoming = new IncomingEvents(this.#slot, (event) => this.#apply(event));
+    const state = { type: 'open', unkept: null, refused: null } as const;
+    this.#enter({ type: 'open', incoming, batch: new BatchInFlight(), state });
+    this.#slot.reveal();
+    this.#goOn(pending);
+  }
+
+  /** `count` and `end`: see `DocumentState.received`. */
+  #carryOver(state: EditorState, current: Text, count: number, end: number): ReturnType<typeof carryOver> {
+    const local = {
+      synced: this.#synced.text,
+      unconfirmed: progressOf(state).unconfirmed,
+      reversals: this.#synced.reversals(),
+      held: count - this.#synced.confirmed,
+      endOfOwnText: endOfOwnText(state),
+    };
+    return carryOver(local, current, end);
   }
 
   /** Returns the edits for `onDoubt` when the member counts none of this editor. An unchanged text proves that they have not arrived. */
@@ -440,42 +352,43 @@ export class DocumentSession {
     return unsent !== null && unsent.count > 0 && !unsent.text.eq(current) ? unsent : null;
   }
 
+  /** The editor has a new version of the member's text. */
+  #goOn(pending: readonly Range[]): void {
+    this.#showPending(pending);
+    this.send();
+    this.#tellIfSettled();
+  }
+
   /** `ranges` refer to the member's text. */
   #showPending(ranges: readonly Range[]): void {
-    this.#pending = ranges;
-    if (this.#editor !== null) this.#view.showPending(this.pendingRanges);
+    this.#synced.pending = ranges;
+    if (this.#editor !== null) this.#slot.view.showPending(this.pendingRanges);
   }
 
-  /** The ranges of the editor's text that no majority has yet. */
-  get pendingRanges(): readonly Range[] {
-    return this.#editor === null ? [] : pendingInEditor(this.#editor.state, this.#pending, this.#synced.text.length);
+  #closeAs(phase: SessionPhase): void {
+    this.#slot.detach(() => undefined);
+    this.#enter(phase);
+    this.#options.member.call('notes.close', { note: this.#options.note }).catch(() => {
+      // A member that is away has forgotten the note anyway.
+    });
   }
 
-  #fail(code: FailureCode): void {
-    if (code === 'disconnected') return this.disconnected();
-    return this.#enter(code === 'unknown-note' ? { type: 'deleted' } : { type: 'failed', code });
+  #enter(phase: SessionPhase): SessionPhase {
+    if (this.#phase.type === 'open') {
+      this.#phase.incoming.discard();
+      this.#phase.batch.forget();
+    }
+    this.#phase = phase;
+    this.#slot.view.onState(this.state);
+    return phase;
   }
 
-  #enter(state: SessionState): void {
-    this.#state = state;
-    this.#view.onState(state);
+  #report(phase: OpenPhase, unkept: FailureCode | null, refused: FailureCode | null): void {
+    phase.state = { type: 'open', unkept, refused };
+    this.#slot.view.onState(phase.state);
   }
 
   #tellIfSettled(): void {
     if (this.isSettled) this.#options.onSettled();
   }
-}
-
-const hasChangesOfOthers = (event: QueuedEvent, ownClientId: string): boolean =>
-  event.type === 'updates' && event.updates.some(({ clientId }) => clientId !== ownClientId);
-
-type UpdatesEvent = Extract<QueuedEvent, { type: 'updates' }>;
-
-/** The `clientId` of edits that the member makes for a call. */
-const memberClientId = 'script';
-const retryDelayMs = 2_000;
-const confirmationTimeoutMs = 5_000;
-
-function unreachable(value: never): never {
-  throw new Error(`not an event: ${JSON.stringify(value)}`);
 }

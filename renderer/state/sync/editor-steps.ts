@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
-import type { QueuedUpdate } from './event-queue.ts';
+import type { QueuedUpdate } from './incoming-events.ts';
 
 /** The updates that become one transaction of the editor. */
 export interface EditorStep {

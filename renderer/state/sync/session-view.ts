@@ -19,8 +19,8 @@ export interface SessionView {
 /** The part of an `EditorView` that the session needs. */
 export interface Editor {
   readonly state: EditorState;
-  /** An input method is composing a word at the cursor. */
-  readonly composing?: boolean;
+  /** True for a moment after some keys of a phone. An update would then drop the key. */
+  readonly isReadingInput?: boolean;
   update(transactions: readonly Transaction[]): void;
   focus?(): void;
 }

@@ -1,6 +1,7 @@
 import type { EditorState, Text } from '@codemirror/state';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { progressOf } from '../../editor/synchronization.ts';
+import type { Range } from './editor-positions.ts';
 
 interface Received extends Edit {
   readonly before: Text;
@@ -13,6 +14,10 @@ interface Received extends Edit {
  * own changes out of this text again.
  */
 export class SyncedText {
+  /** The editing session of the member that the text is from. Empty: there was none yet. */
+  readonly epoch: string;
+  /** The ranges of the text that are not on a majority. */
+  pending: readonly Range[] = [];
   #text: Text;
   #confirmed: number;
   #persisted: number;
@@ -20,7 +25,8 @@ export class SyncedText {
   #recent: Received[] = [];
 
   /** `confirmed`: the number of this editor's changes that `text` contains. */
-  constructor(text: Text, confirmed: number) {
+  constructor(text: Text, confirmed: number, epoch = '') {
+    this.epoch = epoch;
     this.#text = text;
     this.#confirmed = this.#persisted = confirmed;
   }

@@ -6,7 +6,8 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Comments from '../../screens/notes/comments/Comments.svelte';
   import type { DocumentSession } from '../../state/sync/document-session.ts';
-  import type { SessionState } from '../../state/sync/session-view.ts';
+  import { editorOnScreen } from '../../state/sync/editor-on-screen.ts';
+  import type { Editor, SessionState } from '../../state/sync/session-view.ts';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import Icon from '../../ui/Icon.svelte';
   import Faces from '../../ui/people/Faces.svelte';
@@ -56,11 +57,11 @@
   });
 
   /** The title scrolls with the text. */
-  function show(shown: EditorView): EditorView {
+  function show(shown: EditorView): Editor {
     view = shown;
     visit.editorState = shown.state;
     shown.scrollDOM.prepend(heading);
-    return shown;
+    return editorOnScreen(shown);
   }
 
   // The note may have left the link and come back between two events.

@@ -42,7 +42,6 @@ export function editorVisit(visit: VisitState, note: string, parent: HTMLElement
       openNotes.sessionOf(note)?.send();
       visit.text.changed();
     },
-    onCompositionEnd: () => openNotes.sessionOf(note)?.compositionEnded(),
     onTooLong: () => visit.toast.show(t.failures['too-large']),
     notify: (message) => visit.toast.show(message),
   };

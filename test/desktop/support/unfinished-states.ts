@@ -21,7 +21,7 @@ export interface UnfinishedState {
   /** Shows that the next input still does what the person meant. */
   readonly finish?: (scene: Scene) => Promise<unknown>;
   /** The part of the window that shows no changes of others meanwhile. */
-  readonly holds?: 'text' | 'list';
+  readonly holds?: 'list';
 }
 
 export const lastLine = 'Ana packs warm socks';
@@ -290,7 +290,6 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
 
   // Input methods
   'a composed word in the text': {
-    holds: 'text',
     begin: ({ devTools }) => compose(devTools),
     finish: (scene) => commit(scene.devTools).then(() => untilNoteHas(scene, 'socks你好')),
   },

@@ -1,4 +1,5 @@
 import type { EditorView } from '@codemirror/view';
+import { isReadingInput } from '../../../editor/composed-word.ts';
 import { peopleOf, showPeople, type PersonCursor } from '../../../editor/people/people.ts';
 import type { PresenceState } from '../../../state/notes/presence-state.svelte.ts';
 import type { DocumentSession } from '../../../state/sync/document-session.ts';
@@ -7,13 +8,14 @@ import type { DocumentSession } from '../../../state/sync/document-session.ts';
 const longestGapMs = 500;
 const shownAtMs = new WeakMap<EditorView, number>();
 
-/** Shows the cursors of the other people in a note, and returns them. Null: the editor has another version, so try again later. */
+/** Shows the cursors of the other people in a note, and returns them. Null: the editor is busy or has another version, so try again later. */
 export function showCursors(
   view: EditorView,
   note: string,
   session: Pick<DocumentSession, 'toEditor' | 'catchUp'>,
   presence: PresenceState,
 ): readonly PersonCursor[] | null {
+  if (isReadingInput(view)) return null;
   if (performance.now() - (shownAtMs.get(view) ?? 0) > longestGapMs) session.catchUp();
   const cursors: PersonCursor[] = [];
   for (const { member, selection, ...line } of presence.lines) {

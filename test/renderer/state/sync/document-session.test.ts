@@ -140,35 +140,19 @@ describe('an open note', () => {
     expect([document.text.toString(), client.state]).toEqual(['text!!', { type: 'open', unkept: null, refused: null }]);
   });
 
-  test('holds back the changes of others, in any line, while an input method is composing', async () => {
-    const document = new LocalDocument('你\nother line');
-    const client = await opened(document);
-    client.editor!.update([client.editor!.state.update({ selection: { anchor: 1 } })]);
-    client.editor!.composing = true;
-    document.edit(2, 2, 'an');
-    await client.settle();
-    expect(client.text).toBe('你\nother line');
-    document.edit(0, 0, 'x');
-    document.edit(0, 0, 'y');
-    client.type(1, 1, '好');
-    await client.settle();
-    expect(client.text).toBe('你好\nother line');
-    client.editor!.composing = false;
-    client.session.compositionEnded();
-    await client.settle();
-    expect([client.text, document.text.toString()]).toEqual(['yx你好\nanother line', 'yx你好\nanother line']);
-  });
-
-  test('sends all text if the person leaves it in the middle of a composition', async () => {
+  test('takes no event until the editor has read a key of a phone, and then all by itself', async () => {
     const document = new LocalDocument('');
     const client = await opened(document);
-    client.editor!.composing = true;
+    client.editor!.isReadingInput = true;
     document.edit(0, 0, 'x');
     client.type(0, 0, '你');
     client.type(1, 1, '好');
     await client.settle();
-    client.session.detach(() => undefined);
-    await expect.poll(() => client.settle().then(() => document.text.toString())).toBe('x你好');
+    expect(client.text).toBe('你好');
+    client.editor!.isReadingInput = false;
+    await expect
+      .poll(() => client.settle().then(() => [client.text, document.text.toString()]))
+      .toEqual(['x你好', 'x你好']);
   });
 
   test('keeps its text in the window when another person deletes the note', async () => {

@@ -201,7 +201,7 @@ export class Client implements Member {
 
 class TestEditor implements Editor {
   state: EditorState;
-  composing = false;
+  isReadingInput = false;
   constructor(state: EditorState) {
     this.state = state;
   }
