@@ -16,6 +16,7 @@
   import Outdated from './screens/frame/Outdated.svelte';
   import ProcessBanner from './screens/frame/ProcessBanner.svelte';
   import Spinner from './ui/feedback/Spinner.svelte';
+  import EndingShares from './screens/sharing/EndingShares.svelte';
   import UpdateBanner from './screens/frame/UpdateBanner.svelte';
   import Toast from './ui/feedback/Toast.svelte';
   import type { AppState } from './state/app-state.svelte.ts';
@@ -115,6 +116,7 @@
     <ConditionBanner />
     <RecoveryBanners />
     <UpdateBanner />
+    <EndingShares />
     {#if status === null && app.member.process.type === 'outdated'}
       <Outdated newer={app.member.process.newer} />
     {:else if status === null}

@@ -2,9 +2,9 @@ import type { MemberSummary, NewMention } from '../../src/api/shell/member-summa
 import type { AvailableUpdate, MemberProcessState } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
 
-export type AlertTopic = 'join' | 'mention' | 'waiting' | 'update' | 'member' | 'window';
+export type AlertTopic = 'join' | 'mention' | 'waiting' | 'link' | 'update' | 'member' | 'window';
 
-export type AlertFacts = Pick<MemberSummary, 'joinRequests' | 'waitingAtIndex'>;
+export type AlertFacts = Pick<MemberSummary, 'joinRequests' | 'waitingAtIndex' | 'linkEndsSoon'>;
 
 export interface Notifier {
   /** Names from other laptops belong in `title`, because Linux reads `body` as markup. */
@@ -28,6 +28,7 @@ export class Alerts {
   #isProjecting = false;
   /** The last mention that came while a projector was on. */
   #heldMention: NewMention | null = null;
+  #linkEndsSoon = false;
   #waitingAtIndex: number | null = null;
   #waitingTimer: NodeJS.Timeout | undefined;
 
@@ -36,7 +37,8 @@ export class Alerts {
     this.#messages = messages;
   }
 
-  summaryChanged({ joinRequests, waitingAtIndex }: AlertFacts): void {
+  summaryChanged({ joinRequests, waitingAtIndex, linkEndsSoon = false }: AlertFacts): void {
+    this.#announceEndOfLink(linkEndsSoon);
     this.#joinRequests = joinRequests;
     this.#announceJoinRequests();
     // Some edit is always on its way while a person types. Text is stuck only if the commit index stands still.
@@ -81,6 +83,14 @@ export class Alerts {
     const { updateExists, updateAdvice } = this.#messages();
     if (isNew) this.#notifier.show('update', updateExists(version), updateAdvice);
     else this.#notifier.withdraw('update');
+  }
+
+  #announceEndOfLink(isSoon: boolean): void {
+    if (isSoon === this.#linkEndsSoon) return;
+    this.#linkEndsSoon = isSoon;
+    const { linkEnds, linkEndsAdvice } = this.#messages();
+    if (isSoon) this.#notifier.show('link', linkEnds, linkEndsAdvice);
+    else this.#notifier.withdraw('link');
   }
 
   #announceMention(mention: NewMention): void {

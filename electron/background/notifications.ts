@@ -22,7 +22,7 @@ export class Notifications implements Notifier {
 
   show(topic: AlertTopic, title: string, body: string): void {
     // The window shows these topics prominently itself.
-    if (this.#window.isFocused && ['join', 'update', 'member'].includes(topic)) return;
+    if (this.#window.isFocused && ['join', 'link', 'update', 'member'].includes(topic)) return;
     this.withdraw(topic);
     const notification = new Notification({ title, body });
     notification.on('click', () => this.#window.show());

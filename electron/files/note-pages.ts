@@ -1,4 +1,7 @@
-/** Saves and prints the HTML page that the window has made of notes. The page can run no code and load nothing. */
+/**
+ * Saves and prints the HTML page that the window has made of notes. The main process adds the policy of `pagePreamble`, so that the policy
+ * holds even if the window lets hostile markup through.
+ */
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -7,20 +10,13 @@ import { app, BrowserWindow, session, type Session, type WebContents } from 'ele
 import { attachmentAddress, attachmentAt, imageAt, isImageName } from '../../src/api/attachments/attachments.ts';
 import { blocksOf } from '../../src/api/files/photo-blocks.ts';
 import { withoutLocation } from '../../src/api/files/photo-location.ts';
+import { addressInPage, linkToFile, pagePreamble } from '../../src/api/files/saved-page.ts';
 import type { PageExport } from '../../src/api/shell/shell.ts';
 import { appOrigin } from '../window/app-protocol.ts';
 import { replaceFile } from './replace-file.ts';
 import { restrictSession } from '../window/restrictions.ts';
 import { imageForPrint, imageForScreen } from '../window/upright-images.ts';
 
-/** The main process adds the policy, so that the policy holds even if the window lets hostile markup through. */
-const preamble = (images: string): string => `<!doctype html>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; font-src data:; img-src ${images}; base-uri 'none'; form-action 'none'">
-`;
-const address = /(?<=<img src="|<a href=")(attachments\/[\w.]+)/;
-/** Paper and PDF show only the name of a file. */
-const linkToFile = /(?<=<a) href="attachments\/[\w.]+"/g;
 const countriesWithLetterPaper = ['US', 'CA', 'MX', 'PH', 'CL', 'CO'];
 /** Closing a page cancels its print job, and no event reports the end of the job. */
 const spoolingMs = 120_000;
@@ -52,8 +48,8 @@ export class NotePages {
 
   /** Embeds one attachment at a time, because all of them together may not fit into a string. */
   async *#withAttachments(html: string): AsyncGenerator<string> {
-    yield preamble('data:');
-    const parts = html.split(address);
+    yield pagePreamble('data:');
+    const parts = html.split(addressInPage);
     for (const [index, part] of parts.entries()) {
       const name = attachmentAt(part);
       const stored = await this.#read(name);
@@ -95,7 +91,7 @@ export class NotePages {
     const url = `${appOrigin}/${randomUUID()}`;
     // Nobody can open details on paper.
     const printed = html.replace(linkToFile, '').replaceAll('<details', '<details open');
-    this.#pages.set(url, preamble("'self' blob: data:") + printed);
+    this.#pages.set(url, pagePreamble("'self' blob: data:") + printed);
     try {
       return await new Promise<T>((resolve, reject) => {
         window.webContents.once('render-process-gone', (_event, { reason }) => reject(new Error(reason)));
@@ -131,7 +127,7 @@ export class NotePages {
 }
 
 function namesIn(html: string): string[] {
-  return [...new Set(html.split(address).flatMap((part) => attachmentAt(part) ?? []))];
+  return [...new Set(html.split(addressInPage).flatMap((part) => attachmentAt(part) ?? []))];
 }
 
 /** A PDF has no WebP, and Chromium would store such a photo without loss. The script runs in the sandboxed page. */

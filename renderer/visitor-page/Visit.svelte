@@ -14,7 +14,7 @@
   let { keys, name, onrestart }: { keys: LinkKeys; name: string; onrestart: () => void } = $props();
 
   const visit = new VisitState(untrack(() => keys));
-  const { link, notes, text } = visit;
+  const { link, notes, unsent } = visit;
   const t = $derived(i18n.messages.visitorPage);
   const line = $derived(visit.shownNote === null ? null : notes.find(visit.shownNote));
 
@@ -22,28 +22,40 @@
     const greeted = name;
     untrack(() => link.connect(greeted));
   });
+  $effect(() => unsent.storeForNextLink());
   onDestroy(() => visit.stop());
+
+  /** Asks the person before a tab closes with text that the browser has refused to keep. */
+  function beforeUnload(event: BeforeUnloadEvent): void {
+    unsent.store();
+    if (!unsent.isStored) event.preventDefault();
+  }
+
+  function onStorage(): void {
+    link.yieldToNewerTab();
+    if (link.standing === 'replaced') unsent.store();
+  }
 </script>
 
 <svelte:window
   onpopstate={() => visit.followHistory()}
-  onstorage={() => link.yieldToNewerTab()}
-  onpagehide={() => text.store()}
+  onstorage={onStorage}
+  onbeforeunload={beforeUnload}
+  onpagehide={() => unsent.store()}
 />
-<svelte:document onvisibilitychange={() => text.store()} />
+<svelte:document onvisibilitychange={() => unsent.store()} />
 
 {#if link.standing === 'replaced'}
   <Obstacle kind="replaced">
     <button type="button" class="button primary large" data-testid="continue-here" onclick={onrestart}
       >{t.continueHere}</button
     >
+    {#if !unsent.isStored}<TextsToCopy texts={unsent.all} hint={t.unsent.notKept} />{/if}
   </Obstacle>
-{:else if link.standing === 'ended'}
-  <Obstacle kind="ended"><TextsToCopy texts={[...text.returned, ...text.waiting]} hint={t.unsent.copyIt} /></Obstacle>
+{:else if link.standing === 'ended' || link.standing === 'overdue'}
+  <Obstacle kind={link.standing}><TextsToCopy texts={unsent.all} hint={t.unsent.copyIt} /></Obstacle>
 {:else if notes.notes === null && (link.standing === 'unreachable' || link.standing === 'full')}
-  <Obstacle kind={link.standing}
-    ><TextsToCopy texts={[...text.returned, ...text.waiting]} hint={t.unsent.kept} /></Obstacle
-  >
+  <Obstacle kind={link.standing}><TextsToCopy texts={unsent.all} hint={t.unsent.kept} /></Obstacle>
 {:else if notes.notes === null}
   <div class="waiting">
     <h1 class="visually-hidden">Raftpad</h1>
@@ -63,7 +75,7 @@
         >{t.toList}</button
       >
     {/if}
-    <TextsToCopy texts={text.returned} hint={t.unsent.copyIt} />
+    <TextsToCopy texts={unsent.stranded} hint={t.unsent.closed} />
   </Obstacle>
 {:else}
   <!-- An editor gets its words when it is made. -->

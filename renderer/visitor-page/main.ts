@@ -4,6 +4,7 @@ import '@fontsource-variable/inter/wght-italic.css';
 import { mount } from 'svelte';
 import '../app.css';
 import './touch.css';
+import './sideways.css';
 import { keepFocus } from '../ui/input/keep-focus.ts';
 import { preferences } from './state/preferences.svelte.ts';
 import VisitorPage from './VisitorPage.svelte';

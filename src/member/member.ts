@@ -119,7 +119,7 @@ export class Member {
     const starts = new StartCounters(record, privateKey);
     const metrics = new MemberMetrics();
     const parts = { clock, random, directory, record, network, events, starts, foundTextStore, metrics };
-    const member = new Member(options, parts, peers, ports);
+    const member = new Member(options, parts, peers, ports, privateKey);
     // The cluster applies its committed entries during the start, and can already halt then.
     const failures: ApiError[] = [];
     const stopListening = events.halted.listen((error) => failures.push(error));
@@ -143,6 +143,7 @@ export class Member {
     parts: MemberParts,
     peers: PeerHandler,
     { createVisitPort }: MemberPorts,
+    privateKey: Uint8Array,
   ) {
     const { clock, directory, record, network, events, foundTextStore } = parts;
     this.#parts = parts;
@@ -171,6 +172,7 @@ export class Member {
       lifecycle,
       createVisitPort,
       listen: options.listen,
+      privateKey,
       status: () => this.status(),
     });
     lifecycle.current.left.listen(() => {

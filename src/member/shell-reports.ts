@@ -47,6 +47,7 @@ export function reportChanges(member: Member, send: (summary: MemberSummary) => 
   };
   member.events.statusChanged.listen(changed);
   member.nearbyChanged.listen(changed);
+  member.events.visitsChanged.listen(changed);
   changed();
 }
 
@@ -62,7 +63,7 @@ export function diagnosticsOf(member: Member): unknown {
   };
 }
 
-function summaryOf({ recordedCluster, lifecycle, keptCopies }: Member, status: MemberStatus): MemberSummary {
+function summaryOf({ recordedCluster, lifecycle, keptCopies, visits }: Member, status: MemberStatus): MemberSummary {
   const { self, phase, cluster, joinRequests, waitingEdits, foundTexts } = status;
   const wantedName = 'clusterName' in phase && phase.type !== 'removed' ? phase.clusterName : null;
   return {
@@ -78,6 +79,7 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies }: Member, status: M
     joinRequests: joinRequests.map(({ member, name }) => ({ member, name })),
     waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
     mention: lifecycle.cluster?.parts.mentionWatch.latest ?? undefined,
+    linkEndsSoon: visits.hasLinkThatEndsSoon,
     otherVersions: (cluster?.members ?? [])
       .filter(({ appVersion, foreign }) => (appVersion === null ? foreign === 'newer' : appVersion !== self.appVersion))
       .map(({ name, appVersion }) => ({ name, version: appVersion })),

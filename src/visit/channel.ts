@@ -7,7 +7,7 @@ import type { Logger, MessageStream, Upgrader } from '@libp2p/interface';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { AbstractMessageStream, LengthPrefixedDecoder, type SendResult } from '@libp2p/utils';
 import type { RpcNotification, RpcResponse } from '../api/contract.ts';
-import { visitLimits, visitRefusals, type VisitRefusal } from '../api/visits/visitor.ts';
+import { visitLimits, visitRefusals, type LinkExtension, type VisitRefusal } from '../api/visits/visitor.ts';
 import type { LinkKeys } from './link-keys.ts';
 
 /** The path that opens a connection. The ID of the link follows. */
@@ -39,7 +39,7 @@ export class ChannelEndedError extends Error {
   }
 }
 
-export type VisitorBatch = readonly (RpcResponse | RpcNotification)[];
+export type VisitorBatch = readonly (RpcResponse | RpcNotification | LinkExtension)[];
 
 /** A message that is not parsed yet. The receiver decides when it has time for that. */
 export interface ChannelMessage {

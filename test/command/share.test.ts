@@ -43,6 +43,14 @@ describe('raftpad share', () => {
     expect(stderr).toMatch(/can read and change this note[^]*tampers with this network[^]*under the name Shelf/);
   });
 
+  it('extends a link, which keeps its address', async () => {
+    const { visit, urls, expiresAtMs } = await shelf.call('visits.create', { scope: { type: 'all' } });
+    expect((await shell.run('share', '--extend', visit, '--for', 'day')).stdout).toMatch(/^The link now ends at /);
+    expect((await shelf.call('visits.list', {})).visits).toMatchObject([
+      { urls, expiresAtMs: expiresAtMs + 86_400_000 },
+    ]);
+  });
+
   it('names the links of other laptops, the notes that wait, and those that a command has shared', async () => {
     const { visit } = await desk.call('visits.create', { scope: { type: 'tag', tag: 'work' } });
     await expect.poll(() => shelf.call('visits.list', {})).toHaveProperty('elsewhere');
@@ -75,6 +83,8 @@ describe('raftpad share', () => {
     [['--all', '--for', 'month'], 64, 'hour, day or week'],
     [['--tag', ''], 64, 'tag'],
     [['Shoping'], 66, 'No note has the title'],
+    [['--extend', 'nothing'], 66, 'No link has the ID'],
+    [['--extend', 'nothing', '--write'], 64, 'belongs to a new link'],
     [['--end', 'nothing'], 66, 'No link has the ID'],
   ])('shares nothing for %j', async (args, status, words) => {
     expect(await shell.run('share', ...args)).toMatchObject({ status, stderr: expect.stringContaining(words) });

@@ -8,8 +8,7 @@ import { expectAccessible } from './support/appearance.ts';
 import { isMac } from './support/as-mac.ts';
 import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
-
-const view = `document.querySelector('[data-testid=editor]').cmTile.root.view`;
+import { selectIn, sightOf } from './support/sight.ts';
 
 /** Turns to the next thread. Returns its card, or null if the note has none. */
 async function nextCard(app: DesktopApp): Promise<Locator | null> {
@@ -77,23 +76,12 @@ class EditorInWindow implements EditorUnderTest {
     await this.#app.get('editor').focus();
   }
 
-  /** A heading and its folded text are one block. */
   look(): Promise<Sight> {
-    return this.#app.page.evaluate<Sight>(`(() => {
-      const view = ${view};
-      const { doc, selection: { main } } = view.state;
-      const folds = [];
-      for (let at = 0; at <= doc.length; at = view.lineBlockAt(at).to + 1) {
-        const [from, to] = [doc.lineAt(at).to, view.lineBlockAt(at).to];
-        if (from < to) folds.push({ from, to });
-      }
-      return { text: doc.toString(), selection: { ...main.toJSON(), from: main.from, to: main.to }, folds };
-    })()`);
+    return sightOf(this.#app.page);
   }
 
-  async select(anchor: number, head: number): Promise<void> {
-    const spec = { selection: { anchor, head }, userEvent: 'select.pointer', scrollIntoView: true };
-    await this.#app.page.evaluate(`${view}.dispatch(${JSON.stringify(spec)}); new Promise(requestAnimationFrame)`);
+  select(anchor: number, head: number): Promise<void> {
+    return selectIn(this.#app.page, anchor, head);
   }
 
   async press(key: string): Promise<void> {

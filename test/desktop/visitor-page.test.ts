@@ -1,38 +1,20 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { createConnection } from 'node:net';
-import { chromium, type Browser } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it, onTestFailed, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { attachmentMarkdown, fileMarkdown } from '../../src/api/attachments/attachments.ts';
-import type { Params } from '../../src/api/contract.ts';
 import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
 import { step, story } from '../story.ts';
-import { expectAccessible } from './support/appearance.ts';
-import { addLanAddress, lanAddress, Phone } from './support/phone.ts';
+import { lanAddress, type Phone } from './support/phone.ts';
 import { setUpDesktop } from './support/set-up.ts';
+import { addNote, checkPhone, setUpPhones, share, textOf, whileOffline } from './support/visits.ts';
 
 describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, () => {
   const desktop = setUpDesktop();
-  let browser: Browser;
-
-  beforeAll(async () => {
-    addLanAddress();
-    browser = await chromium.launch({ executablePath: process.env['RAFTPAD_BROWSER']! });
-  });
-  afterAll(() => browser.close());
+  const startPhone = setUpPhones();
 
   async function startHost(): Promise<MemberProcess> {
     const [ana] = await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]);
     return ana!;
-  }
-
-  async function startPhone(locale?: string): Promise<Phone> {
-    const phone = await Phone.start(browser, locale);
-    onTestFailed(() => void console.log(phone.errors));
-    onTestFinished(async ({ task }) => {
-      if (task.result?.state === 'fail') await screenshot(phone, 'failed');
-      await phone.context.close();
-    });
-    return phone;
   }
 
   it('lets a person write along with the laptops, until the host ends the link', story, async () => {
@@ -313,20 +295,7 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
       await expect.poll(() => mia.text()).toBe('Agreed: one zebra!');
     });
 
-    await step('text for a note that was deleted meanwhile is shown for copying', async () => {
-      await mia.tapBehind('zebra');
-      await whileOffline(mia, ' two', () => ana.call('notes.delete', { note }));
-      await mia.get('unshared').waitFor();
-      expect(await mia.get('text-to-copy').inputValue()).toBe('Agreed: one zebra! two');
-      await ana.call('bin.restore', { note });
-      await mia.get('show-returned').tap();
-      await mia.get('copy-text').tap();
-      await mia.get('copy-text').filter({ hasText: 'Copied' }).waitFor();
-      await checkPhone(mia, 'returned');
-      await mia.get('discard-text').tap();
-    });
-
-    await step('so is text for a link that has ended meanwhile', async () => {
+    await step('text for a link that has ended meanwhile is shown for copying', async () => {
       await share(ana, { scope: { type: 'all' } }); // keeps the port open
       await mia.tapBehind('zebra');
       await whileOffline(mia, ' three', () => ana.call('visits.end', { visit }));
@@ -345,33 +314,6 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
   });
 });
 
-async function addNote(member: MemberProcess, title: string, text: string): Promise<string> {
-  const { note } = await member.call('notes.create', { title });
-  await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: text }], committed: true });
-  return note;
-}
-
-async function textOf(member: MemberProcess, note: string): Promise<string> {
-  return (await member.call('notes.read', { note })).text;
-}
-
-async function share(host: MemberProcess, link: Params<'visits.create'>): Promise<{ url: string; visit: string }> {
-  const { urls, visit } = await host.call('visits.create', link);
-  return { url: urls.find((url) => url.includes(lanAddress))!, visit };
-}
-
-/** Types while nothing that the phone sends arrives. Then the connection breaks, and the next one works. */
-async function whileOffline(phone: Phone, text: string, meanwhile: () => Promise<unknown>): Promise<void> {
-  await phone.page.evaluate(`window.send = WebSocket.prototype.send;
-    window.request = fetch;
-    WebSocket.prototype.send = function () { window.cut = () => this.close(); };
-    window.fetch = (url, options) => url.endsWith('/send') ? new Promise((_, fail) => (window.cut = fail)) : request(url, options);
-    null`);
-  await phone.type(text);
-  await meanwhile();
-  await phone.page.evaluate('WebSocket.prototype.send = window.send; window.fetch = window.request; window.cut()');
-}
-
 /** `fill`: a statement that puts something into the clipboard's `data`. */
 async function paste({ page }: Phone, fill: string): Promise<void> {
   await page.evaluate(`(() => {
@@ -389,19 +331,4 @@ function isListening(url: string): Promise<boolean> {
     });
     socket.on('error', () => resolve(false));
   });
-}
-
-/** Saves screenshots in light and dark, and expects an accessible screen that fits, with targets for fingers. */
-async function checkPhone(phone: Phone, screen: string): Promise<void> {
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await phone.page.emulateMedia({ colorScheme });
-    await screenshot(phone, `${screen}-${colorScheme}`);
-    await expectAccessible(phone, `${screen}-${colorScheme}`);
-  }
-  expect(await phone.smallTargets(), screen).toEqual([]);
-  expect(await phone.page.evaluate('document.querySelector("main").scrollWidth'), screen).toBe(390);
-}
-
-async function screenshot({ page }: Phone, name: string): Promise<void> {
-  await page.screenshot({ path: `test-results/screenshots/visitor-${name}.png` });
 }

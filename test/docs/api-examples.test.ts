@@ -177,6 +177,7 @@ async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<v
   await examples.run(ana, 'visits.shareNow', { notes: ['0'.repeat(32)] });
   await examples.run(ana, 'visits.preview');
   await examples.run(ana, 'visits.previewRename');
+  await examples.run(ana, 'visits.extend', { visit });
   await examples.run(ana, 'visits.end', { visit });
 }
 

@@ -31,6 +31,11 @@ it('typing without a pause is not announced', () => {
   expect(titles).toEqual([]);
 });
 
+it('the end of a link is announced once, and again after an extension', () => {
+  for (const linkEndsSoon of [false, true, true, false, true]) lasts(1_000, { linkEndsSoon });
+  expect(titles).toEqual(Array(2).fill('A link for browsers ends in a few minutes'));
+});
+
 it('a burst of join requests causes two notifications', () => {
   const requests = ['Bo', 'Chen', 'Dara'].map((name) => ({ member: name, name }));
   for (const count of [1, 2, 3]) lasts(100, { joinRequests: requests.slice(0, count) });

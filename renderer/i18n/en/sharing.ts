@@ -56,6 +56,11 @@ export const sharingEn = {
   diagnose: 'Examine the network',
   visitors: (here: number): string => (here === 0 ? 'No visitor is here' : `${visitors(here)} here`),
   unproven: 'Visitors choose their own names.',
+  endsAt: (subject: string | null, time: string): string =>
+    `The link ${subject === null ? 'for browsers' : `to “${subject}”`} ends at ${time}.`,
+  codeStays: 'If you extend it, its code stays the same.',
+  extend: { hour: 'Extend by an hour', day: 'Extend by a day' },
+  letEnd: 'Let it end',
   end: 'End',
   endNamed: (subject: string): string => `End the link: ${subject}`,
   ended: 'This link has ended. Its code opens nothing any more.',
@@ -76,7 +81,7 @@ export const sharingEn = {
   hostAway: (host: string): string => `Link on ${host}’s laptop, which is away. It may still have visitors`,
   readers: (names: readonly string[]): string =>
     names.length === 0 ? 'No visitor is here' : `${verb(names, 'is', 'are')} here`,
-  onlyHostEnds: 'Only the laptop that made a link can show its code or end it.',
+  onlyHostEnds: 'Only the laptop that made a link can show its code, extend it or end it.',
   awaitsUpdate: (names: readonly string[]): string =>
     `Some protections wait until Raftpad is updated on ${list(names)}. An older Raftpad neither marks the notes that others share nor asks before it shares more, and its own links get a note while its tag is still being typed. Until then, a guest can also empty the bin with an older Raftpad, and an old invite can admit a removed laptop.`,
 

@@ -9,6 +9,7 @@
   import QrCode from '../shared/QrCode.svelte';
   import CopyButton from '../shared/CopyButton.svelte';
   import UnreachableShare from '../shared/UnreachableShare.svelte';
+  import ExtendShare from './ExtendShare.svelte';
   import ProjectedCode from './ProjectedCode.svelte';
   import ShareRights from './ShareRights.svelte';
   import Visitors from './Visitors.svelte';
@@ -54,6 +55,7 @@
         >
       </div>
       <p class="hint">{termsOf(link)}</p>
+      <div class="buttons"><ExtendShare {link} /><ExtendShare {link} duration="day" /></div>
     </div>
   </div>
   {#if isProjected}<ProjectedCode {link} {url} onclose={() => (isProjected = false)} />{/if}

@@ -3,6 +3,7 @@ import type {
   Params,
   SharedScope,
   SharingStep,
+  VisitDuration,
   VisitLine,
   VisitList,
 } from '../../../src/api/contract.ts';
@@ -122,6 +123,11 @@ export class SharesState {
     const link = await this.#connection.call('visits.create', choices);
     await this.#load();
     if (this.page !== null) this.show([link]);
+  }
+
+  async extend({ visit }: VisitLine, duration: VisitDuration): Promise<void> {
+    await this.#connection.call('visits.extend', { visit, duration });
+    await this.#load();
   }
 
   async end({ visit }: VisitLine): Promise<void> {

@@ -1,4 +1,4 @@
-<!-- The bar of the list and of a note. Below it are the warnings about text that was not sent. -->
+<!-- The bar of the list and of a note. Below it are the warnings about the end of the link and about text that was not sent. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -11,12 +11,15 @@
   import NameFields from './NameFields.svelte';
   import TextsToCopy from './TextsToCopy.svelte';
 
-  let { visit, children }: { visit: VisitState; children: Snippet } = $props();
+  /** `onsave`: saves a copy of the open note. */
+  let { visit, onsave, children }: { visit: VisitState; onsave?: (() => void) | undefined; children: Snippet } =
+    $props();
   const t = $derived(i18n.messages.visitorPage);
-  const { link, text } = $derived(visit);
+  const { link, text, unsent } = $derived(visit);
   /** A phone that wakes up is connected again after a moment. */
   const away = new Steady(() => link.standing !== 'connected', 2_000);
-  const whereabouts = $derived(text.isStored ? t.unsent.kept : t.unsent.notKept);
+  const whereabouts = $derived(unsent.isStored ? t.unsent.kept : t.unsent.notKept);
+  const hasUnsent = $derived(text.isLate || unsent.comments.all.length > 0);
   let dialog = $state<'name' | 'waiting' | 'returned' | null>(null);
 
   function close(): void {
@@ -24,7 +27,7 @@
   }
 
   function discard(): void {
-    text.discardReturned();
+    unsent.discardStranded();
     close();
   }
 </script>
@@ -37,6 +40,16 @@
 
 <header>
   {@render children()}
+  {#if onsave !== undefined}
+    <button
+      type="button"
+      class="button quiet square"
+      aria-label={t.copy.title}
+      title={t.copy.title}
+      data-testid="save-copy"
+      onclick={onsave}><Icon name="export" size={20} /></button
+    >
+  {/if}
   <button
     type="button"
     class="button quiet square"
@@ -48,15 +61,20 @@
 
 <div class="warnings" role="status">
   {#if away.holds}
+    {@const isFull = link.standing === 'full'}
     <Banner
-      title={t.away(link.welcome?.hostName ?? '')}
-      text={text.isLate ? whereabouts : visit.canWrite ? t.keepWriting : ''}
+      title={isFull ? t.obstacles.full.title : t.away(link.welcome?.hostName ?? '')}
+      text="{isFull ? '' : t.mayHaveEnded} {hasUnsent ? whereabouts : ''}"
       testId="away"
     >
-      {#if text.isLate}{@render show('waiting')}{/if}
+      {#if hasUnsent}{@render show('waiting')}{/if}
+    </Banner>
+  {:else if link.end.isNear}
+    <Banner title={t.endsAt(i18n.timeOfDay(link.end.atMs))} text={t.hostCanExtend} testId="ends-soon">
+      {#if onsave !== undefined}<button type="button" class="button quiet" onclick={onsave}>{t.copy.title}</button>{/if}
     </Banner>
   {/if}
-  {#if text.returned.length > 0}
+  {#if unsent.stranded.length > 0}
     <Banner title={t.unsent.title} testId="returned">{@render show('returned')}</Banner>
   {/if}
 </div>
@@ -67,7 +85,10 @@
       {#if dialog === 'name'}
         <NameFields action={t.name.save} ondone={close} />
       {:else}
-        <TextsToCopy texts={text[dialog]} hint={dialog === 'waiting' ? whereabouts : t.unsent.doubtful} />
+        <TextsToCopy
+          texts={dialog === 'waiting' ? unsent.all : unsent.stranded}
+          hint={dialog === 'waiting' ? whereabouts : t.unsent.doubtful}
+        />
       {/if}
     </div>
     <div class="actions">

@@ -1,16 +1,23 @@
+/** In pixels. A phone that lies sideways is lower and wider than this, and its keyboard leaves about 130. */
+const sideways = { height: 320, width: 560 };
+
 /**
- * Sets `--visible-top` and `--visible-height` to the part of the screen above the keyboard. The keyboard of an iPhone covers the page
- * instead of making it smaller.
+ * Sets `--visible-top` and `--visible-height` to the part of the screen above the keyboard, and `data-sideways` if that part is low and
+ * wide. The keyboard of an iPhone covers the page instead of making it smaller, so a media query would not notice it.
  */
-export function followVisibleArea({ style }: HTMLElement): () => void {
+export function followVisibleArea(page: HTMLElement): () => void {
   const listening = new AbortController();
   const area = window.visualViewport;
   const measure = (): void => {
     // Zooming makes the area smaller too, and must not change the layout.
     if (area === null || Math.abs(area.scale - 1) > 0.01) return;
-    style.setProperty('--visible-top', `${area.offsetTop}px`);
-    style.setProperty('--visible-height', `${area.height}px`);
+    page.style.setProperty('--visible-top', `${area.offsetTop}px`);
+    page.style.setProperty('--visible-height', `${area.height}px`);
+    page.toggleAttribute('data-sideways', area.height < sideways.height && area.width >= sideways.width);
   };
+  const showField = (): void => page.querySelector(':is(input, textarea):focus')?.scrollIntoView({ block: 'nearest' });
+  measure();
   for (const type of ['resize', 'scroll']) area?.addEventListener(type, measure, { signal: listening.signal });
+  area?.addEventListener('resize', showField, { signal: listening.signal });
   return () => listening.abort();
 }

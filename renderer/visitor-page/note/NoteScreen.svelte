@@ -15,6 +15,7 @@
   import type { VisitState } from '../state/visit-state.svelte.ts';
   import KeyboardBar from './KeyboardBar.svelte';
   import { revealPlace } from './note-links.ts';
+  import SaveCopy from './SaveCopy.svelte';
   import SavedLine from './SavedLine.svelte';
   import { commentHost, editorVisit, makeVisitorEditor } from './visitor-editor.ts';
 
@@ -30,6 +31,8 @@
   let heading: HTMLElement;
   let headingHeight = $state(0);
   let textHeight = $state(0);
+  let textWidth = $state(0);
+  let isSavingCopy = $state(false);
   let view = $state.raw<EditorView | null>(null);
   let session = $state.raw<DocumentSession | null>(null);
   let phase = $state.raw<SessionState>({ type: 'opening' });
@@ -76,14 +79,14 @@
     untrack(() => revealPlace(shown, place));
   });
 
-  // The keyboard must not cover the cursor.
+  // Neither the keyboard nor a warning must cover the cursor.
   $effect(() => {
-    if (textHeight > 0 && view?.hasFocus === true)
+    if (textHeight * textWidth > 0 && view?.hasFocus === true)
       untrack(() => view?.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) }));
   });
 </script>
 
-<TopBar {visit}>
+<TopBar {visit} onsave={view === null ? undefined : () => (isSavingCopy = true)}>
   {#if visit.hasList}
     <button
       type="button"
@@ -105,7 +108,13 @@
   {#if view !== null}<Comments {view} host={commentHost(visit, view)} isReadOnly={!visit.canWrite} />{/if}
 </TopBar>
 
-<div class="text" style:--heading="{headingHeight}px" bind:this={parent} bind:offsetHeight={textHeight}>
+<div
+  class="text"
+  style:--heading="{headingHeight}px"
+  bind:this={parent}
+  bind:offsetHeight={textHeight}
+  bind:offsetWidth={textWidth}
+>
   <div class="heading" bind:this={heading} bind:offsetHeight={headingHeight}>
     <h1 class="title" dir="auto" data-testid="note-title">{line?.title || t.notes.untitled}</h1>
     {#if view === null && phase.type === 'opening'}<Spinner label={t.notes.opening} />{/if}
@@ -122,6 +131,7 @@
   <p class="problem" role="alert">{t.notes.unkept} {t.failures[phase.unkept]}</p>
 {/if}
 {#if view !== null && visit.canWrite}<KeyboardBar {visit} {view} />{/if}
+{#if isSavingCopy}<SaveCopy {visit} {note} onclose={() => (isSavingCopy = false)} />{/if}
 
 <style>
   .people {

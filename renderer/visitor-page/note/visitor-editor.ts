@@ -36,7 +36,7 @@ export function editorVisit(visit: VisitState, note: string, parent: HTMLElement
     },
     targets: linkTargets(visit, note),
     comment: null,
-    drafts: visit.unsent.commentsOf(note),
+    drafts: visit.unsent.comments.commentsOf(note),
     formats: visitorFormats(),
     onLocalChange() {
       openNotes.sessionOf(note)?.send();
@@ -82,7 +82,8 @@ const reading = [EditorState.readOnly.of(true), EditorView.editable.of(false)];
 function writing(visit: VisitState): Extension {
   return [
     EditorView.contentAttributes.of({ autocorrect: 'on', autocapitalize: 'sentences', spellcheck: 'true' }),
-    EditorView.cursorScrollMargin.of({ x: 5, y: 32 }),
+    // Sideways, the text may be only two lines high.
+    EditorView.cursorScrollMargin.of({ x: 5, y: 14 }),
     EditorView.updateListener.of(({ state }) => (visit.editorState = state)),
     stepLimit(() => visit.toast.show(i18n.messages.visitorPage.tooMuch)),
   ];

@@ -1,18 +1,24 @@
 import type { VisitorWelcome } from '../../../src/api/visits/visitor.ts';
 import { ChannelEndedError, type ChannelEnd } from '../../../src/visit/channel.ts';
+import type { EnteredVisit } from '../../../src/visit/enter-visit.ts';
 import type { LinkKeys } from '../../../src/visit/link-keys.ts';
 import { randomId } from '../../client/random-id.ts';
-import type { MemberConnection } from '../../client/rpc.ts';
+import type { MemberConnection, Port } from '../../client/rpc.ts';
+import { LinkEnd } from './link-end.svelte.ts';
 import type { LinkStorage } from './link-storage.ts';
 import { reachHost } from './reach-host.ts';
 
-/** The page keeps trying, unless the link has `ended` or another tab has `replaced` this one. */
-export type LinkStanding = 'connecting' | 'connected' | 'unreachable' | 'full' | 'ended' | 'replaced';
+/**
+ * The page keeps trying, unless the link has `ended` or another tab has `replaced` this one. `overdue`: the host is unreachable, and the
+ * time of the link is over unless the host has extended it. The port closes with the last link, and then nobody can say that it has ended.
+ */
+export type LinkStanding = 'connecting' | 'connected' | 'unreachable' | 'overdue' | 'full' | 'ended' | 'replaced';
 
 const retryMs = 1_500;
 
 /** Keeps the page connected to the laptop that serves the link. */
 export class HostLink {
+  readonly end: LinkEnd;
   readonly #keys: LinkKeys;
   readonly #storage: LinkStorage;
   readonly #connection: MemberConnection;
@@ -24,6 +30,7 @@ export class HostLink {
   #retry: ReturnType<typeof setTimeout> | undefined;
 
   constructor(keys: LinkKeys, storage: LinkStorage, connection: MemberConnection) {
+    this.end = new LinkEnd(storage);
     this.#keys = keys;
     this.#storage = storage;
     this.#connection = connection;
@@ -32,7 +39,7 @@ export class HostLink {
   }
 
   get standing(): LinkStanding {
-    return this.#standing;
+    return this.#standing === 'unreachable' && this.end.hasPassed ? 'overdue' : this.#standing;
   }
 
   /** Null until the first connection of this page. */
@@ -67,8 +74,6 @@ export class HostLink {
     if (attempt !== this.#attempt) return;
     this.stop();
     if (end === 'ended' || end === 'replaced') return void (this.#standing = end);
-    // The port closes with the last link, and then nobody can say that it has ended.
-    if (Date.now() > Number(this.#storage.getItem('expires') ?? Infinity)) return void (this.#standing = 'ended');
     this.#standing = end === 'full' ? 'full' : 'unreachable';
     this.#retry = setTimeout(() => this.connect(name), retryMs);
   }
@@ -77,11 +82,23 @@ export class HostLink {
   async #visit(name: string, attempt: number): Promise<ChannelEnd> {
     const visit = await reachHost(this.#keys, { name, device: this.#device });
     if (attempt === this.#attempt) {
-      this.#storage.setItem('expires', String(Date.now() + visit.welcome.expiresInMs));
+      this.end.announced(visit.welcome.expiresInMs);
       this.#welcome = visit.welcome;
       this.#standing = 'connected';
-      this.#connection.connect(visit);
+      this.#connection.connect(this.#portOf(visit));
     } else visit.close();
     return visit.ended;
+  }
+
+  /** An extension of the link is no event of the API. */
+  #portOf(visit: EnteredVisit): Port {
+    return {
+      ...visit,
+      listen: (take) =>
+        visit.listen((message) => {
+          if ('method' in message && message.method === 'extended') this.end.announced(message.params.expiresInMs);
+          else take(message);
+        }),
+    };
   }
 }

@@ -16,18 +16,23 @@ interface KeptJson {
   readonly returned: readonly TextToCopy[];
 }
 
+type UnsentOfNote = readonly [note: string, unsent: UnsentEdits];
+
 const checkMs = 250;
 /** Edits are late if the member has persisted none for this long. */
 const lateMs = 2_000;
 
-/** The open notes of a visitor. Each typed text arrives once, also after the tab was closed, or is shown for copying. */
+/** The open notes of a visitor. Each typed text arrives once, also after its tab or its note was closed, or is shown for copying. */
 export class KeptText {
   readonly openNotes: OpenNotes;
   readonly #storage: LinkStorage;
   readonly #titleInList: (note: string) => string | undefined;
   /** A note that is not shared any more has left the list. */
   readonly #titles: Record<string, string> = {};
-  #waiting = $state.raw<readonly (readonly [note: string, UnsentEdits])[]>([]);
+  #waiting = $state.raw<readonly UnsentOfNote[]>([]);
+  /** The edits of notes that were deleted or have left the link. They are sent if their note returns. */
+  #parked = $state.raw<readonly UnsentOfNote[]>([]);
+  /** The texts that may have arrived, and so are never sent again. */
   #returned = $state.raw<readonly TextToCopy[]>([]);
   #isLate = $state(false);
   #isStored = $state(true);
@@ -42,12 +47,18 @@ export class KeptText {
     this.#titleInList = titleInList;
     this.openNotes = new OpenNotes({
       connection,
-      notices: { add: (notice) => notice.type === 'edit-lost' && this.#giveBack(notice.note) },
+      notices: { add: (notice) => notice.type === 'edit-lost' && this.#park(notice.note) },
       titleOf: (note) => this.#titleOf(note),
       unkeptChanged: () => undefined,
       onDoubt: (note, unsent) => this.#giveBack(note, unsent),
     });
-    connection.onConnected(() => (this.#isConnected = true));
+    connection.onConnected(() => {
+      this.#isConnected = true;
+      this.#unpark(() => true);
+    });
+    connection.on('notes', (change) =>
+      this.#unpark((note) => change.type === 'replaced' || change.notes.some((line) => line.note === note)),
+    );
     connection.onDisconnected(() => {
       this.#isConnected = false;
       this.#check();
@@ -70,13 +81,15 @@ export class KeptText {
     return this.#waiting.map(([note, unsent]) => this.#toCopy(note, unsent));
   }
 
-  /** The texts that will never be sent. */
-  get returned(): readonly TextToCopy[] {
-    return this.#returned;
+  /** The texts that the page does not try to send. */
+  get stranded(): readonly TextToCopy[] {
+    const parked = this.#parked.map(([note, unsent]) => this.#toCopy(note, unsent));
+    return [...this.#returned, ...parked];
   }
 
-  discardReturned(): void {
+  discardStranded(): void {
     this.#returned = [];
+    this.#parked = [];
     this.store();
   }
 
@@ -85,17 +98,25 @@ export class KeptText {
     this.#timer ??= setTimeout(() => this.#check(), checkMs);
   }
 
-  /** Call it when the page is hidden, because a phone then ends it without a warning. */
   store(): void {
-    const unsent = this.openNotes.unsent();
-    const waiting = unsent.map(([note, edits]) => ({ note, title: this.#titleOf(note), unsent: unsentToJson(edits) }));
-    this.#isStored = this.#storage.setItem('text', JSON.stringify({ waiting, returned: this.#returned }));
+    const unsent = this.#refreshWaiting();
+    if (this.#storage.isTakenOver) {
+      // The newer tab has only what was stored before.
+      this.#isStored &&= unsent.length === 0 || identify(unsent) === this.#storedEdits;
+      return;
+    }
+    const waiting = [...unsent, ...this.#parked].map(([note, edits]) => ({
+      note,
+      title: this.#titleOf(note),
+      unsent: unsentToJson(edits),
+    }));
+    const isEmpty = waiting.length + this.#returned.length === 0;
+    this.#isStored = this.#storage.setItem('text', JSON.stringify({ waiting, returned: this.#returned })) || isEmpty;
     this.#storedEdits = identify(unsent);
   }
 
   stop(): void {
     clearTimeout(this.#timer);
-    this.store();
   }
 
   #resume({ waiting, returned }: KeptJson): void {
@@ -111,20 +132,49 @@ export class KeptText {
   #check(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const unsent = this.openNotes.unsent();
+    const unsent = this.#refreshWaiting();
     for (const [note] of unsent) this.#titleOf(note);
     const persisted = unsent.map(([note, { count }]) => `${note} ${count}`).join();
     if (persisted !== this.#progress.persisted) this.#progress = { persisted, atMs: performance.now() };
     this.#isLate = unsent.length > 0 && (!this.#isConnected || performance.now() - this.#progress.atMs >= lateMs);
-    if (identify(unsent) !== identify(this.#waiting)) this.#waiting = unsent;
     if ((this.#isLate || unsent.length === 0) && identify(unsent) !== this.#storedEdits) this.store();
     if (unsent.length > 0) this.changed();
   }
 
-  #giveBack(note: string, unsent = this.openNotes.sessionOf(note)?.unsent ?? null): void {
-    const text = unsent && this.#toCopy(note, unsent);
-    if (text !== null && text.lines !== '') this.#returned = [...this.#returned, text];
-    // The session still has the edits until this call returns.
+  #refreshWaiting(): readonly UnsentOfNote[] {
+    const unsent = this.openNotes.unsent();
+    if (identify(unsent) !== identify(this.#waiting)) this.#waiting = unsent;
+    return unsent;
+  }
+
+  #park(note: string): void {
+    const unsent = this.openNotes.sessionOf(note)?.unsent ?? null;
+    if (unsent !== null) this.#parked = [...this.#parked, [note, unsent]];
+    this.#storeWithoutSession();
+  }
+
+  /** The edits of a note that is still closed are parked again. */
+  #unpark(mayBeBack: (note: string) => boolean): void {
+    for (const entry of this.#parked.filter(([note]) => mayBeBack(note))) {
+      const [note, unsent] = entry;
+      this.#parked = this.#parked.filter((other) => other !== entry);
+      if (this.openNotes.sessionOf(note) === undefined) {
+        this.openNotes.resume(note, unsent);
+        void this.openNotes.sessionOf(note)?.open();
+      } else this.#giveBack(note, unsent); // a note has only one editor
+      this.#check();
+      this.store();
+    }
+  }
+
+  #giveBack(note: string, unsent: UnsentEdits): void {
+    const text = this.#toCopy(note, unsent);
+    if (text.lines !== '') this.#returned = [...this.#returned, text];
+    this.#storeWithoutSession();
+  }
+
+  /** The session still has the edits until its call to this class returns. */
+  #storeWithoutSession(): void {
     queueMicrotask(() => this.store());
   }
 
@@ -137,6 +187,6 @@ export class KeptText {
   }
 }
 
-function identify(unsent: readonly (readonly [note: string, UnsentEdits])[]): string {
+function identify(unsent: readonly UnsentOfNote[]): string {
   return unsent.map(([note, { count, edits }]) => `${note} ${count} ${edits.length}`).join();
 }

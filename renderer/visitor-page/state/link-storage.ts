@@ -1,6 +1,6 @@
 /**
- * Everything that the browser keeps about one link. A page in another network may have the same address, and then reads the same
- * `localStorage`. So all values are encrypted with a key from the secret of the link.
+ * Everything that the browser keeps about a visit. A page in another network may have the same address, and then reads the same
+ * `localStorage`. So all values are encrypted with a key from the secret of the link, or with a key of the host.
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { managedNonce } from '@noble/ciphers/utils.js';
@@ -26,43 +26,98 @@ export const browserStorage = {
       return false;
     }
   },
+
+  remove(key: string): void {
+    if (this.read(key) !== null) localStorage.removeItem(key);
+  },
+
+  keys(): string[] {
+    try {
+      return Object.keys(localStorage);
+    } catch {
+      return [];
+    }
+  },
 };
 
 /** The newest tab of a link owns its storage. If two tabs sent the same kept edits, these would arrive twice. */
 export class LinkStorage {
-  readonly #id: string;
-  readonly #cipher: { encrypt(plain: Uint8Array): Uint8Array; decrypt(sealed: Uint8Array): Uint8Array };
+  /** The ID of the link. */
+  readonly id: string;
+  readonly #key: Uint8Array;
   readonly #tab = randomId();
   readonly #isAvailable: boolean;
 
   constructor({ id, storage }: Pick<LinkKeys, 'id' | 'storage'>) {
-    this.#id = id;
-    this.#cipher = managedNonce(xchacha20poly1305)(storage);
+    this.id = id;
+    this.#key = storage;
     this.#isAvailable = browserStorage.write(`${id}.tab`, this.#tab);
   }
 
   /** True if a newer tab has opened the link. */
   get isTakenOver(): boolean {
-    const owner = browserStorage.read(`${this.#id}.tab`);
+    const owner = browserStorage.read(`${this.id}.tab`);
     return this.#isAvailable && owner !== null && owner !== this.#tab;
   }
 
   /** Returns null if the value is missing or was altered. */
-  getItem(key: string): string | null {
-    const sealed = this.#isAvailable ? browserStorage.read(`${this.#id}.${key}`) : null;
-    if (sealed === null) return null;
-    try {
-      return new TextDecoder().decode(this.#cipher.decrypt(fromBase64(sealed)));
-    } catch {
-      return null;
-    }
+  getItem(name: string): string | null {
+    return this.#isAvailable ? readSealed(`${this.id}.${name}`, this.#key) : null;
   }
 
   /** Returns false if the value is not stored. */
-  setItem(key: string, value: string): boolean {
-    if (!this.#isAvailable || this.isTakenOver) return false;
-    return browserStorage.write(`${this.#id}.${key}`, toBase64(this.#cipher.encrypt(new TextEncoder().encode(value))));
+  setItem(name: string, value: string): boolean {
+    return this.#isAvailable && !this.isTakenOver && writeSealed(`${this.id}.${name}`, value, this.#key);
   }
+}
+
+const forOtherLinks = '.for-other-links';
+
+/** Has one value for each link of a host, which the pages of its other links can read. */
+export class HostStorage {
+  readonly #key: Uint8Array;
+  readonly #ownName: string;
+
+  /** `hostKey`: see `VisitorWelcome`. */
+  constructor(hostKey: string, linkId: string) {
+    this.#key = fromBase64(hostKey);
+    this.#ownName = linkId + forOtherLinks;
+  }
+
+  /** Null removes the value of this link. */
+  write(value: string | null): void {
+    if (value === null) browserStorage.remove(this.#ownName);
+    else writeSealed(this.#ownName, value, this.#key);
+  }
+
+  readOtherLinks(): string[] {
+    return this.#otherNames().flatMap((name) => readSealed(name, this.#key) ?? []);
+  }
+
+  /** The values of other hosts stay. */
+  forgetOtherLinks(): void {
+    for (const name of this.#otherNames()) if (readSealed(name, this.#key) !== null) browserStorage.remove(name);
+  }
+
+  #otherNames(): string[] {
+    return browserStorage.keys().filter((name) => name.endsWith(forOtherLinks) && name !== this.#ownName);
+  }
+}
+
+const cipherOf = managedNonce(xchacha20poly1305);
+
+/** Returns null if the value is missing, was altered, or has another key. */
+function readSealed(name: string, key: Uint8Array): string | null {
+  const sealed = browserStorage.read(name);
+  try {
+    return sealed === null ? null : new TextDecoder().decode(cipherOf(key).decrypt(fromBase64(sealed)));
+  } catch {
+    return null;
+  }
+}
+
+function writeSealed(name: string, value: string, key: Uint8Array): boolean {
+  return browserStorage.write(name, toBase64(cipherOf(key).encrypt(new TextEncoder().encode(value))));
 }
 
 export function fromBase64(text: string): Uint8Array<ArrayBuffer> {

@@ -3,11 +3,9 @@ import { attachmentTypes, savedFileName, typeOfAttachment } from '../../../src/a
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { ImagesState, type PictureSource } from '../../state/files/images-state.ts';
+import { download } from './download.ts';
 import { fromBase64 } from './link-storage.ts';
 import { sendPhoto } from './send-photo.ts';
-
-/** A browser may ask the person before it saves. */
-const savingMs = 60_000;
 
 /** The pictures and files of the shared notes. They come through the encrypted channel, never from an address of the member. */
 export class VisitFiles implements PictureSource {
@@ -69,10 +67,7 @@ export class VisitFiles implements PictureSource {
 
   /** Hands a file to the browser as a download. Throws MemberError. */
   async save(name: string, label: string): Promise<void> {
-    // With this type, no browser shows the file as a page of this address.
-    const href = URL.createObjectURL(await this.#read(name, 'application/octet-stream'));
-    Object.assign(document.createElement('a'), { href, download: savedFileName(name, label) }).click();
-    setTimeout(() => URL.revokeObjectURL(href), savingMs);
+    download([await this.read(name)], savedFileName(name, label));
   }
 
   /** Saves the way back from the host. */
@@ -86,13 +81,14 @@ export class VisitFiles implements PictureSource {
   #queue(name: string): void {
     const load = async (): Promise<void> => {
       if (this.#addresses.has(name)) return;
-      const picture = await this.#read(name, attachmentTypes[typeOfAttachment(name)] ?? '');
+      const picture = await this.read(name, attachmentTypes[typeOfAttachment(name)] ?? '');
       this.#addresses.set(name, URL.createObjectURL(picture));
     };
     this.#pictures = this.#pictures.then(load).catch(() => undefined); // the next connection tries again
   }
 
-  async #read(name: string, type: string): Promise<Blob> {
+  /** Throws MemberError. */
+  async read(name: string, type = ''): Promise<Blob> {
     const parts: Uint8Array<ArrayBuffer>[] = [];
     for (let offset = 0; ;) {
       const { content, bytes } = await this.#connection.call('files.read', { name, offset });

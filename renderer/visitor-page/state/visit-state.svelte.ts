@@ -1,29 +1,22 @@
 import type { EditorState } from '@codemirror/state';
-import type { UnsentInNote } from '../../../src/api/notes/unsent.ts';
 import type { LinkKeys } from '../../../src/visit/link-keys.ts';
 import { MemberConnection } from '../../client/rpc.ts';
 import { MemberState } from '../../state/group/member-state.svelte.ts';
 import { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
 import { PresenceState } from '../../state/notes/presence-state.svelte.ts';
 import { SearchState } from '../../state/notes/search-state.svelte.ts';
-import { UnsentWords, type UnsentStorage } from '../../state/notes/unsent-words.ts';
 import type { Range } from '../../state/sync/editor-positions.ts';
 import { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
-import { remember, remembered, rememberIn } from '../../ui/window-memory.ts';
+import { rememberIn } from '../../ui/window-memory.ts';
 import { HostLink } from './host-link.svelte.ts';
 import { KeptText } from './kept-text.svelte.ts';
 import { LinkStorage } from './link-storage.ts';
 import { PageUpdates } from './page-updates.ts';
+import { UnsentTexts } from './unsent-texts.svelte.ts';
 import { VisitFiles } from './visit-files.svelte.ts';
 
 /** A range of a note, or the heading that a link names. */
 type WantedPlace = Range | string;
-
-/** `LinkStorage` returns only values that this page has written. */
-const storageInBrowser: UnsentStorage = {
-  read: () => Promise.resolve((remembered('unsent-words') ?? []) as UnsentInNote[]),
-  write: (notes) => Promise.resolve(remember('unsent-words', notes)),
-};
 
 /** Everything that the page shows and does for one link. It is the visitor's `AppState`, and consists of the same parts. */
 export class VisitState {
@@ -34,9 +27,9 @@ export class VisitState {
   readonly presence = new PresenceState({ connection: this.connection, member: this.member, notes: this.notes });
   readonly files = new VisitFiles(this.connection);
   readonly toast = new ToastState();
-  readonly unsent = new UnsentWords(storageInBrowser, (note) => this.notes.find(note)?.title);
   readonly link: HostLink;
   readonly text: KeptText;
+  readonly unsent: UnsentTexts;
   readonly #updates = new PageUpdates(this.connection, () => this.#hasUnsafeWork);
   /** The text in the field of the search. */
   #query = $state('');
@@ -50,14 +43,15 @@ export class VisitState {
     const storage = new LinkStorage(keys);
     // The editor remembers its place by the text of a line.
     rememberIn(storage);
-    void this.unsent.load();
     this.link = new HostLink(keys, storage, this.connection);
     this.text = new KeptText(this.connection, storage, (note) => this.notes.find(note)?.title);
+    this.unsent = new UnsentTexts(storage, this.text, this.notes);
+    this.connection.onConnected(() => this.link.welcome && this.unsent.welcomed(this.link.welcome.hostKey));
   }
 
   /** True while something exists only in this tab, or is on its way to the host. */
   get #hasUnsafeWork(): boolean {
-    return this.text.waiting.length > 0 || !this.text.isStored || this.files.isSending;
+    return this.text.waiting.length > 0 || !this.unsent.isStored || this.files.isSending;
   }
 
   get canWrite(): boolean {
@@ -97,7 +91,9 @@ export class VisitState {
   stop(): void {
     this.#updates.stop();
     this.link.stop();
+    this.link.end.stop();
     this.text.stop();
+    this.unsent.store();
   }
 }
 

@@ -32,6 +32,9 @@ export const visitorNamesLevel = 4;
 /** The member sends a batch at least this often, even an empty one. A longer silence means that the connection is dead. */
 export const visitHeartbeatMs = 2_000;
 
+/** Host and visitors are warned this long before a link ends. */
+export const visitWarningMs = 5 * 60_000;
+
 /** The first message of a visitor. Each later one is an `RpcRequest`. */
 export interface VisitorGreeting {
   readonly name: string;
@@ -56,6 +59,15 @@ export interface VisitorWelcome {
     | { readonly type: 'all' };
   readonly access: VisitAccess;
   readonly expiresInMs: number;
+  /** 32 bytes in base64, the same for all links of a member. With this key, the page keeps unsent text for the page of the next link. */
+  readonly hostKey: string;
+}
+
+/** Comes in a batch when the host has moved the end of the link. */
+export interface LinkExtension {
+  readonly jsonrpc: '2.0';
+  readonly method: 'extended';
+  readonly params: Pick<VisitorWelcome, 'expiresInMs'>;
 }
 
 /** The reasons why a member closes a connection, with their WebSocket close codes. */

@@ -21,6 +21,8 @@ export const sharedScope = z.discriminatedUnion('type', [
 
 export const visitAccess = z.enum(['read', 'write']);
 
+const visitDuration = z.enum(['hour', 'day', 'week']);
+const visitId = z.string().max(64);
 const notes = z.array(noteId).max(100_000);
 
 /** The steps that can give notes to visitors. The parameters are those of the named calls. */
@@ -58,13 +60,18 @@ export const visitMethods = {
       /** Default: `read`. */
       access: visitAccess.optional(),
       /** Default: `hour`. */
-      duration: z.enum(['hour', 'day', 'week']).optional(),
+      duration: visitDuration.optional(),
     })
     .strict(),
   /** Lists the links of this laptop, and without their secrets those of the other members. */
   'visits.list': none,
   /** Disconnects the visitors of a link, and forgets its secret. The last link closes the port. Ignores an unknown link. */
-  'visits.end': z.object({ visit: z.string().max(64) }).strict(),
+  'visits.end': z.object({ visit: visitId }).strict(),
+  /**
+   * Moves the end of a link of this laptop by `duration` (default: `hour`), to at most a week from now. Its address and its visitors stay.
+   * Fails with `refused` if the link has ended.
+   */
+  'visits.extend': z.object({ visit: visitId, duration: visitDuration.optional() }).strict(),
   /** Shares notes that have a shared tag and still wait, with the links of all members. Ignores other notes. */
   'visits.shareNow': z.object({ notes }).strict(),
   /** Returns the notes that the links of all members would share in addition after a step. Changes nothing. */
@@ -77,6 +84,7 @@ export interface VisitResults {
   'visits.create': VisitLine;
   'visits.list': VisitList;
   'visits.end': Record<string, never>;
+  'visits.extend': VisitLine;
   'visits.shareNow': { shared: readonly string[] };
   'visits.preview': SharingPreview;
   /** `visits`: the links that would share more. Both are empty if the renaming shares nothing more. */
@@ -133,6 +141,8 @@ export interface VisitLine extends VisitContents {
   /** The link was made with release 1aaf3fc. A note whose tag that release did not find waits for `visits.shareNow` on this laptop. */
   readonly isEarlier?: true;
   readonly expiresAtMs: number;
+  /** Present in the last five minutes of the link. */
+  readonly endsSoon?: true;
   /** The link with its secret, for each address of this laptop. The best comes first. Empty: there is no network or no port. */
   readonly urls: readonly string[];
   /** The people who are connected now, in the order of their arrival. The practice lab needs no connection, and has none. */

@@ -1,6 +1,6 @@
 /** `raftpad share`: links with which people read or write notes in a browser. */
 import { renderUnicodeCompact } from 'uqr';
-import type { GroupVisitLine, SharedScope, VisitDuration, VisitLine } from '../../api/contract.ts';
+import type { GroupVisitLine, SharedScope, VisitDuration, VisitLine, VisitList } from '../../api/contract.ts';
 import { findMember, memberOptions, requireGroup, warnOfProblems } from '../members/find-member.ts';
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
@@ -21,6 +21,7 @@ const shareOptions = {
     help: 'print the ID, rights, end, number of visitors, subject and address of each link, and name those of other laptops',
   },
   now: { value: 'NOTE', help: 'share a note whose typed tag still waits' },
+  extend: { value: 'ID', help: 'move the end of this link by the time of --for. Its code stays the same' },
   end: { value: 'ID', help: 'end this link and disconnect its visitors. “all” ends every link' },
   ...memberOptions,
 } as const;
@@ -36,6 +37,7 @@ export const share = subcommand({
     'raftpad share "Shopping list" --write --for week',
     'raftpad share --tag handouts',
     'raftpad share --list',
+    'raftpad share --extend ID --for day',
     'raftpad share --end all',
   ],
   options: shareOptions,
@@ -45,25 +47,29 @@ export const share = subcommand({
     if (options.list) await listLinks((await findMember(options)).member, terminal);
     else if (options.end !== undefined) await endLinks((await findMember(options)).member, options.end, terminal);
     else if (options.now !== undefined) await shareNow((await findMember(options)).member, options.now, terminal);
+    else if (options.extend !== undefined) await extendLink(options.extend, invocation);
     else await createLink(invocation);
     return 'done';
   },
 });
 
 function requireOneTask({ operands: [note], options }: ShareInvocation): void {
-  const { tag, all, lab, list, now, end, write } = options;
-  const tasks = [note !== undefined, tag !== undefined, all, lab, list, now !== undefined, end !== undefined];
+  const { tag, all, lab, list, now, extend, end, write } = options;
+  const tasks = [all, lab, list, ...[note, tag, now, extend, end].map((value) => value !== undefined)];
   if (tasks.filter(Boolean).length !== 1)
-    throw new CommandFailure('usage', 'Name one of NOTE, --tag TAG, --all, --lab, --list, --now NOTE and --end ID.');
+    throw new CommandFailure(
+      'usage',
+      'Name one of NOTE, --tag TAG, --all, --lab, --list, --now NOTE, --extend ID and --end ID.',
+    );
   if ((list || now !== undefined || end !== undefined) && (write || options.for !== undefined))
     throw new CommandFailure('usage', '--write and --for belong to a new link.');
+  if (extend !== undefined && write) throw new CommandFailure('usage', '--write belongs to a new link.');
   if (lab && write) throw new CommandFailure('usage', 'The practice lab has no notes, so it takes no --write.');
 }
 
 async function createLink(invocation: ShareInvocation): Promise<void> {
   const { options, terminal } = invocation;
-  const duration = durations.find((each) => each === (options.for ?? 'hour'));
-  if (duration === undefined) throw new CommandFailure('usage', '--for takes hour, day or week.');
+  const duration = durationOf(invocation);
   const { member, status } = await findMember(options);
   if (!options.lab) requireGroup(status);
   const scope = await scopeOf(member, invocation);
@@ -80,6 +86,12 @@ async function createLink(invocation: ShareInvocation): Promise<void> {
   terminal.remark(rightsOf(link, status.self.name).join('\n'));
   terminal.remark(`The link ends at ${localTime(link.expiresAtMs)}, or with “raftpad share --end ${link.visit}”.`);
   if (!options.lab) warnOfProblems(status, terminal);
+}
+
+function durationOf({ options }: ShareInvocation): VisitDuration {
+  const duration = durations.find((each) => each === (options.for ?? 'hour'));
+  if (duration === undefined) throw new CommandFailure('usage', '--for takes hour, day or week.');
+  return duration;
 }
 
 async function scopeOf(member: RunningMember, { operands: [note], options }: ShareInvocation): Promise<SharedScope> {
@@ -114,6 +126,8 @@ async function listLinks(member: RunningMember, terminal: Terminal): Promise<voi
   );
   terminal.result(list, await Promise.all(rows));
   if (terminal.isJson) return;
+  for (const { visit } of list.visits.filter(({ endsSoon }) => endsSoon))
+    terminal.remark(`A link ends within five minutes. “raftpad share --extend ${visit}” gives it another hour.`);
   // Scripts pass each row to --end, which works only for the links of this laptop.
   for (const link of list.elsewhere ?? []) terminal.remark(await sentenceAbout(member, link));
   const waiting = [...list.visits, ...(list.elsewhere ?? [])].flatMap((link) => link.waiting ?? []);
@@ -147,14 +161,26 @@ async function subjectOf(member: RunningMember, scope: SharedScope): Promise<str
   return oneLine(notes.find(({ note }) => note === scope.note)?.title ?? '(deleted note)');
 }
 
+async function extendLink(visit: string, invocation: ShareInvocation): Promise<void> {
+  const duration = durationOf(invocation);
+  const { member } = await findMember(invocation.options);
+  requireOwnLink(await member.call('visits.list', {}), visit, 'extend');
+  const link = await member.call('visits.extend', { visit, duration });
+  invocation.terminal.result(link, [`The link now ends at ${localTime(link.expiresAtMs)}.`]);
+}
+
 async function endLinks(member: RunningMember, wanted: string, terminal: Terminal): Promise<void> {
-  const { visits, elsewhere = [] } = await member.call('visits.list', {});
-  const host = elsewhere.find(({ visit }) => visit === wanted)?.host;
-  if (host !== undefined)
-    throw new CommandFailure('refused', `Only ${host.name} can end this link. Nothing was changed.`);
-  const ended = visits.map(({ visit }) => visit).filter((visit) => wanted === 'all' || visit === wanted);
-  if (ended.length === 0 && wanted !== 'all')
-    throw new CommandFailure('notFound', `No link has the ID “${wanted}”. “raftpad share --list” prints all links.`);
+  const list = await member.call('visits.list', {});
+  if (wanted !== 'all') requireOwnLink(list, wanted, 'end');
+  const ended = wanted === 'all' ? list.visits.map(({ visit }) => visit) : [wanted];
   for (const visit of ended) await member.call('visits.end', { visit });
   terminal.result({ ended }, [`Ended ${counted(ended.length, 'link')}.`]);
+}
+
+function requireOwnLink({ visits, elsewhere = [] }: VisitList, wanted: string, action: 'end' | 'extend'): void {
+  const host = elsewhere.find(({ visit }) => visit === wanted)?.host;
+  if (host !== undefined)
+    throw new CommandFailure('refused', `Only ${host.name} can ${action} this link. Nothing was changed.`);
+  if (!visits.some(({ visit }) => visit === wanted))
+    throw new CommandFailure('notFound', `No link has the ID “${wanted}”. “raftpad share --list” prints all links.`);
 }

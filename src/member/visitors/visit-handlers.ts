@@ -13,6 +13,7 @@ export function visitHandlers(parts: () => ClusterParts, visits: Visits): Pick<H
       await visits.end(visit);
       return {};
     },
+    'visits.extend': ({ visit, duration = 'hour' }) => visits.extend(visit, duration),
     'visits.shareNow': async ({ notes }) => ({ shared: await parts().sharing.ownEdits.shareNow(notes) }),
     'visits.preview': ({ step }, client) =>
       previewStep(parts(), 'path' in step ? { ...step, path: client.pathOf(step.path, 'read') } : step),

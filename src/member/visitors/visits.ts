@@ -1,3 +1,4 @@
+import { createHmac } from 'node:crypto';
 import type {
   GroupVisitLine,
   MemberStatus,
@@ -9,6 +10,7 @@ import type {
   VisitList,
   VisitResults,
 } from '../../api/contract.ts';
+import { visitWarningMs } from '../../api/visits/visitor.ts';
 import { visitDurationsMs } from '../../api/visits/visits.ts';
 import { listenNowhere, parseListenAddress } from '../../network/transport/addresses.ts';
 import { isTagName } from '../../notes/markdown/grammar/tag-spelling.ts';
@@ -35,6 +37,8 @@ export interface VisitsOptions extends Pick<MemberParts, 'clock' | 'random' | 'd
   readonly createVisitPort: (options: ReceptionOptions) => Promise<VisitPort>;
   /** See `NetworkOptions`. Visitors use its host. */
   readonly listen: string | null;
+  /** The identity of the member, from which `VisitorWelcome.hostKey` is derived. */
+  readonly privateKey: Uint8Array;
   readonly status: () => MemberStatus;
 }
 
@@ -85,6 +89,10 @@ export class Visits {
   /** Null: nothing listens. */
   get port(): number | null {
     return this.#server?.port ?? null;
+  }
+
+  get hasLinkThatEndsSoon(): boolean {
+    return [...this.#links.values()].some((link) => this.#endsSoon(link));
   }
 
   /** Serves the links from before the start. */
@@ -139,6 +147,21 @@ export class Visits {
   async end(id: string): Promise<void> {
     const link = this.#links.get(id);
     if (link !== undefined) await this.#end([link]);
+  }
+
+  /** Throws ApiError. The link then ends as before. */
+  async extend(id: string, duration: VisitDuration): Promise<VisitLine> {
+    const extended = await this.#changes.run(async () => {
+      const link = this.#running(id);
+      const latestMs = this.#options.clock.dateMs() + visitDurationsMs.week;
+      const expiresAtMs = Math.min(link.expiresAtMs + visitDurationsMs[duration], latestMs);
+      await this.#save([...this.#links.values()].map((each) => (each === link ? { ...link, expiresAtMs } : each)));
+      // The link may have ended while the disk was busy.
+      this.#running(id).expiresAtMs = expiresAtMs;
+      await this.#settle();
+      return link;
+    });
+    return this.#line(extended, await this.#groupLines());
   }
 
   async list(): Promise<VisitList> {
@@ -227,6 +250,17 @@ export class Visits {
     return expiresAtMs <= clock.dateMs() || (cluster !== null && cluster !== record.file.cluster?.id);
   }
 
+  #endsSoon({ expiresAtMs }: VisitLink): boolean {
+    return expiresAtMs - this.#options.clock.dateMs() <= visitWarningMs;
+  }
+
+  #running(id: string): VisitLink {
+    const link = this.#links.get(id);
+    if (link === undefined || this.#isOver(link))
+      throw new ApiError('refused', 'This link has ended, or is not from this laptop. Share again for a new one.');
+    return link;
+  }
+
   /** Ends the links that are over, and opens the port for the others. */
   async #check(): Promise<void> {
     if (this.#isStopped) return;
@@ -245,10 +279,11 @@ export class Visits {
   async #openPort(): Promise<void> {
     if (this.#isStopped) throw new ApiError('refused', 'This member is stopping. Nothing was shared.');
     if (this.#server !== null) return;
-    const { listen, clock, events, status, createVisitPort } = this.#options;
+    const { listen, clock, events, status, createVisitPort, privateKey } = this.#options;
     const links = (): VisitLink[] => [...this.#links.values()].filter((link) => !this.#isOver(link));
     const saveLinks = (): Promise<void> => this.#changes.run(() => this.#save([...this.#links.values()]));
-    const server = await createVisitPort({ clock, events, status, links, saveLinks, shared: this.#shared });
+    const hostKey = createHmac('sha256', privateKey).update('raftpad visit 1 unsent text').digest('base64');
+    const server = await createVisitPort({ clock, events, status, links, saveLinks, hostKey, shared: this.#shared });
     const [host = allInterfaces] = listen === null ? [] : parseListenAddress(listen).hosts;
     await server.listen(host, this.#savedPort);
     server.changed.listen(() => this.#reporting.ask());
@@ -303,6 +338,7 @@ export class Visits {
       access,
       createdAtMs,
       expiresAtMs,
+      ...(this.#endsSoon(link) && { endsSoon: true }),
       urls,
       notes,
       ...(waiting && { waiting }),

@@ -107,7 +107,7 @@ export class Phone {
   smallTargets(): Promise<string[]> {
     return this.page.evaluate<string[]>(`[...document.querySelectorAll('button, input, textarea')]
       .filter((control) => {
-        const { width, height } = control.getBoundingClientRect();
+        const { width, height } = (control.closest('label') ?? control).getBoundingClientRect();
         return width > 0 && Math.min(width, height) < 43.5;
       })
       .map(({ outerHTML }) => outerHTML.slice(0, 120))`);

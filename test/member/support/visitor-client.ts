@@ -109,6 +109,7 @@ export class VisitorClient {
 
   #receive(message: VisitorBatch[number]): void {
     if (this.keepsMessages) this.messages.push(message);
+    if ('method' in message && message.method === 'extended') return;
     if ('method' in message) return this.#listeners.forEach((listener) => listener(message.method, message.params));
     const call = this.#pending.get(message.id);
     this.#pending.delete(message.id);

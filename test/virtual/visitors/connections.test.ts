@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SharedScope } from '../../../src/api/contract.ts';
 import { visitDurationsMs } from '../../../src/api/visits/visits.ts';
-import { visitLimits } from '../../../src/api/visits/visitor.ts';
+import { visitLimits, visitWarningMs } from '../../../src/api/visits/visitor.ts';
 import { MemoryVisitPort } from '../support/visit-port.ts';
 import { Reader } from './reader.ts';
 import { sharedWork } from './scene.ts';
@@ -19,6 +19,51 @@ describe('a link', () => {
     await time.pass(6_000);
     expect([mia.hasSeen('Tents'), mia.socket.end]).toEqual([false, 'ended']);
     expect(await call(ana, 'visits.list', {})).toEqual({ visits: [], port: null });
+  });
+
+  it('warns of its end, and its host moves the end for the visitors, the group and the next start', async () => {
+    const { office, time, ana, bo, visit, mia, call, restart } = await sharedWork();
+    const link = async () => (await call(ana, 'visits.list', {})).visits[0]!;
+    const sleep = async (durationMs: number): Promise<void> => {
+      for (const laptop of office.laptops) laptop.closeLid();
+      await time.pass(durationMs);
+      for (const laptop of office.laptops) laptop.openLid();
+      await time.pass(10_000);
+    };
+    const before = await link();
+    const events: unknown[] = [];
+    await sleep(visitDurationsMs.hour - visitWarningMs - 30_000);
+    expect(await link()).not.toHaveProperty('endsSoon');
+    ana.member.events.visitsChanged.listen(({ visits }) => events.push(visits[0]?.endsSoon));
+    await time.pass(30_000);
+    expect(events).toEqual([true]);
+
+    const expiresAtMs = before.expiresAtMs + visitDurationsMs.hour;
+    expect(await call(ana, 'visits.extend', { visit })).toEqual({ ...before, expiresAtMs });
+    await time.pass(2_000);
+    expect(mia.received.filter((json) => /"extended".*"expiresInMs":38\d{5}\b/.test(json))).toHaveLength(1);
+    expect((await call(bo, 'visits.list', {})).elsewhere![0]!.expiresAtMs).toBeCloseTo(expiresAtMs, -4);
+    await sleep(2 * visitWarningMs);
+    expect(mia.socket.end).toBe(null);
+    await restart(ana);
+    expect(await link()).toMatchObject({ visit, expiresAtMs });
+    expect(new Set(mia.received.join().match(/"hostKey":"[^"]{44}"/g)).size).toBe(1);
+  });
+
+  it('is extended to at most a week, only by its host, and not after its end or without a disk', async () => {
+    const { time, ana, bo, visit, call } = await sharedWork();
+    const endOfLink = async () => (await call(ana, 'visits.list', {})).visits[0]!.expiresAtMs;
+    const before = await endOfLink();
+    await expect(call(bo, 'visits.extend', { visit })).rejects.toMatchObject({ code: 'refused' });
+    await call(ana, 'visits.extend', { visit, duration: 'week' });
+    const latest = await endOfLink();
+    expect(latest).toBeCloseTo(before - visitDurationsMs.hour + visitDurationsMs.week, -4);
+    await time.pass(1_000);
+    ana.disk.failOn('rename', Object.assign(new Error('no space'), { code: 'ENOSPC' }));
+    await expect(call(ana, 'visits.extend', { visit })).rejects.toThrow();
+    expect(await endOfLink()).toBe(latest);
+    await call(ana, 'visits.end', { visit });
+    await expect(call(ana, 'visits.extend', { visit })).rejects.toMatchObject({ code: 'refused' });
   });
 
   it('disconnects its visitors when it is ended, and no others', async () => {

@@ -2,10 +2,7 @@
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { MemberError } from '../../../client/rpc.ts';
-import { painter } from '../../../editor/diagrams/window-painter.ts';
-import { NoteDiagrams } from './note-diagrams.ts';
-import { NotePage } from './note-page.ts';
-import style from './note-page.css?inline';
+import { PageWriter } from './page-writer.ts';
 
 export type ExportFormat = 'markdown' | 'html' | 'pdf';
 
@@ -67,23 +64,13 @@ async function render(
   const ids = new Set(chosen ?? app.notes.notes?.map(({ note }) => note));
   const notes = Array.from(ids, (note) => ({ note, title: exportTitle(app, [note]) }));
   const { targets } = await app.connection.call('links.targets', {});
-  const exported = targets.filter(({ note }) => ids.has(note));
-  let formulas: typeof import('./note-formulas.ts') | undefined;
-  const diagrams = new NoteDiagrams(painter, i18n.messages.diagrams);
-  const page = new NotePage(exported, (tex) => formulas?.formulaWidth(tex) ?? 0, diagrams);
-  const commentWords = { heading: i18n.messages.comments.heading, time: (atMs: number) => i18n.time(atMs) };
+  const page = new PageWriter(targets.filter(({ note }) => ids.has(note)));
   for (const line of notes) {
     // Someone may delete a note during a long export.
     if (chosen?.length !== 1 && app.notes.find(line.note) === null) continue;
     const { text } = await app.connection.call('notes.read', { note: line.note, local: true });
-    if (formulas === undefined && text.includes('$')) {
-      formulas = await import('./note-formulas.ts');
-      await formulas.loadFormulaFonts();
-    }
-    await diagrams.drawAllIn(text, signal);
-    page.add(line, text, hasComments ? commentWords : null);
+    await page.add(line, text, hasComments, signal);
     if (page.length > limit) throw new MemberError('page-too-long', 'The notes do not fit into one document.');
   }
-  const formulaStyle = page.hasFormulas ? (formulas?.formulaStyle ?? '') : '';
-  return page.html({ title: exportTitle(app, chosen), language: i18n.language, style: formulaStyle + style });
+  return page.html(exportTitle(app, chosen));
 }

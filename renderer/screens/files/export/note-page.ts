@@ -12,7 +12,7 @@ import { exportedComments, type CommentWords } from './exported-comments.ts';
 import type { NoteDiagrams } from './note-diagrams.ts';
 import { standAlone } from './note-markdown.ts';
 
-interface TitledNote {
+export interface TitledNote {
   readonly note: string;
   readonly title: string;
 }

@@ -37,6 +37,8 @@ export type SavedVisits = z.output<typeof savedVisits>;
 
 export interface VisitLink extends Readonly<SavedLink> {
   readonly keys: LinkKeys;
+  /** The host can move the end. */
+  expiresAtMs: number;
 }
 
 type Directory = Pick<DataDirectory, 'path' | 'files'>;

@@ -23,6 +23,8 @@ export interface ReceptionOptions {
   readonly events: MemberEvents;
   readonly shared: SharedNotes;
   readonly status: () => MemberStatus;
+  /** See `VisitorWelcome`. */
+  readonly hostKey: string;
   /** Returns the links that are valid now. */
   readonly links: () => readonly VisitLink[];
   /** Persists the photos of the links. Rejects with ApiError. */
@@ -59,6 +61,7 @@ export class Reception {
       clock,
       events,
       shared,
+      hostKey: options.hostKey,
       changed: this.changed,
       status: new VisitorStatus(options.status),
       edits: new VisitorEdits(),

@@ -11,6 +11,8 @@ import { VisitorView, type VisitorIdentity, type VisitorParts } from '../rights/
 import type { VisitorSocket } from './guarded-socket.ts';
 
 export interface VisitorHost extends VisitorParts {
+  /** See `VisitorWelcome`. */
+  readonly hostKey: string;
   /** See `Turns`. */
   ownTurn(): Promise<void>;
 }
@@ -40,6 +42,8 @@ export class Visitor {
   #sentAtMs = 0;
   #isBatchQueued = false;
   #batchAtMs = -Infinity;
+  /** The end of the link that the visitor knows. */
+  #toldEndMs = 0;
 
   constructor(host: VisitorHost, socket: VisitorSocket, identity: VisitorIdentity) {
     this.link = identity.link;
@@ -68,6 +72,8 @@ export class Visitor {
   /** Call this every `intervalMs`. */
   tick(intervalMs: number): void {
     const nowMs = this.#host.clock.awakeMs();
+    if (this.link.expiresAtMs !== this.#toldEndMs)
+      this.#send([{ jsonrpc: '2.0', method: 'extended', params: this.#tellEnd() }]);
     if (nowMs + intervalMs - this.#sentAtMs >= visitHeartbeatMs) this.#send([]);
     // A visitor who types gets batches with the answers.
     const hasRecentBatch = nowMs - this.#batchAtMs < intervalMs;
@@ -78,10 +84,16 @@ export class Visitor {
 
   #welcome(): VisitorWelcome {
     const { id: visitor, name } = this.#view;
-    const { scope, access, expiresAtMs } = this.link;
+    const { scope, access } = this.link;
     if (scope.type === 'lab') throw new Error('the practice lab has no channel');
-    const expiresInMs = expiresAtMs - this.#host.clock.dateMs();
-    return { visitor, name, hostName: this.#host.status.now().self.name, scope, access, expiresInMs };
+    const { status, hostKey } = this.#host;
+    return { visitor, name, hostName: status.now().self.name, scope, access, hostKey, ...this.#tellEnd() };
+  }
+
+  /** The clock of a visitor may be wrong, so the end is a duration. */
+  #tellEnd(): Pick<VisitorWelcome, 'expiresInMs'> {
+    this.#toldEndMs = this.link.expiresAtMs;
+    return { expiresInMs: this.#toldEndMs - this.#host.clock.dateMs() };
   }
 
   #receive(message: ChannelMessage): void {

@@ -19,7 +19,8 @@ export interface EditorUnderTest {
   /** Also knows `Fold`, `Mod-z`, and text in quotation marks. */
   press(key: string): Promise<void>;
   compose(word: string): Promise<void>;
-  replace(hits: 'one' | 'all', search: string, replacement: string): Promise<void>;
+  /** Absent: the editor has no find bar. */
+  replace?(hits: 'one' | 'all', search: string, replacement: string): Promise<void>;
   colleagueInserts(at: number, text: string): Promise<void>;
 }
 
@@ -104,13 +105,14 @@ class Person {
       const word = this.#notes.pick(['和水', '好，', 'ok ', '|', '（注）', '【【']);
       return { name: `Compose ${word}`, run: () => editor.compose(word) };
     }
-    if (chance < 0.22) {
+    const replace = editor.replace?.bind(editor);
+    if (chance < 0.22 && replace !== undefined) {
       const search = this.#notes.pick(['20', '0', 'a', 'org', 'tea', 'Bo', 'budget', 'o map', 'tea 20']);
       const replacement = this.#notes.pick(['25', 'x', 'new words', '']);
       const hits = this.#notes.pick(['one', 'all'] as const);
       return {
         name: `Replace ${hits} ${search} by "${replacement}"`,
-        run: () => editor.replace(hits, search, replacement),
+        run: () => replace(hits, search, replacement),
       };
     }
     const key = this.#notes.pick(editor.keys);

@@ -1,0 +1,82 @@
+import type { UnsentInNote } from '../../../src/api/notes/unsent.ts';
+import type { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
+import { textOfUnsent, UnsentWords } from '../../state/notes/unsent-words.ts';
+import type { KeptText, TextToCopy } from './kept-text.svelte.ts';
+import { HostStorage, type LinkStorage } from './link-storage.ts';
+
+/** All that a visitor has typed and the notes lack: edits, comments in their fields, and the same from earlier links of the host. */
+export class UnsentTexts {
+  readonly comments: UnsentWords;
+  readonly #storage: LinkStorage;
+  readonly #edits: KeptText;
+  readonly #notes: NoteListState;
+  /** Null until the host has sent its key. */
+  #ofHost = $state.raw<HostStorage | null>(null);
+  #ofOtherLinks = $state.raw<readonly TextToCopy[]>([]);
+  #areCommentsStored = $state(true);
+
+  constructor(storage: LinkStorage, edits: KeptText, notes: NoteListState) {
+    this.#storage = storage;
+    this.#edits = edits;
+    this.#notes = notes;
+    const inBrowser = {
+      // `LinkStorage` returns only values that this page has written.
+      read: () => Promise.resolve(JSON.parse(storage.getItem('unsent-words') ?? '[]') as UnsentInNote[]),
+      write: (all: readonly UnsentInNote[]) => {
+        this.#areCommentsStored = storage.setItem('unsent-words', JSON.stringify(all)) || all.length === 0;
+        return Promise.resolve();
+      },
+    };
+    this.comments = new UnsentWords(inBrowser, (note) => notes.find(note)?.title);
+    void this.comments.load();
+  }
+
+  /** False if some of the text is only in this tab. */
+  get isStored(): boolean {
+    return this.#edits.isStored && this.#areCommentsStored;
+  }
+
+  get all(): readonly TextToCopy[] {
+    return [...this.#ofOtherLinks, ...this.#ofThisLink];
+  }
+
+  /** The texts that have no open way into their note, even with a connection. */
+  get stranded(): readonly TextToCopy[] {
+    return [...this.#ofOtherLinks, ...this.#edits.stranded, ...this.#commentsOfClosedNotes.map(toCopy)];
+  }
+
+  get #ofThisLink(): readonly TextToCopy[] {
+    return [...this.#edits.stranded, ...this.#edits.waiting, ...this.comments.all.map(toCopy)];
+  }
+
+  get #commentsOfClosedNotes(): readonly UnsentInNote[] {
+    return this.comments.all.filter(({ note }) => this.#notes.find(note) === null);
+  }
+
+  discardStranded(): void {
+    this.#ofHost?.forgetOtherLinks();
+    this.#ofOtherLinks = [];
+    this.#edits.discardStranded();
+    for (const { note } of this.#commentsOfClosedNotes) this.comments.discard(note);
+  }
+
+  /** To be called with each `VisitorWelcome.hostKey`. */
+  welcomed(hostKey: string): void {
+    this.#ofHost = new HostStorage(hostKey, this.#storage.id);
+    this.#ofOtherLinks = this.#ofHost.readOtherLinks().flatMap((json) => JSON.parse(json) as TextToCopy[]);
+  }
+
+  /** To be called after each change of the texts. The page of the next code has not the secret of this link. */
+  storeForNextLink(): void {
+    const texts = this.#ofThisLink.filter(({ lines }) => lines !== '');
+    if (!this.#storage.isTakenOver) this.#ofHost?.write(texts.length === 0 ? null : JSON.stringify(texts));
+  }
+
+  /** Call it when the page is hidden, because a phone then ends it without a warning. */
+  store(): void {
+    this.#edits.store();
+    this.storeForNextLink();
+  }
+}
+
+const toCopy = (words: UnsentInNote): TextToCopy => ({ title: words.knownTitle, lines: textOfUnsent(words) });

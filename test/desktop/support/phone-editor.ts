@@ -1,0 +1,139 @@
+import type { CDPSession } from 'playwright-core';
+import { expect } from 'vitest';
+import type { MemberProcess } from '../../member/support/harness.ts';
+import type { Sight } from '../../renderer/editor/support/hidden-text-faults.ts';
+import type { EditorUnderTest } from '../../renderer/editor/support/random-editing.ts';
+import { editorView, type Phone } from './phone.ts';
+import { selectIn, sightOf } from './sight.ts';
+import { addNote } from './visits.ts';
+
+const barButtons: Readonly<Record<string, string>> = {
+  'Mod-z': 'undo',
+  'Mod-Shift-z': 'redo',
+  'Mod-b': 'bold',
+  'Mod-i': 'italic',
+  list: 'list',
+  task: 'task',
+};
+
+/** No note and no key has this letter. */
+const colleaguesLetter = 'ø';
+
+/** The page of a link for all notes, with fingers and a keyboard that composes every word. The host is the colleague. */
+export class EditorOnPhone implements EditorUnderTest {
+  readonly keys = [
+    ...['"ж"', '"ж"', '"soup"', '"hot tea"', '" "', '"```"', '"$$"'],
+    ...['Enter', 'Enter', 'Backspace', 'Backspace', 'Mod-b', 'Mod-i', 'list', 'task'],
+  ];
+  readonly #phone: Phone;
+  readonly #host: MemberProcess;
+  readonly #keyboard: CDPSession;
+  #note = '';
+
+  static async start(phone: Phone, host: MemberProcess): Promise<EditorOnPhone> {
+    return new EditorOnPhone(phone, host, await phone.context.newCDPSession(phone.page));
+  }
+
+  private constructor(phone: Phone, host: MemberProcess, keyboard: CDPSession) {
+    this.#phone = phone;
+    this.#host = host;
+    this.#keyboard = keyboard;
+  }
+
+  async open(text: string): Promise<void> {
+    if (this.#note !== '') await this.#phone.get('to-list').tap();
+    const title = `Note ${(await this.#host.call('notes.list', {})).notes.length}.`;
+    this.#note = await addNote(this.#host, title, text);
+    await this.#phone.get('note-item').filter({ hasText: title }).tap();
+    await this.untilText(text);
+    await this.#phone.get('editor').focus();
+  }
+
+  look(): Promise<Sight> {
+    return sightOf(this.#phone.page);
+  }
+
+  /** Taps plain text at the place, and then drags the handles exactly there. */
+  async select(anchor: number, head: number): Promise<void> {
+    const { page } = this.#phone;
+    await selectIn(page, anchor, anchor);
+    const point = await page.evaluate<[number, number] | null>(`(() => {
+      const { left = 0, top = 0, bottom = 0 } = ${editorView}.coordsAtPos(${anchor}) ?? {};
+      const line = document.elementFromPoint(left, (top + bottom) / 2);
+      return line?.matches('.cm-line:not(:has(input, button, img, [class*=link], .cm-tag, .cm-passage, .cm-folded))') ? [left, (top + bottom) / 2] : null;
+    })()`);
+    if (point !== null) await page.touchscreen.tap(...point);
+    await this.#nextFrame();
+    await selectIn(page, anchor, head);
+  }
+
+  async press(key: string): Promise<void> {
+    const button = barButtons[key];
+    // The editor may have nothing to undo.
+    if (button !== undefined) await this.#phone.get(`bar-${button}`).tap({ force: true });
+    else if (key.startsWith('"')) await this.#type(key.slice(1, -1));
+    else await this.#phone.page.keyboard.press(key === 'Fold' ? 'Control+j' : key);
+    await this.#nextFrame();
+  }
+
+  /** The colleague types a letter into the line during the word, and deletes it afterwards. */
+  async compose(word: string): Promise<void> {
+    await this.setWord('h');
+    const { text, selection } = await this.look();
+    const lineStart = text.lastIndexOf('\n', selection.from - 1) + 1;
+    const inWord = /(?<= t)ea |(?<= m)ap /.exec(text.slice(lineStart).split('\n')[0]!)?.index;
+    await this.colleagueInserts(inWord === undefined ? selection.from - 1 : lineStart + inWord, colleaguesLetter);
+    await this.setWord('he');
+    await this.commit(word);
+    await this.#nextFrame();
+    const from = (await this.#phone.text()).indexOf(colleaguesLetter);
+    await this.colleagueReplaces(from, from + 1, '');
+  }
+
+  colleagueInserts(at: number, insert: string): Promise<void> {
+    return this.colleagueReplaces(at, at, insert);
+  }
+
+  /** Waits until the phone shows the change. */
+  async colleagueReplaces(from: number, to: number, insert: string): Promise<void> {
+    const text = await this.#phone.text();
+    await expect.poll(() => this.textOfHost(), { interval: 10 }).toBe(text);
+    await this.sendAsColleague(from, to, insert);
+    await this.untilText(text.slice(0, from) + insert + text.slice(to));
+  }
+
+  async sendAsColleague(from: number, to: number, insert: string): Promise<void> {
+    await this.#host.call('notes.edit', { note: this.#note, splices: [{ from, to, insert }] });
+  }
+
+  async textOfHost(): Promise<string> {
+    return (await this.#host.call('notes.read', { note: this.#note, local: true })).text;
+  }
+
+  async untilText(text: string): Promise<void> {
+    await expect.poll(() => this.#phone.text(), { interval: 10 }).toBe(text);
+  }
+
+  /** Shows the unfinished word. `existing`: the range of the page's text that the keyboard takes for the word. */
+  async setWord(text: string, existing?: readonly [from: number, to: number]): Promise<void> {
+    const range = existing && { replacementStart: existing[0], replacementEnd: existing[1] };
+    const cursor = { selectionStart: text.length, selectionEnd: text.length };
+    await this.#keyboard.send('Input.imeSetComposition', { text, ...cursor, ...range });
+  }
+
+  async commit(text: string): Promise<void> {
+    await this.#keyboard.send('Input.insertText', { text });
+  }
+
+  async #type(text: string): Promise<void> {
+    for (const [part, word] of text.matchAll(/(\p{L}+)|./gu)) {
+      await (word === undefined ? this.commit(part) : this.compose(word));
+      await this.#nextFrame();
+    }
+  }
+
+  /** On Android, the editor reads some input with the next frame. */
+  async #nextFrame(): Promise<void> {
+    await this.#phone.page.evaluate('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))');
+  }
+}

@@ -1,0 +1,23 @@
+/** Looks at the editor of a window or of a phone, and selects in it. */
+import type { Page } from 'playwright-core';
+import type { Sight } from '../../renderer/editor/support/hidden-text-faults.ts';
+import { editorView } from './phone.ts';
+
+/** A heading and its folded text are one block. */
+export function sightOf(page: Page): Promise<Sight> {
+  return page.evaluate<Sight>(`(() => {
+    const view = ${editorView};
+    const { doc, selection: { main } } = view.state;
+    const folds = [];
+    for (let at = 0; at <= doc.length; at = view.lineBlockAt(at).to + 1) {
+      const [from, to] = [doc.lineAt(at).to, view.lineBlockAt(at).to];
+      if (from < to) folds.push({ from, to });
+    }
+    return { text: doc.toString(), selection: { ...main.toJSON(), from: main.from, to: main.to }, folds };
+  })()`);
+}
+
+export async function selectIn(page: Page, anchor: number, head: number): Promise<void> {
+  const spec = { selection: { anchor, head }, userEvent: 'select.pointer', scrollIntoView: true };
+  await page.evaluate(`${editorView}.dispatch(${JSON.stringify(spec)}); new Promise(requestAnimationFrame)`);
+}
