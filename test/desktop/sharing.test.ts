@@ -10,6 +10,7 @@ import { step, story } from '../story.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
+import { endLinksSoon } from './support/visits.ts';
 
 describe('a host who shares with browsers', () => {
   const desktop = setUpDesktop();
@@ -63,6 +64,10 @@ describe('a host who shares with browsers', () => {
       expect(await scan(app.get('qr-code'))).toBe((await links())[0]?.urls[0]);
       expect(await links()).toMatchObject([{ access: 'write', scope: { type: 'note' } }]);
       await checkScreen(app, 'share-code');
+      await app.get('extend-share-day').click();
+      await expect
+        .poll(async () => (await links()).map((link) => link.expiresAtMs - link.createdAtMs))
+        .toEqual([25 * 3_600_000]);
       await app.page.keyboard.press('Escape');
       await app.get('shared-mark').waitFor();
       await marked().toEqual(['Minutes']);
@@ -109,6 +114,20 @@ describe('a host who shares with browsers', () => {
       await marked().toEqual([]);
       expect(await member.call('visits.list', {})).toEqual({ visits: [], port: null });
     });
+  });
+
+  it('is warned before a link ends, and extends it', async () => {
+    const { urls } = await member.call('visits.create', { scope: { type: 'tag', tag: 'class' } });
+    const { dataDirectory } = (await member.call('status', {})).self;
+    await app.kill();
+    const expiresAtMs = await endLinksSoon(dataDirectory);
+    await app.start();
+    member = await app.connectToMember();
+    await app.get('share-ends').filter({ hasText: 'The link to “#class” ends at' }).waitFor();
+    await checkScreen(app, 'share-ends');
+    await app.get('extend-share-hour').click();
+    await app.get('share-ends').waitFor({ state: 'detached' });
+    expect(await links()).toMatchObject([{ urls, expiresAtMs: expiresAtMs + 3_600_000 }]);
   });
 });
 

@@ -1,12 +1,19 @@
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { attachmentMarkdown } from '../../src/api/attachments/attachments.ts';
-import type { SavedVisits } from '../../src/member/visitors/links/links-file.ts';
 import { step, story } from '../story.ts';
 import { lanAddress, type Phone } from './support/phone.ts';
 import { setUpDesktop } from './support/set-up.ts';
-import { addNote, checkPhone, screenshot, setUpPhones, share, textOf, whileOffline } from './support/visits.ts';
+import {
+  addNote,
+  checkPhone,
+  endLinksSoon,
+  screenshot,
+  setUpPhones,
+  share,
+  textOf,
+  whileOffline,
+} from './support/visits.ts';
 
 const upright = { width: 360, height: 740 };
 
@@ -26,10 +33,7 @@ describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
 
     await step('the page warns five minutes before the end', async () => {
       await ana.end('SIGTERM');
-      const file = join(ana.dataDirectory, 'visits.json');
-      const saved = JSON.parse(await readFile(file, 'utf8')) as SavedVisits;
-      saved.links[0]!.expiresAtMs = Date.now() + 4 * 60_000;
-      await writeFile(file, JSON.stringify(saved));
+      await endLinksSoon(ana.dataDirectory);
       ana = await desktop.members.restart(ana);
       await mia.scan(url);
       await mia.get('name-form').waitFor();

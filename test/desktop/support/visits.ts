@@ -1,7 +1,10 @@
 /** The common parts of the tests in which a phone visits a member. */
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { chromium, type Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFailed, onTestFinished } from 'vitest';
 import type { Params } from '../../../src/api/contract.ts';
+import type { SavedVisits } from '../../../src/member/visitors/links/links-file.ts';
 import type { MemberProcess } from '../../member/support/harness.ts';
 import { expectAccessible } from './appearance.ts';
 import { addLanAddress, lanAddress, Phone } from './phone.ts';
@@ -41,6 +44,15 @@ export async function share(
 ): Promise<{ url: string; visit: string }> {
   const { urls, visit } = await host.call('visits.create', link);
   return { url: urls.find((url) => url.includes(lanAddress))!, visit };
+}
+
+/** Leaves four minutes to the links of a member that does not run. Returns their end. */
+export async function endLinksSoon(dataDirectory: string): Promise<number> {
+  const file = join(dataDirectory, 'visits.json');
+  const saved = JSON.parse(await readFile(file, 'utf8')) as SavedVisits;
+  const expiresAtMs = Date.now() + 4 * 60_000;
+  await writeFile(file, JSON.stringify({ ...saved, links: saved.links.map((link) => ({ ...link, expiresAtMs })) }));
+  return expiresAtMs;
 }
 
 /** Types while nothing that the phone sends arrives. Then the connection breaks, and the next one works. */
