@@ -61,7 +61,7 @@ function isolateWord(view: EditorView): Range | null {
   view.update([]);
   const { focusNode: node, focusOffset = 0 } = document.getSelection() ?? {};
   const letters = view.plugin(watcher)?.letters ?? '';
-  if (!(node instanceof Text) || letters === '') return null;
+  if (!(node instanceof Text) || !view.contentDOM.contains(node) || letters === '') return null;
   // The cursor may be anywhere in the word. With repeated letters, as in `ha‸ha`, all possible places stay together.
   const from = node.data.indexOf(letters, focusOffset - letters.length);
   const to = node.data.lastIndexOf(letters, focusOffset) + letters.length;
