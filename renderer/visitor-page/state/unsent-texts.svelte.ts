@@ -61,7 +61,8 @@ export class UnsentTexts {
   }
 
   /** To be called with each `VisitorWelcome.hostKey`. */
-  welcomed(hostKey: string): void {
+  welcomed(hostKey: string | undefined): void {
+    if (hostKey === undefined) return;
     this.#ofHost = new HostStorage(hostKey, this.#storage.id);
     this.#ofOtherLinks = this.#ofHost.readOtherLinks().flatMap((json) => JSON.parse(json) as TextToCopy[]);
   }

@@ -46,7 +46,7 @@ export class VisitState {
     this.link = new HostLink(keys, storage, this.connection);
     this.text = new KeptText(this.connection, storage, (note) => this.notes.find(note)?.title);
     this.unsent = new UnsentTexts(storage, this.text, this.notes);
-    this.connection.onConnected(() => this.link.welcome && this.unsent.welcomed(this.link.welcome.hostKey));
+    this.connection.onConnected(() => this.unsent.welcomed(this.link.welcome?.hostKey));
   }
 
   /** True while something exists only in this tab, or is on its way to the host. */

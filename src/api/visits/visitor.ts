@@ -59,8 +59,11 @@ export interface VisitorWelcome {
     | { readonly type: 'all' };
   readonly access: VisitAccess;
   readonly expiresInMs: number;
-  /** 32 bytes in base64, the same for all links of a member. With this key, the page keeps unsent text for the page of the next link. */
-  readonly hostKey: string;
+  /**
+   * 32 bytes in base64, the same for all links of a member. With this key, the page keeps unsent text for the page of the next link. A host
+   * of release 1aaf3fc sends none.
+   */
+  readonly hostKey?: string;
 }
 
 /** Comes in a batch when the host has moved the end of the link. */

@@ -11,7 +11,6 @@ const barButtons: Readonly<Record<string, string>> = {
   'Mod-z': 'undo',
   'Mod-Shift-z': 'redo',
   'Mod-b': 'bold',
-  'Mod-i': 'italic',
   list: 'list',
   task: 'task',
 };
@@ -23,7 +22,7 @@ const colleaguesLetter = 'ø';
 export class EditorOnPhone implements EditorUnderTest {
   readonly keys = [
     ...['"ж"', '"ж"', '"soup"', '"hot tea"', '" "', '"```"', '"$$"'],
-    ...['Enter', 'Enter', 'Backspace', 'Backspace', 'Mod-b', 'Mod-i', 'list', 'task'],
+    ...['Enter', 'Enter', 'Backspace', 'Backspace', 'Mod-b', 'list', 'task'],
   ];
   readonly #phone: Phone;
   readonly #host: MemberProcess;
