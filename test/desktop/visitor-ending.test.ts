@@ -78,7 +78,8 @@ describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
 
     await step('without an answer, the page says that the link may have ended', async () => {
       await mia.tapBehind('Agreed');
-      await whileOffline(mia, ' noon', () => ana.call('visits.end', { visit }));
+      await ana.end('SIGTERM');
+      await mia.type(' noon');
       await mia.get('away').filter({ hasText: 'may have ended' }).waitFor();
       await photograph(mia, 'may-have-ended');
       await mia.page.clock.setFixedTime(Date.now() + 2 * 3_600_000);
@@ -90,6 +91,8 @@ describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
     });
 
     await step('the page of a new code offers these words until they are discarded', async () => {
+      ana = await desktop.members.restart(ana);
+      await ana.call('visits.end', { visit });
       await mia.scan((await share(ana, link)).url);
       await mia.get('show-returned').tap();
       expect(await unsentText()).toMatch(/Agreed: Monday noon[^]*Too much/);
