@@ -6,7 +6,7 @@ import { step, story } from '../story.ts';
 import { EditorOnPhone } from './support/phone-editor.ts';
 import { editorView, lanAddress, type Phone } from './support/phone.ts';
 import { setUpDesktop } from './support/set-up.ts';
-import { checkPhone, screenshot, setUpPhones, share } from './support/visits.ts';
+import { screenshot, setUpPhones, share } from './support/visits.ts';
 
 const table = '| What | Who |\n| --- | --- |\n| Tent | Ana ‸ |';
 
@@ -136,7 +136,8 @@ describe('the keyboard of a phone', { tags: ['browser', 'linux'] }, () => {
         await expect.poll(() => isInSight(mia, 'Budgets')).toBe(true);
       });
     await mia.page.setViewportSize({ width: 740, height: 130 });
-    await checkPhone(mia, 'sideways');
+    await screenshot(mia, 'sideways');
+    expect(await mia.smallTargets()).toEqual([]);
 
     await step('the field of a comment is in sight too', async () => {
       await mia.get('bar-comment').tap();

@@ -71,6 +71,8 @@ export class EditorOnPhone implements EditorUnderTest {
     // The editor may have nothing to undo.
     if (button !== undefined) await this.#phone.get(`bar-${button}`).tap({ force: true });
     else if (key.startsWith('"')) await this.#type(key.slice(1, -1));
+    // The keyboard of a phone sends the line break without a press of a key before it.
+    else if (key === 'Enter') await this.#keyboard.send('Input.dispatchKeyEvent', { type: 'char', text: '\r' });
     else await this.#phone.page.keyboard.press(key === 'Fold' ? 'Control+j' : key);
     await this.#nextFrame();
   }
@@ -81,7 +83,9 @@ export class EditorOnPhone implements EditorUnderTest {
     const { text, selection } = await this.look();
     const lineStart = text.lastIndexOf('\n', selection.from - 1) + 1;
     const inWord = /(?<= t)ea |(?<= m)ap /.exec(text.slice(lineStart).split('\n')[0]!)?.index;
-    await this.colleagueInserts(inWord === undefined ? selection.from - 1 : lineStart + inWord, colleaguesLetter);
+    // The cursor may be behind a hidden mark that follows the word.
+    const wordStart = text.lastIndexOf('h', selection.from - 1);
+    await this.colleagueInserts(inWord === undefined ? wordStart : lineStart + inWord, colleaguesLetter);
     await this.setWord('he');
     await this.commit(word);
     await this.#nextFrame();
