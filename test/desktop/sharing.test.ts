@@ -122,8 +122,8 @@ describe('a host who shares with browsers', () => {
     await app.kill();
     const expiresAtMs = await endLinksSoon(dataDirectory);
     await app.start();
-    member = await app.connectToMember();
     await app.get('share-ends').filter({ hasText: 'The link to “#class” ends at' }).waitFor();
+    member = await app.connectToMember();
     await checkScreen(app, 'share-ends');
     await app.get('extend-share-hour').click();
     await app.get('share-ends').waitFor({ state: 'detached' });
