@@ -179,6 +179,7 @@ async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<v
   await examples.run(ana, 'visits.previewRename');
   // A link that ends at once causes no event, so another one stays.
   await ana.call('visits.create', { scope: { type: 'tag', tag: 'guests' }, access: 'read', duration: 'day' });
+  await examples.run(ana, 'visits.extend', { visit });
   await examples.run(ana, 'visits.end', { visit });
 }
 
