@@ -17,9 +17,9 @@ export class KeptPositions {
   /** True if each insertion has continued own text. */
   #continues = true;
 
-  /** Returns null if a command is no edit. */
+  /** Returns null if a command is no edit, or a piece of a large one. Each late piece would begin the whole draft anew. */
   static of(taken: TakenText): KeptPositions | null {
-    return taken.commands.every(isEdit) ? new KeptPositions(taken) : null;
+    return taken.commands.every((each) => isEdit(each) && !each.isRest) ? new KeptPositions(taken) : null;
   }
 
   private constructor({ commands, sent }: TakenText) {

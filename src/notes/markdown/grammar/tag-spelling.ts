@@ -10,10 +10,10 @@ export const signInWord = [
   // Tibetan `བོད་`, Hebrew `ג׳`, and the flag of Scotland
   String.raw`[\u0f0b\u05f3\u{e0020}-\u{e007f}]`,
   // Catalan `col·legi`, Chinese `马克·吐温`, and Japanese `ニュー・ヨーク`
-  String.raw`(?<=[lL])·(?=[lL])`,
-  String.raw`(?<=[\p{sc=Han}\p{sc=Katakana}ー])[·・](?=[\p{sc=Han}\p{sc=Katakana}])`,
+  String.raw`(?<=[lL])\u00b7(?=[lL])`,
+  String.raw`(?<=[\p{sc=Han}\p{sc=Katakana}\u30fc])[\u00b7\u30fb](?=[\p{sc=Han}\p{sc=Katakana}])`,
   // Ukrainian `сім’я`
-  String.raw`(?<=\p{sc=Cyrillic})['’](?=[яюєї])`,
+  String.raw`(?<=\p{sc=Cyrillic})['\u2019](?=[\u044f\u044e\u0454\u0457])`,
 ].join('|');
 
 const furtherCharacter = String.raw`[${letter}\p{M}\p{N}\p{Emoji_Modifier}\u200d/-]|${signInWord}`;
