@@ -48,7 +48,7 @@ export const visitorPageZhCN: typeof visitorPageEn = {
   copy: {
     title: '保存副本',
     webPage: { name: '网页', description: '一个包含图片和评论的文件，任何浏览器都能打开。' },
-    markdown: { name: 'Markdown', description: '带有标记和评论的文字，不含图片。' },
+    markdown: { name: 'Markdown 文件', description: '带有标记和评论的文字，不含图片。' },
     save: '保存',
     needsHost: '保存网页需要连上那台电脑。Markdown 不需要连接。',
     done: (fileName) => `浏览器正在下载“${fileName}”。`,

@@ -10,7 +10,7 @@ export interface TagsAndLinks {
   readonly tags: readonly string[];
   /** Each spelling of these tags once. */
   readonly tagNames: readonly string[];
-  /** Those of the `tags` that look like `#1a1a1a`, and stand only in running text. Absent if there is none. */
+  /** The `tags` that look like `#1a1a1a`, and stand only in running text. Absent if there is none. */
   readonly colours?: readonly string[];
   /** In the order of the text. Includes embedded links (`![[…]]`), without the exclamation mark. */
   readonly links: readonly NoteLink[];

@@ -168,7 +168,9 @@ describe('the port refuses', () => {
     const { url } = await share(ana, { type: 'all' });
     const { host, origin } = new URL(url);
     const keys = await keysOf(url);
-    const [raw, pinging, deafSocket] = [1, 2, 3].map(() => connectOver('a WebSocket', url, keys) as WebSocket);
+    const [raw, pinging, deafSocket] = [1, 2, 3].map(
+      () => new WebSocket(channelUrl(new URL(url).host, keys), { origin: new URL(url).origin }),
+    );
     let isDeaf = false;
     const deafRequests = new RequestSocket(host, keys, (address, options) =>
       isDeaf && address.endsWith('/receive')

@@ -16,7 +16,7 @@ import { Keyboard, stopTheClock } from './support/keyboard.ts';
 stopTheClock();
 
 // The tests are checked without the types of a browser, which these modules need. So the compiler must not follow the imports.
-const load = (file: string) => import(`../../../renderer/editor/${file}.ts`.toString());
+const load = (file: string) => import(['../../../renderer/editor/', file, '.ts'].join(''));
 const { linkCompletion, tagCompletion } = await load('commands/note-completion');
 const { mentionCompletion } = await load('commands/mention-completion');
 const { formatCompletion } = await load('insert-menu');

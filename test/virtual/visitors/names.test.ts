@@ -18,19 +18,19 @@ async function sharedPlan(laptops = 3) {
   return {
     ...scene,
     note,
-    async enter(name: string): Promise<Writer> {
+    enter: async (name: string): Promise<Writer> => {
       const writer = new Writer(ana, visit, name);
       await time.finish(writer.connect());
       return writer;
     },
-    async line(laptop: Laptop) {
+    line: async (laptop: Laptop) => {
       return (await call(laptop, 'notes.list', { named: note })).notes[0]!;
     },
-    async lineAuthors(laptop: Laptop): Promise<string[]> {
+    lineAuthors: async (laptop: Laptop): Promise<string[]> => {
       return (await call(laptop, 'history.authors', { note })).ranges.map(({ by }) => nameOf(by));
     },
     /** Newest first, without the version in which Ana has created the note. */
-    async versionAuthors(laptop: Laptop): Promise<string[][]> {
+    versionAuthors: async (laptop: Laptop): Promise<string[][]> => {
       const { versions } = await call(laptop, 'history.list', { note, local: true });
       return versions.slice(0, -1).map(({ authors }) => authors.map(nameOf));
     },

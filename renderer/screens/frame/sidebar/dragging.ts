@@ -19,5 +19,5 @@ export function droppedNotes({ dataTransfer }: DragEvent): string[] {
   return dataTransfer?.getData(dataTypes.notes).match(/\S+/g) ?? [];
 }
 
-/** As with files: Ctrl, or Option on a Mac. */
+/** The key that copies files: Ctrl, or Option on a Mac. */
 export const onlyAdds = ({ ctrlKey, altKey }: DragEvent): boolean => ctrlKey || altKey;
