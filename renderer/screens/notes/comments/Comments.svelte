@@ -129,7 +129,9 @@
 
   function reveal(wantsFocus: boolean): void {
     const card = hasMargin ? layer.querySelector('[data-active=true]') : sheet;
-    const field = wantsFocus ? card?.querySelector<HTMLElement>('textarea, [tabindex="-1"]') : null;
+    // The card of a doubt has no field, and takes the focus itself.
+    const first = card?.querySelector('textarea') ?? card?.querySelector<HTMLElement>('[tabindex="-1"]');
+    const field = wantsFocus ? first : null;
     field?.focus({ preventScroll: hasMargin });
     if (field instanceof HTMLTextAreaElement) field.setSelectionRange(field.value.length, field.value.length);
     // The sheet may have taken the place of the passage.
