@@ -96,7 +96,9 @@ async function untilDrawn(note: string, holds: 'list' | undefined): Promise<void
     await rowOf(note).filter({ hasText: title }).waitFor();
     await app.page.locator('#sidebar h2', { hasText: 'Pinned' }).waitFor({ state: isPinned ? 'visible' : 'detached' });
   }
-  await app.page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve)))');
+  // Chromium may begin no idle time until the next frame, which a still page never draws.
+  const idle = 'requestIdleCallback(resolve, { timeout: 1000 })';
+  await app.page.evaluate(`new Promise((resolve) => requestAnimationFrame(() => ${idle}))`);
 }
 
 /** Describes all that the person is in the middle of. Leaves out the words that others change. */

@@ -144,5 +144,7 @@ const inserting =
 
 /** Returns true if the character before the cursor stands where a menu's result would count. */
 export function isOffered({ state, pos }: CompletionContext, use: TextUse): boolean {
-  return allows(syntaxTree(state).resolveInner(pos, -1), use);
+  const node = syntaxTree(state).resolveInner(pos, -1);
+  // The `#` of a new tag in an empty line is the mark of a heading until its first letter.
+  return allows(node.name === 'HeaderMark' ? (node.parent ?? node) : node, use);
 }
