@@ -133,6 +133,8 @@ async function share(): Promise<void> {
     'write Minutes',
     'read #travel',
   ]);
+  expect(await shelf.output(`raftpad share --extend ${rows[0]![0]}`)).toMatch(/^The link now ends at /);
+  expect((await shelf.run('raftpad share --now Minutes')).status).toBe(0);
   expect(await shelf.output(`raftpad share --end ${rows[0]![0]}`)).toBe('Ended 1 link.');
   expect(await shelf.output('raftpad share --end all')).toBe('Ended 4 links.');
   expect(JSON.parse(await shelf.output('raftpad share --list --json'))).toEqual({ visits: [], port: null });
@@ -140,6 +142,9 @@ async function share(): Promise<void> {
 
 async function removeAndJoin(ana: Laptop): Promise<void> {
   expect(await shelf.output('raftpad status --check --group "Field team"')).toMatch(/Ana \(.*\): here/);
+  await shelf.output('raftpad invite');
+  const [invite] = (await shelf.output('raftpad invites')).split('\t');
+  expect(await shelf.output(`raftpad invites --end ${invite}`)).toBe('Ended 1 invite.');
   const others = ana.member.status.cluster!.members.filter(({ name }) => name === 'Shelf');
   await ana.member.call('remove', { members: others.map(({ member }) => member), ...patiently });
   await expect.poll(() => shelf.log).toContain('was removed from the group “Field team” by Ana');

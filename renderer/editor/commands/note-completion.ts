@@ -146,5 +146,5 @@ const inserting =
 export function isOffered({ state, pos }: CompletionContext, use: TextUse): boolean {
   const node = syntaxTree(state).resolveInner(pos, -1);
   // The `#` of a new tag in an empty line is the mark of a heading until its first letter.
-  return allows(node.name === 'HeaderMark' ? (node.parent ?? node) : node, use);
+  return allows(node.name === 'HeaderMark' ? (node.parent?.parent ?? node) : node, use);
 }
