@@ -73,7 +73,10 @@ afterAll(() => laptops.close());
 /** Bo writes the note, and Ana reads it. */
 async function expectReadable(marks: string, properties = ''): Promise<void> {
   const text = properties + opening + marks;
-  const note = await writeNote(bo, 'Full', text);
+  // The shared tag comes last, so that no member parses the note again for each piece of the large edit.
+  const { note } = await bo.call('notes.create', { title: 'Full' });
+  for (const insert of [marks, properties + opening])
+    await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true, timeoutMs: 150_000 });
   expect((await readText(ana, note)) === text).toBe(true);
 
   const { notes } = await ana.call('notes.list', {});
