@@ -9,6 +9,8 @@ const keyMs = 200;
 /** The times before the leader is frozen, while it is, and afterwards. */
 const phaseMs = 5_000;
 const oldText = 'Lecture';
+/** Its commit is that of the letters before it. */
+const noChange = [{ from: 0, to: 0, insert: '' }];
 
 /** `one-place`: all type at the start of the note. `own-lines`: each types at the end of a line. */
 export type Seating = 'one-place' | 'own-lines';
@@ -33,7 +35,7 @@ export async function freezeLeader(members: readonly MemberProcess[], seating: S
       const [askedAtMs, letter] = [performance.now(), letterAt(count * people + person)];
       await typeLetter(member, note, letter, seating === 'one-place' ? null : `${oldText} ${person}:`);
       typed[person]! += letter;
-      const committed = member.call('notes.edit', { note, splices: [], committed: true, timeoutMs });
+      const committed = member.call('notes.edit', { note, splices: noChange, committed: true, timeoutMs });
       commits.push(committed.then(() => ({ askedAtMs, doneAtMs: performance.now() })));
       await delay(Math.max(0, askedAtMs + keyMs - performance.now()));
     }
