@@ -251,8 +251,10 @@ export class Documents {
     this.#require();
     const session = this.#take(note);
     this.#edit(session, 'script', () => session.edit(splices, atMs));
-    const index = await this.#persisted(session, session.isWaiting ? commitLimit : null);
-    if (index === null && commitLimit !== null && session.isWaiting) throw timeoutError('The edit', commitLimit);
+    // An edit that changes nothing waits for no commit, also if other edits begin to wait meanwhile.
+    const limit = session.isWaiting ? commitLimit : null;
+    const index = await this.#persisted(session, limit);
+    if (index === null && limit !== null && session.isWaiting) throw timeoutError('The edit', limit);
     return index;
   }
 
