@@ -240,7 +240,7 @@ export class Dispatcher {
       if (standing.type === 'apart') this.#neighbourhood.send(peer, { type: 'led' });
       return;
     }
-    // A shared draft cannot be taken back. So in a short break, an election or the way to a leader gets its time first.
+    // A shared draft cannot be taken back. So in a short break, the laptop first waits as long as an election takes.
     const hasCompany = this.#contact.isInShortBreak ? neighbours.hasStayed(peer, stalledMs) : standing.type === 'apart';
     if (this.#neighbourhood.hasNoLeader || hasCompany) this.#arrange();
   }

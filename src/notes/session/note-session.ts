@@ -53,7 +53,7 @@ type SessionMode =
   | { readonly type: 'follows-log' }
   /** The draft takes the edits and titles. */
   | ({ readonly type: 'has-draft' } & HeldDraft)
-  /** The same, but no other laptop has the draft, so the session can still do without it. */
+  /** Like `has-draft`, but no other laptop has the draft, so the session can still do without it. */
   | ({ readonly type: 'has-private-draft'; readonly positions: KeptPositions } & HeldDraft)
   /** The session stays at its base: it skips accepted edits and sends nothing. Windows can keep typing. */
   | { readonly type: 'needs-line-merge' };
@@ -86,7 +86,7 @@ export class NoteSession {
   #mode: SessionMode;
   #confirmed: Text;
   #received: readonly ReceivedUpdates[];
-  /** At the start of the last draft. */
+  /** The closeness at the start of the last draft. Later turns must not change the check of its edits. */
   #closeness: Closeness = 'apart';
   #visitRevisionAtMs = -Infinity;
 

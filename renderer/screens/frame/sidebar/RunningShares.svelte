@@ -1,4 +1,4 @@
-<!-- Stays in sight for as long as any laptop has a link for browsers, and leads to all of them. -->
+<!-- Shows that a laptop has a link for browsers, and opens the list of all links. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
