@@ -118,7 +118,11 @@ class TwoLaptops implements World {
   #commit(): boolean {
     const arriving = this.#proposals.filter((each) => this.#arrives(each));
     if (arriving.length === 0) return false;
-    const next = this.random.pick(arriving);
+    const picked = this.random.pick(arriving);
+    // The parts of a merge arrive in the order in which they were proposed.
+    const isMergeOfPicked = ({ command, member }: Logged): boolean =>
+      command.type === 'merge-note' && member === picked.member;
+    const next = isMergeOfPicked(picked) ? arriving.find(isMergeOfPicked)! : picked;
     this.#proposals = this.#proposals.filter((each) => each !== next);
     this.log.push(next);
     return true;
