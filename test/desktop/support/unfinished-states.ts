@@ -151,6 +151,10 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
   },
   'the dialog that renames a tag': field(({ app }) => app.page.locator('[data-tag=money]').press('F2')),
+  'the dialog that moves a tag into another': field(async (scene) => {
+    await scene.app.page.locator('[data-tag=money]').click({ button: 'right' });
+    await click('nest-tag')(scene);
+  }),
   'the dialog that removes a tag from a note': field(async (scene) => {
     await scene.row.click({ button: 'right' });
     await click('take-tag')(scene);
