@@ -1,6 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { fixedSeed } from '../seeded-random.ts';
 import { cuts, playStall, type Stall } from './stalls/play-stall.ts';
+import { Office } from './support/office.ts';
 
 // `stalls/main.ts` plays more breaks and seeds. These stay fixed, because a rare stall of two laptops ends marked.
 const stalls = (Object.keys(cuts) as Stall['cut'][]).flatMap((cut): Stall[] => [
@@ -14,4 +15,22 @@ it.each(stalls)('a break of $breakMs ms for $cut changes nothing in $language (s
   expect(text).toBe(wanted);
   expect(isMarked).toBe(false);
   expect(unseenMs).toBeLessThan(2_000);
+});
+
+it('a laptop that starts gets the news of its only neighbour at once, also in the break of that neighbour', async () => {
+  const office = await Office.open({ laptops: 5, seed: 1 });
+  onTestFinished(() => office.close());
+  const { time, laptops } = office;
+  const [ana, bo] = [laptops[0]!, laptops[1]!];
+  const note = await office.createNote('Tents');
+  bo.crash();
+  await time.finish(ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Two ' }], committed: true }));
+  office.arrange();
+  await time.pass(10_000);
+  await time.finish(bo.start());
+  await time.pass(5_000);
+
+  office.arrange('AB');
+  await time.pass(2_000);
+  expect(await time.finish(bo.call('notes.read', { note, local: true }))).toMatchObject({ text: 'Two Tents' });
 });

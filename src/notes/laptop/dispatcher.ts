@@ -1,4 +1,4 @@
-import type { DraftMessage } from '../drafts/messages.ts';
+import { maximumHops, type DraftMessage } from '../drafts/messages.ts';
 import type { Standing } from '../drafts/neighbours.ts';
 import { rulesOf } from '../feature-levels.ts';
 import type { LocalEditResult } from '../session/document-change.ts';
@@ -240,9 +240,18 @@ export class Dispatcher {
       if (standing.type === 'apart') this.#neighbourhood.send(peer, { type: 'led' });
       return;
     }
-    // A shared draft cannot be taken back. So in a short break, the laptop first waits as long as an election takes.
-    const hasCompany = this.#contact.isInShortBreak ? neighbours.hasStayed(peer, stalledMs) : standing.type === 'apart';
-    if (this.#neighbourhood.hasNoLeader || hasCompany) this.#arrange();
+    if (this.#neighbourhood.hasNoLeader || this.#isCompany(peer, standing)) this.#arrange();
+  }
+
+  /**
+   * Returns true if this laptop should now write on with a neighbour. A shared draft cannot be taken back, so in a short break it first
+   * waits as long as an election takes. Without changes of its own, it joins at once a neighbour that has stopped waiting.
+   */
+  #isCompany(peer: EditorId, standing: Standing): boolean {
+    if (!this.#contact.isInShortBreak) return standing.type === 'apart';
+    if (this.#neighbourhood.neighbours.hasStayed(peer, stalledMs)) return true;
+    const hasPlace = standing.type === 'apart' && standing.hops < maximumHops;
+    return hasPlace && ![...this.#inUse.open.values()].some(({ session }) => session.isWaiting);
   }
 
   /** The present texts are the base of the next merge with that laptop. A draft keeps them only if another writer replaces them. */
