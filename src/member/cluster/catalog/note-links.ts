@@ -2,7 +2,7 @@ import type { Backlink } from '../../../api/notes/notes.ts';
 import { tagsAndLinksInSteps, tagsAndLinksOf } from '../../../notes/markdown/note-contents.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import type { Applied } from '../../../notes/state/applied.ts';
-import type { LinksCommand } from '../../../notes/state/link-update.ts';
+import { isByPerson, type LinksCommand } from '../../../notes/state/link-update.ts';
 import type { NoteDocument } from '../../../notes/state/notebook.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { linkOwners, outdatedTitles, type NoteTitles } from '../../../notes/text/link-owners.ts';
@@ -88,8 +88,10 @@ export class NoteLinks {
         command.note,
         notes.texts().map(({ note }) => note),
       );
-    // A draft can contain titles that were replaced while its authors were away.
-    const text = events.some(({ type }) => type === 'note-edited') ? notes.document(command.note)?.text : undefined;
+    // A draft can contain titles that were replaced while its authors were away. The search reads the titles of all notes, so the hundreds
+    // of merges of a renamed tag, which write no link, skip it.
+    const hasWriting = events.some((event) => event.type === 'note-edited' && isByPerson({ ...event, isEmpty: false }));
+    const text = hasWriting ? notes.document(command.note)?.text : undefined;
     if (text?.toString().includes('[[') === true) this.#update(null, [command.note]);
   }
 
