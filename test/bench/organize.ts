@@ -26,13 +26,14 @@ export async function organize({ against, rounds, notes }: BenchOptions): Promis
     for (const desktop of desktops) pairs.push(await startPair(desktop, teamNotes(notes ?? noteCount)));
     const shownAfterMs = await inTurns(pairs, turns, measureOtherWindow);
     const startsMs = await inTurns(pairs, turns, async ({ ana }) => [await measureStartAndRest(ana)]);
+    const steps = await inTurns(pairs, turns, async ({ ana }) => [await measureSteps(ana)]);
     const [ours = {}, theirs = {}] = pairs.map((_, side) => ({
       'organize.keystroke.p50Ms': median(shownAfterMs[side] ?? []),
       'organize.keystroke.p95Ms': quantile(shownAfterMs[side] ?? [], 0.95),
       'organize.firstLetterMs': median(startsMs[side] ?? []),
+      ...medians(steps[side] ?? []),
     }));
-    const [steps = []] = await inTurns(pairs.slice(0, 1), turns, async ({ ana }) => [await measureSteps(ana)]);
-    return { figures: { ...compared(ours, theirs), ...medians(steps) } };
+    return { figures: compared(ours, theirs) };
   } finally {
     for (const { bosMember } of pairs) bosMember.close();
     for (const desktop of desktops) await desktop.close();
