@@ -20,7 +20,7 @@ export type LinksCommand = Extract<Command, { type: 'update-links' }>;
 /** Tells an update, or a merge of renamed tags, from other merges in the history of a note. All have the sequence 0, but those never continue. */
 export const mechanicalMark = { sequence: 0, continues: true } as const;
 
-export function isByPerson({ sequence, continues, isEmpty }: EditOrigin): boolean {
+export function isByPerson({ sequence, continues, isEmpty }: Omit<EditOrigin, 'author'>): boolean {
   return sequence > 0 || (!continues && !isEmpty);
 }
 
