@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { fixedSeed } from '../../seeded-random.ts';
 import { playSharingDay } from './day.ts';
 
-// In the days 829 and 969, the decision to share a note is faster than its text.
-const daySeeds = [...Array.from({ length: 10 }, (_, i) => fixedSeed(1) + i), 829, 969];
+// In the days 829, 969 and 1478, the decision to share a note is faster than its text.
+const daySeeds = [...Array.from({ length: 10 }, (_, i) => fixedSeed(1) + i), 829, 969, 1478];
 
 it.each(daySeeds)('a visitor is sent no word that was not meant for the link (seed %i)', async (seed) => {
   const { problems, words } = await playSharingDay(seed);

@@ -23,7 +23,7 @@ export interface SharingExchangeOptions {
   readonly self: MemberId;
   readonly network: Pick<Network, 'send'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany'>;
-  readonly consensus: Pick<Consensus, 'status'>;
+  readonly consensus: Pick<Consensus, 'read'>;
   readonly disk: Pick<Disk, 'status'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
@@ -69,13 +69,11 @@ export class SharingExchange {
   }
 
   received(from: MemberId, { report, decisions: heard, isCatchUp }: SharingNews): void {
-    const { consensus, links, decisions } = this.#options;
+    const { links, decisions } = this.#options;
     if (report !== undefined) links.take(report, from, isCatchUp);
     const running = new Set([...new Set(heard.map(({ visit }) => visit))].filter((visit) => links.knows(visit)));
     const known = heard.filter(({ visit }) => running.has(visit));
-    // Without a leader, this laptop gets the texts later than the decisions. Only an earlier round can have left a tag in them.
-    const mayLackText = consensus.status().leader === null && known.some(({ round }) => round > 0);
-    decisions.take(isCatchUp || mayLackText ? this.#withLateSharing(known) : known, isCatchUp ? 'catch-up' : 'live');
+    decisions.take(this.#withLateSharing(known, isCatchUp), isCatchUp ? 'catch-up' : 'live');
   }
 
   /** Resolves when all changes so far are on the disk, or the disk has refused them. */
@@ -97,15 +95,23 @@ export class SharingExchange {
   }
 
   /**
-   * A host that was out of touch has older texts than those that were shared meanwhile. They may have words that were deleted before
-   * the sharing. So the host begins these rounds closed, and shares them when the texts have had time to arrive.
+   * A decision can reach its host before the text. The host's older text may have words that were deleted before the sharing. So the
+   * host begins such a round closed, and shares it when the text has had time to arrive.
    */
-  #withLateSharing(heard: readonly SharingDecision[]): SharingDecision[] {
-    const { clock, self, links, decisions } = this.#options;
+  #withLateSharing(heard: readonly SharingDecision[], isCatchUp: boolean): SharingDecision[] {
+    const { clock, self, consensus, links, decisions } = this.#options;
     const own = new Set(links.reportOf(self).links.map(({ visit }) => visit));
-    const late = heard.filter(({ visit, isShared }) => own.has(visit) && isShared);
-    if (late.length > 0) clock.after(tagQuietMs, () => decisions.take(late)).unref();
-    return heard.map((decision) => (own.has(decision.visit) ? { ...decision, isShared: false } : decision));
+    // Only an earlier round can have left the tag in an older text.
+    const mayLackText = ({ visit, round, isShared }: SharingDecision): boolean =>
+      isShared && own.has(visit) && (isCatchUp || round > 0);
+    const late = heard.filter(mayLackText);
+    if (late.length > 0) {
+      const share = (): void => decisions.take(late);
+      clock.after(tagQuietMs, share).unref();
+      // A live decision has waited for the commit of its text, see `OwnEdits`. Without a majority, the timer decides.
+      if (!isCatchUp) consensus.read(tagQuietMs).then(share, () => undefined);
+    }
+    return heard.map((decision) => (mayLackText(decision) ? { ...decision, isShared: false } : decision));
   }
 
   #changed(): void {

@@ -1,5 +1,6 @@
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { Consensus } from '../../raft/consensus.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { Documents } from '../editing/documents.ts';
 import type { NoteListChanges } from '../editing/note-list-changes.ts';
@@ -20,11 +21,12 @@ export interface SharingFile extends Pick<SharingExchangeOptions, 'save'> {
 
 export interface SharingOptions
   extends
-    Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted' | 'consensus'>,
+    Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted'>,
     Pick<SharingExchangeOptions, 'network' | 'disk'>,
     Pick<TaggedNotesOptions, 'noteIndex'>,
     Pick<TagWatchOptions, 'noteList' | 'versions' | 'directory'> {
   readonly notes: NotesState;
+  readonly consensus: Pick<Consensus, 'status' | 'read'>;
   readonly documents: Documents;
   readonly presence: Presence;
   readonly connected: ConnectedPeers;
