@@ -28,10 +28,13 @@ export function acrossLines(byLine: ChangeSet, before: Text): ChangeSet {
   const after = applyChanges(byLine, before);
   const splices = passagesOf(byLine, before, after).flatMap(({ from, to, newFrom, newTo, splices }) => {
     const deleted = deletedLength(splices);
-    if (deleted === 0 || to - from + newTo - newFrom > longestComparedLine) return splices;
+    const inserted = deleted + (newTo - newFrom) - (to - from);
+    const replaced = Math.min(deleted, inserted);
+    if (replaced === 0 || to - from + newTo - newFrom > longestComparedLine) return splices;
     const byWord = splicesOfWords(before.sliceString(from, to), after.sliceString(newFrom, newTo), from, withinPassage);
     // Different lines share a few words by chance. A cursor must not follow these into another line.
-    return 2 * deletedLength(byWord) <= deleted ? byWord : splices;
+    const kept = deleted - deletedLength(byWord);
+    return 2 * kept >= replaced ? byWord : splices;
   });
   return ChangeSet.of(splices, before.length, '\n');
 }

@@ -19,6 +19,11 @@ function cursorAfter(before: string, after: string): string {
 it.each([
   ['a split', 'We leave at six, as always. Ask| me.', 'We leave at six, as always.\nAsk| me.'],
   ['a new paragraph', 'We leave at six, as always. Ask| me.\n\nEnd', 'We leave at six, as always.\n\nAsk| me.\n\nEnd'],
+  [
+    'a split below a deleted line',
+    'The bus is booked and paid for.\nWe leave at six, as always. Ask| me.',
+    'We leave at six, as always.\nAsk| me.',
+  ],
   ['a join', 'We leave at six, as always.\nAsk| me.', 'We leave at six, as always. Ask| me.'],
   ['a split in Chinese', '我们每天早上六点出发。请问|我。', '我们每天早上六点出发。\n请问|我。'],
   [
