@@ -13,6 +13,11 @@ it.each(daySeeds)('no word is lost or torn, and the way back changes no line (se
   expect(words).toBeGreaterThan(0);
 });
 
+it('marks a line that stands twice, because both sides moved it and one changed it', async () => {
+  const { repeated, unmarked } = await playSeed(446);
+  expect([repeated.length > 0, unmarked]).toEqual([true, []]);
+});
+
 it.each(seeds(2))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {
   const first = await playGroupDay(seed);
   const other = await playGroupDay(seed + 1);

@@ -62,15 +62,16 @@ export class RealDoubts {
   }
 
   /**
-   * A line is harmless if its section is gone and it stands in no other one, if it was deleted and written again in one section, or if
-   * the other side has added an equal line.
+   * A line is harmless if its section is gone and it stands in no other one, if the other side has added an equal line, or if it was
+   * deleted and written again in one section. Not if the other side has moved and changed it, because it then stands twice.
    */
   #isHarmlessNewLine(place: LinePlace, side: Side): boolean {
     const [text, parent] = [textOn(place, side), this.#parentsNow.get(place)];
     if (parent === undefined && this.#parentsBefore[side].get(place) !== undefined) return true;
-    if (this.#parentsOfDeleted.has(text) && this.#parentsOfDeleted.get(text) === parent) return true;
     const other = otherSide(side);
-    return this.#changed[other].some((twin) => newLine(twin, other)?.text === text);
+    if (this.#changed[other].some((twin) => newLine(twin, other)?.text === text)) return true;
+    const isWrittenAgain = this.#parentsOfDeleted.has(text) && this.#parentsOfDeleted.get(text) === parent;
+    return isWrittenAgain && !this.#wasTakenElsewhere(text, other);
   }
 
   /**
