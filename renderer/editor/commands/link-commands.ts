@@ -4,7 +4,7 @@ import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { escapeAddress, isAddress } from '../syntax/addresses.ts';
+import { escapeAddress, isAddress } from '../../../src/notes/markdown/addresses.ts';
 import { isInCode } from '../marks/nodes.ts';
 import { pairsAt } from '../marks/pairs.ts';
 import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';

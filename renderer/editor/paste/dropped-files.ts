@@ -11,7 +11,7 @@ import {
 } from '../../../src/api/attachments/attachments.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode } from '../../client/rpc.ts';
-import { isAddress } from '../syntax/addresses.ts';
+import { isAddress } from '../../../src/notes/markdown/addresses.ts';
 import { attachmentHost, leaveLabel } from '../preview/attachments.ts';
 import { shownPosition } from '../marks/folds.ts';
 import { dropSelection } from '../marks/refusal.ts';

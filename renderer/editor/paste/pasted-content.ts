@@ -5,7 +5,7 @@ import { canLink, linkTo } from '../commands/link-commands.ts';
 import { isLiteralAt } from '../marks/nodes.ts';
 import { dropSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
-import { completeAddress, isAddress } from '../syntax/addresses.ts';
+import { completeAddress, isAddress } from '../../../src/notes/markdown/addresses.ts';
 import type { Content, Loss, Picture } from './html/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
 import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';

@@ -3,7 +3,7 @@ import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { imageNodes, isAmong } from '../../../src/notes/markdown/node-kinds.ts';
 import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
-import { completeAddress, isOpenable } from '../syntax/addresses.ts';
+import { completeAddress, isOpenable } from '../../../src/notes/markdown/addresses.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { decorateFile } from './file-chips.ts';
 import type { Preview } from './preview.ts';

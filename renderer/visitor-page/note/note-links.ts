@@ -5,7 +5,7 @@ import { findPlace, placesOf } from '../../../src/notes/markdown/places.ts';
 import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 import { linkAt } from '../../editor/preview/links.ts';
 import type { LinkTargets } from '../../editor/preview/note-links.ts';
-import { isOpenable } from '../../editor/syntax/addresses.ts';
+import { isOpenable } from '../../../src/notes/markdown/addresses.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { revealRange, type Range } from '../../state/sync/editor-positions.ts';
 import type { VisitState } from '../state/visit-state.svelte.ts';

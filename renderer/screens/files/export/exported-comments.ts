@@ -9,7 +9,7 @@ import type { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
 import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
 import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
-import { completeAddress } from '../../../editor/syntax/addresses.ts';
+import { completeAddress } from '../../../../src/notes/markdown/addresses.ts';
 
 export interface CommentWords {
   readonly heading: string;

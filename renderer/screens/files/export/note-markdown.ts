@@ -1,7 +1,7 @@
 import { imageAt } from '../../../../src/api/attachments/attachments.ts';
 import { escapeHtml, noteHtml, type HtmlTarget } from '../../../../src/notes/markdown/html.ts';
 import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
-import { completeAddress, isOpenable } from '../../../editor/syntax/addresses.ts';
+import { completeAddress, isOpenable } from '../../../../src/notes/markdown/addresses.ts';
 
 /** The rules for HTML that stands alone. Formulas stay TeX, and links to notes become text. */
 export const standAlone: HtmlTarget = {

@@ -1,7 +1,7 @@
 <!-- The plain text of a comment. Its addresses open in the browser. -->
 <script lang="ts">
   import { partsOfComment } from '../../../../src/notes/markdown/note-comments.ts';
-  import { completeAddress } from '../../../editor/syntax/addresses.ts';
+  import { completeAddress } from '../../../../src/notes/markdown/addresses.ts';
   import { useCommentHost } from './comment-host.ts';
 
   let { text, isShortened }: { text: string; isShortened: boolean } = $props();
