@@ -90,6 +90,7 @@ module.exports = {
     onlyImports('visit', { own: '^src/(visit|api)/', packages: '@chainsafe/libp2p-noise|@libp2p/' }),
     onlyImports('simulation', { own: '^src/(simulation|raft|notes)/', packages: '$' }),
     onlyImports('check', { own: '^src/(check/|api/checked-run/|simulation/shared/random\\.ts$)', packages: 'zod' }),
+    onlyImports('word', { own: '^src/(word/|api/|notes/(markdown|text)/)', packages: 'docx/|@lezer/' }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
     {
       name: 'state-machine-uses-only-frozen-text',
@@ -114,6 +115,16 @@ module.exports = {
       to: { path: '^src/member/files/import/', dependencyTypesNot: ['dynamic-import', 'type-only'] },
     },
     {
+      name: 'word-loads-late',
+      comment: 'The library for Word has 1 MB. Only the two files that an export loads late may import its writer.',
+      severity: 'error',
+      from: {
+        path: '^(src|renderer|electron|build)/',
+        pathNot: '^(src/word/|src/command/notes/word-export\\.ts$|renderer/screens/files/export/word-worker\\.ts$)',
+      },
+      to: { path: ['^src/word/(word-file\\.ts$|writer/)', '^node_modules/docx/'] },
+    },
+    {
       name: 'electron-uses-only-the-api',
       comment: 'The main process contains no Raft logic. It uses only the API, and replaces files as the storage does.',
       severity: 'error',
@@ -132,7 +143,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|visit/|simulation/lab/|notes/markdown/|notes/text/(rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
+          '^src/(api/|visit/|word/|simulation/lab/|notes/markdown/|notes/text/(rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
           `^src/${smallCluster}`,
         ],
       },
@@ -214,7 +225,7 @@ function folderOrder(module, levels) {
 
 /** A module of src may import files in `own`, the type definitions in `types`, some packages, and Node unless it is pure. */
 function onlyImports(name, { own, types, packages }) {
-  const pure = ['wire', 'notes', 'api', 'visit', 'simulation', 'check'].includes(name);
+  const pure = ['wire', 'notes', 'api', 'visit', 'simulation', 'check', 'word'].includes(name);
   return {
     name: `${name}-imports`,
     comment: `src/${name} may import only ${own}${types === undefined ? '' : `, ${types}`} and its packages.`,

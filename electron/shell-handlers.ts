@@ -7,9 +7,10 @@ import type { LicenceLine, ShellInfo } from '../src/api/shell/shell.ts';
 import type { loginItem } from './background/login-item.ts';
 import { channels } from './channels.ts';
 import { saveAttachment, showAttachment } from './files/attached-files.ts';
-import { askForFile, askForPageFile } from './files/file-dialogs.ts';
+import { askForFile, askForExportFile } from './files/file-dialogs.ts';
 import type { InviteLinks } from './files/invite-links.ts';
 import { NotePages } from './files/note-pages.ts';
+import { replaceFile } from './files/replace-file.ts';
 import type { RecordingFiles } from './files/recording-files.ts';
 import { answerCall, type ShellHandlers } from './ipc.ts';
 import type { Groups } from './member/groups.ts';
@@ -95,8 +96,14 @@ function shellHandlers(parts: ShellParts): ShellHandlers {
       return { ticket: await member.allow(file, use), name: path.basename(file) };
     },
     savePage: async (page) => {
-      const file = window.current === null ? null : await askForPageFile(window.current, page);
+      const file = window.current === null ? null : await askForExportFile(window.current, page.name, page.format);
       return file === null ? null : { name: path.basename(file), missingImages: await pages.save(page, file) };
+    },
+    saveWordFile: async ({ name, bytes }) => {
+      const file = window.current === null ? null : await askForExportFile(window.current, name, 'docx');
+      if (file === null) return null;
+      await replaceFile(file, bytes, { isFromOthers: true });
+      return path.basename(file);
     },
     printPage: (html) => pages.print(html),
     saveAttachment: (file) => (window.current === null ? null : saveAttachment(window.current, file, dataFolder())),

@@ -16,10 +16,16 @@ const packageSchema = z.object({
 });
 export type LicensedPackage = z.output<typeof packageSchema>;
 
-/** The packages in the app that Vite does not list, with the files of their licences and notices. */
+const manifestSchema = z.object({ name: z.string(), version: z.string(), license: z.string() });
+
+/** The folders of the packages in the app that Vite does not list, with the files of their licences and notices. */
 const unbundledPackages = {
   electron: ['LICENSE'],
   mermaid: ['LICENSE', 'THIRD_PARTY_NOTICES'],
+  // A worker loads docx, which contains the next two.
+  docx: ['LICENSE'],
+  fflate: ['LICENSE'],
+  'docx/node_modules/nanoid': ['LICENSE'],
   '@cspell/dict-en_us': ['LICENSE', 'src/hunspell/README_en_US-large.txt'],
   '@cspell/dict-en-gb-mit': ['LICENSE'],
 };
@@ -32,18 +38,20 @@ export async function writeLicences(): Promise<void> {
     path.join(outputDirectory, path.dirname(bundle), bundleLicences(path.basename(bundle))),
   );
   const lists = await Promise.all(files.map(readLicences));
-  const others = await Promise.all(Object.entries(unbundledPackages).map(([name, texts]) => licenceOf(name, texts)));
+  const others = await Promise.all(
+    Object.entries(unbundledPackages).map(([folder, texts]) => licenceOf(folder, texts)),
+  );
   const packages = new Map([...others, ...lists.flat()].map((each) => [`${each.name}@${each.version}`, each]));
   const sorted = [...packages.values()].sort((a, b) => a.name.localeCompare(b.name, 'en'));
   await writeFile(licencesFile, JSON.stringify(sorted));
 }
 
-async function licenceOf(name: string, files: readonly string[]): Promise<LicensedPackage> {
+async function licenceOf(folder: string, files: readonly string[]): Promise<LicensedPackage> {
   const read = (file: string): Promise<string> =>
-    readFile(path.join(projectDirectory, 'node_modules', name, file), 'utf8');
-  const manifest = z.object({ version: z.string(), license: z.string() }).parse(JSON.parse(await read('package.json')));
+    readFile(path.join(projectDirectory, 'node_modules', folder, file), 'utf8');
+  const { name, version, license } = manifestSchema.parse(JSON.parse(await read('package.json')));
   const texts = await Promise.all(files.map(read));
-  return { name, version: manifest.version, identifier: manifest.license, text: texts.join('\n\n') };
+  return { name, version, identifier: license, text: texts.join('\n\n') };
 }
 
 export async function readLicences(file: string): Promise<LicensedPackage[]> {

@@ -61,8 +61,12 @@ export async function askForFile(
   }
 }
 
-/** Asks where to save an HTML or PDF file. Returns null if the user cancels. */
-export async function askForPageFile(window: BrowserWindow, { name, format }: PageExport): Promise<string | null> {
+/** Asks where to save exported notes. Returns null if the user cancels. */
+export async function askForExportFile(
+  window: BrowserWindow,
+  name: string,
+  format: PageExport['format'] | 'docx',
+): Promise<string | null> {
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     defaultPath: unusedDocument(name, format),
     filters: [{ name: format.toUpperCase(), extensions: [format] }],

@@ -27,7 +27,7 @@ export const subcommands: readonly ListedSubcommand[] = [
   },
   {
     name: 'export',
-    summary: 'writes the notes as Markdown files',
+    summary: 'writes the notes as Markdown files or as a Word file',
     load: async () => (await import('./notes/files.ts')).exportNotes,
   },
   {

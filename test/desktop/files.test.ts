@@ -1,10 +1,12 @@
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { photoFormatOf } from '../../src/api/files/photo-blocks.ts';
 import { icon, iconAddress, markdownIn, writeFolder } from '../member/support/folders.ts';
 import type { MemberProcess } from '../member/support/harness.ts';
 import { writeNote } from '../member/support/notes.ts';
 import { step, story } from '../story.ts';
+import { paragraphsIn, partsOf, picturesIn } from '../word/support/word-parts.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { countingServer } from './support/counting-server.ts';
@@ -145,6 +147,37 @@ describe('notes as files', () => {
       expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(6);
       expect(pdf).toContain(`/Width ${icon.readUInt32BE(16)}`);
     });
+  });
+
+  it('go out as a Word file, with diagrams, converted pictures and a report', async () => {
+    const webp = Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64');
+    const text = `${offsite}\n![](dot.webp) {==Tents==}{>>Two?<<}\n\n~~~mermaid\nflowchart LR\nHarbour --> Camp\n~~~`;
+    const vault = await writeFolder(desktop.file('For Word'), { 'Offsite.md': text, 'dot.webp': webp });
+    await (await ana.connectToMember()).call('notes.import', { path: vault });
+    await ana.openNote('Offsite');
+    await runCommand('Export all notes');
+    await ana.get('format-docx').press('Space');
+    await ana.get('export-comments').press('Space');
+    await exportAs('docx', 'all.docx');
+
+    const report = ana.get('export-report');
+    await report.getByRole('heading', { name: 'Saved as all.docx' }).waitFor();
+    expect(await report.getByRole('listitem').allTextContents()).toEqual([
+      expect.stringMatching(/^1\s+Links to notes outside the file.*In “Offsite”/s),
+      expect.stringMatching(/^1\s+Properties/),
+    ]);
+    await checkScreen(ana, 'export-report');
+    await ana.page.keyboard.press('Enter');
+    await report.waitFor({ state: 'detached' });
+
+    const parts = await partsOf(await readFile(desktop.file('all.docx')));
+    expect(paragraphsIn(parts['word/document.xml']).slice(0, 3)).toEqual([
+      'Offsite',
+      expect.stringContaining('我们'),
+      'Bring',
+    ]);
+    expect(paragraphsIn(parts['word/comments.xml'])).toEqual(['Two?']);
+    expect(picturesIn(parts).map(photoFormatOf)).toEqual(['jpg', 'png']);
   });
 
   it('run no code and load nothing, even if hostile HTML reaches the shell', async () => {

@@ -117,6 +117,7 @@ async function importAndExport(): Promise<void> {
   expect(await shelf.output(`raftpad import ${files}/Oars.txt`)).toBe('Imported 1 note.');
   const exported = await shelf.output(`raftpad export ${files}/new --note Oars`);
   expect(await markdownIn(shelf.pathOf(exported))).toEqual({ 'Oars.md': 'Four oars\n' });
+  expect(await shelf.output('raftpad export . --format docx --note Oars --comments')).toMatch(/\/Oars\.docx$/);
   expect(await shelf.output(`raftpad backup ${files}/`)).toMatch(/\/Field team \d{4}-\d\d-\d\d\.raftpad$/);
   await shelf.output(`raftpad backup ${files}/camp.raftpad`);
 }

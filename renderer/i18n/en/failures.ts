@@ -72,7 +72,7 @@ export const failuresEn = {
   'too-many-files': 'This folder has too many files, so nothing was imported. Choose a smaller folder.',
   'attachment-missing':
     'An image or file of the note is not on this laptop. Wait until it arrives, or remove it from the note.',
-  'page-too-long': 'This is too much text for one document. Choose single notes, or export as Markdown.',
+  'page-too-long': 'This is too much for one document. Choose fewer notes, or export as Markdown.',
   'file-unwritable': 'Nothing could be saved there. Choose another folder, and check that the disk has space.',
   'disk-full': 'The disk is full. Free some space, and saving goes on by itself.',
   diverged: 'This laptop is getting its notes again. Try again in a moment.',

@@ -1,5 +1,6 @@
 /** Backups, attached files, imports and exports. */
 import type { ImportRemarkKind } from '../../../src/api/contract.ts';
+import type { WordLossKind } from '../../../src/word/types.ts';
 import { count, number } from './grammar.ts';
 
 export const filesEn = {
@@ -108,6 +109,7 @@ export const filesEn = {
     format: 'Format',
     formats: {
       markdown: 'A new folder with text files and attachments, for other note apps',
+      docx: 'One .docx document that others can edit in Word or LibreOffice',
       html: 'One web page that includes its images and files',
       pdf: 'One document, ready to send or print',
     },
@@ -115,6 +117,21 @@ export const filesEn = {
     saved: (file: string): string => `Saved as ${file}.`,
     missingImages: (images: number): string =>
       `Images and files that this laptop does not have yet are missing: ${number(images)}.`,
+    notCarried: 'The Word file does not carry everything. Your notes are unchanged.',
+    losses: {
+      'missing-pictures': 'Images that this laptop does not have yet: left out',
+      'unconverted-pictures': 'Images that could not be converted: left out',
+      'web-pictures': 'Images on the web: only their links',
+      files: 'Attached files: only their names',
+      diagrams: 'Diagrams that could not be drawn: their source',
+      formulas: 'Formulas that Word cannot show: their source',
+      links: 'Links to notes outside the file, or that cannot open: only their text',
+      comments: 'Comments: left out, because “Include comments” was off',
+      remarks: 'Unprinted remarks: left out',
+      properties: 'Properties at the top of a note: left out',
+    } satisfies Record<WordLossKind, string>,
+    lostIn: (titles: readonly string[], others: number): string =>
+      `In ${titles.map((title) => `“${title}”`).join(', ')}${others === 0 ? '' : ` and ${count(others, 'other note', 'other notes')}`}`,
     printAll: 'Print all notes…',
     printFailed: 'Nothing was printed. Check the printer, or export a PDF.',
 

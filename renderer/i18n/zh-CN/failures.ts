@@ -67,7 +67,7 @@ export const failuresZhCN: typeof failuresEn = {
   'file-unreadable': '这个文件无法读取。请重新选择。',
   'too-many-files': '这个文件夹的文件太多，没有导入任何内容。请选择较小的文件夹。',
   'attachment-missing': '这篇笔记的某张图片或某个文件不在这台电脑上。请等它传过来，或把它从笔记中删掉。',
-  'page-too-long': '文字太多，一个文档放不下。请逐篇处理，或导出为 Markdown。',
+  'page-too-long': '内容太多，一个文档放不下。请少选几篇笔记，或导出为 Markdown。',
   'file-unwritable': '无法保存到那里。请另选一个文件夹，并确认磁盘有空间。',
   'disk-full': '磁盘满了。腾出空间后会自动继续保存。',
   diverged: '这台电脑正在重新获取笔记。请稍后再试。',

@@ -102,12 +102,28 @@ export const filesZhCN: typeof filesEn = {
     format: '格式',
     formats: {
       markdown: '包含文本文件和附件的新文件夹，可用于其他笔记应用',
+      docx: '单个 .docx 文档，别人可以用 Word 或 LibreOffice 继续编辑',
       html: '内含图片和附件的单个网页',
       pdf: '单个文档，可直接发送或打印',
     },
     preparing: '正在整理笔记…',
     saved: (file) => `已保存为 ${file}。`,
     missingImages: (images) => `缺少 ${number(images)} 个这台电脑尚未收到的图片或文件。`,
+    notCarried: '有些内容未能带入 Word 文件。你的笔记没有改动。',
+    losses: {
+      'missing-pictures': '这台电脑尚未收到的图片：已略去',
+      'unconverted-pictures': '无法转换的图片：已略去',
+      'web-pictures': '网上的图片：只保留链接',
+      files: '附件：只保留名称',
+      diagrams: '无法绘制的图表：保留源码',
+      formulas: 'Word 无法显示的公式：保留源码',
+      links: '指向文件之外的笔记或无法打开的链接：只保留文字',
+      comments: '评论：未勾选“包含评论”，已略去',
+      remarks: '不打印的备注：已略去',
+      properties: '笔记开头的属性：已略去',
+    },
+    lostIn: (titles, others) =>
+      `见${titles.map((title) => `“${title}”`).join('、')}${others === 0 ? '' : `及另外 ${number(others)} 篇笔记`}`,
     printAll: '打印全部笔记…',
     printFailed: '未能打印。请检查打印机，或导出为 PDF。',
 

@@ -151,6 +151,11 @@ export const shellMethods = {
     params: (z) => z.strictObject({ format: z.enum(['html', 'pdf']), name: z.string().max(200), html: notePage(z) }),
     result: typed<{ readonly name: string; readonly missingImages: number } | null>(),
   },
+  /** Like `savePage`, for a finished Word file. Returns the name of the file, or null if none was chosen. */
+  saveWordFile: {
+    params: (z) => z.strictObject({ name: z.string().max(200), bytes: z.instanceof(Uint8Array) }),
+    result: typed<string | null>(),
+  },
   /** Opens the print dialog of the system for a page of notes. */
   printPage: { params: notePage },
   /** Asks for a file, and saves an attachment there. Returns the name of the file, or null if none was chosen. */

@@ -14,6 +14,7 @@ import { counted, localTime, oneLine, type Terminal } from '../shared/terminal.t
 import { findNote } from './find-note.ts';
 import { remarkShared } from './newly-shared.ts';
 
+const untitled = 'Untitled';
 const backupEnding = '.raftpad';
 /** Follows the title of an imported note if another note has it. */
 const mark = ' (imported)';
@@ -50,20 +51,39 @@ export const importNotes = subcommand({
 
 export const exportNotes = subcommand({
   operands: 'FOLDER',
-  description: 'Writes the notes and their attachments as Markdown into a new folder in FOLDER, and prints its path.',
-  examples: ['raftpad export ~/Documents', 'raftpad export . --note Minutes'],
-  options: { note: { value: 'NOTE', help: 'only the note with this title or ID' }, ...memberOptions },
+  description:
+    'Writes the notes and their attachments as Markdown into a new folder in FOLDER, and prints its path.\n' +
+    'With --format docx, writes one Word file there instead, and says what the file does not carry. FOLDER may then also be\n' +
+    'the name of the file, with the ending .docx. Replaces nothing: a name that is taken gets a number.',
+  examples: [
+    'raftpad export ~/Documents',
+    'raftpad export . --note Minutes',
+    'raftpad export . --format docx --note Minutes --note Budget --comments',
+  ],
+  options: {
+    note: { value: 'NOTE', isRepeatable: true, help: 'only the note with this title or ID. Repeat it for more notes' },
+    format: { value: 'FORMAT', help: 'markdown (the default) or docx' },
+    comments: { help: 'include the comments in a Word file. Markdown always has them' },
+    ...memberOptions,
+  },
   async run({ operands: [given = ''], options, terminal }) {
     const parent = absolute(given);
+    const { format = 'markdown' } = options;
+    if (format !== 'markdown' && format !== 'docx')
+      throw new CommandFailure('usage', `“${format}” is no format of the command. Use markdown, or docx for Word.`);
     const { member, status } = await findMember(options);
-    const note = options.note === undefined ? undefined : await findNote(member, options.note);
-    const namesBefore = await readdir(parent).catch((): string[] => []);
-    // A folder that this process created could belong to another account than the member.
-    const params = { path: parent, note, untitled: 'Untitled', ...(!existsSync(parent) && { createPath: true }) };
-    const result = await callWithFile(member, terminal, 'notes.export', params);
-    const isNewHere = existsSync(result.folder) && !namesBefore.includes(path.basename(result.folder));
-    if (!isNewHere) throw unseenFailure(result.folder);
-    reportWritten(result.folder, result, terminal);
+    const chosen = options.note && (await findNotes(member, options.note));
+    if (format === 'docx') {
+      const { exportToWord } = await import('./word-export.ts');
+      const groupName = groupNameOf(status) ?? 'Raftpad';
+      await exportToWord(member, terminal, {
+        target: parent,
+        chosen,
+        groupName,
+        untitled,
+        hasComments: options.comments,
+      });
+    } else await exportFolder(member, terminal, parent, chosen);
     warnOfProblems(status, terminal);
     return 'done';
   },
@@ -93,6 +113,29 @@ export const backup = subcommand({
     return 'done';
   },
 });
+
+async function findNotes(member: RunningMember, wanted: readonly string[]): Promise<string[]> {
+  const notes: string[] = [];
+  for (const each of wanted) notes.push(await findNote(member, each));
+  return notes;
+}
+
+async function exportFolder(
+  member: RunningMember,
+  terminal: Terminal,
+  parent: string,
+  chosen: string[] | undefined,
+): Promise<void> {
+  const namesBefore = await readdir(parent).catch((): string[] => []);
+  // A member of an earlier release refuses `notes`.
+  const selection = chosen?.length === 1 ? { note: chosen[0] } : { notes: chosen };
+  // A folder that this process created could belong to another account than the member.
+  const params = { path: parent, ...selection, untitled, ...(!existsSync(parent) && { createPath: true }) };
+  const result = await callWithFile(member, terminal, 'notes.export', params);
+  const isNewHere = existsSync(result.folder) && !namesBefore.includes(path.basename(result.folder));
+  if (!isNewHere) throw unseenFailure(result.folder);
+  reportWritten(result.folder, result, terminal);
+}
 
 /** Takes the first name that no other group has taken. `stem`: the wanted path without its ending. */
 async function saveInFolder(member: RunningMember, terminal: Terminal, stem: string): Promise<Results['backup.save']> {

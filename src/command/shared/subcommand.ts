@@ -3,10 +3,16 @@ import { CommandFailure, exitStatus, type ExitReason } from './failure.ts';
 import { Terminal } from './terminal.ts';
 
 /** An option with `value`, such as `NAME`, takes a text. The others are switches. */
-export type OptionTable = Readonly<Record<string, { readonly value?: string; readonly help: string }>>;
+export type OptionTable = Readonly<
+  Record<string, { readonly value?: string; readonly isRepeatable?: true; readonly help: string }>
+>;
 
 export type OptionValues<Options extends OptionTable> = {
-  readonly [Name in keyof Options]: Options[Name] extends { readonly value: string } ? string | undefined : boolean;
+  readonly [Name in keyof Options]: Options[Name] extends { readonly isRepeatable: true }
+    ? readonly string[] | undefined
+    : Options[Name] extends { readonly value: string }
+      ? string | undefined
+      : boolean;
 };
 
 export interface Invocation<Options extends OptionTable> {
@@ -99,10 +105,7 @@ function parse<Options extends OptionTable>(
     throw mistake(explanationOf(error as NodeJS.ErrnoException));
   }
   const operands = parsed.positionals.map(unmasked);
-  const values = Object.entries(parsed.values).map(([option, value]) => [
-    option,
-    typeof value === 'string' ? unmasked(value) : value,
-  ]);
+  const values = Object.entries(parsed.values).map(([option, value]) => [option, unmaskedValue(value)]);
   const expected = declaration.operands.split(' ').filter((word) => word !== '' && word !== '--');
   const missing = expected.filter((word) => !word.startsWith('['))[operands.length];
   if (missing !== undefined) throw mistake(`${missing.replace('…', '')} is missing.`);
@@ -116,9 +119,9 @@ function parse<Options extends OptionTable>(
 function typesOf(options: OptionTable): NonNullable<ParseArgsConfig['options']> {
   const table: OptionTable = { ...options, ...commonOptions };
   return Object.fromEntries(
-    Object.entries(table).map(([option, { value }]) => [
+    Object.entries(table).map(([option, { value, isRepeatable = false }]) => [
       option,
-      value === undefined ? { type: 'boolean', default: false } : { type: 'string' },
+      value === undefined ? { type: 'boolean', default: false } : { type: 'string', multiple: isRepeatable },
     ]),
   );
 }
@@ -130,6 +133,11 @@ function explanationOf({ code, message }: NodeJS.ErrnoException): string {
 }
 
 const unmasked = (argument: string): string => argument.replace(mask, '');
+
+function unmaskedValue(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(unmaskedValue);
+  return typeof value === 'string' ? unmasked(value) : value;
+}
 
 function usageOf(name: string, { operands }: { readonly operands: string }): string {
   return `Usage: raftpad ${name} [OPTIONS] ${operands}`.trimEnd();

@@ -3,7 +3,14 @@ import type { SyntaxNode } from '@lezer/common';
 import type { NoteLink } from '../text/tags-and-links.ts';
 import { calloutToneOf, showsCalloutType } from './callouts.ts';
 import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
-import { frontMatterOf } from './grammar/front-matter.ts';
+import {
+  codeOf,
+  directedTextOf,
+  isGeneratedId,
+  longestAddresses,
+  showsProperties,
+  usedDefinitionsOf,
+} from './exported-parts.ts';
 import { elementOfTag } from './grammar/html-tags.ts';
 import {
   headingNodes,
@@ -99,11 +106,6 @@ const directedBlocks: NodeNames = [
 ];
 /** These begin and end a line by themselves, so the line breaks beside them are left out. */
 const partsOfDetails: NodeNames = ['DetailsStart', 'DetailsEnd', 'Summary'];
-/** A page omits a generated ID of a block, such as `^x5i5de`. Others may be text: `2 ^10`, `press ^C`, `the pattern ^start`. */
-const generatedId = /^\^(?=.*\d)[a-z\d]{6}$/;
-
-/** Thousands of short links can repeat the long address of one definition or heading. The links beyond this total stay text. */
-const longestAddresses = 5_000_000;
 
 /** The first text of an item stands directly in the item. */
 const hasOwnElement = (paragraph: SyntaxNode): boolean =>
@@ -119,8 +121,7 @@ class HtmlWriter {
   readonly #shown: ShownText;
   /** The anchors of the places, by their range. */
   readonly #anchors = new Map<string, string[]>();
-  /** The starts of the definitions that a link uses. */
-  readonly #used = new Set<number>();
+  readonly #usedDefinitions: ReadonlySet<number>;
   readonly #open = new OpenElements();
   readonly #hasRightToLeft: boolean;
   #columns: readonly TableColumn[] = [];
@@ -139,12 +140,7 @@ class HtmlWriter {
       anchors.push(target.idPrefix + anchor);
       this.#anchors.set(`${from} ${to}`, anchors);
     }
-    note.tree.iterate({
-      enter: ({ name, node }) => {
-        const definition = name === 'Reference' || name === 'ImageReference' ? note.definitionOf(node) : null;
-        if (definition !== null) this.#used.add(definition.from);
-      },
-    });
+    this.#usedDefinitions = usedDefinitionsOf(note);
   }
 
   /** Uses no recursion, because hostile text nests deeply. */
@@ -155,7 +151,7 @@ class HtmlWriter {
     let isBehindDetails = false;
     const writeText = (to: number, isEnd = false): void => {
       if (written === null || to <= written) return;
-      const whole = this.#textOf({ from: written, to });
+      const whole = this.#shown.textOf({ from: written, to });
       const text = isBehindDetails ? whole.trimStart() : whole;
       html += escapeHtml(isEnd ? text.trimEnd() : text).replaceAll('\n', '<br>\n');
       written = to;
@@ -195,15 +191,8 @@ class HtmlWriter {
   /** Returns undefined if the block has the direction of the blocks around it. */
   #directionOf(node: SyntaxNode): Direction | undefined {
     if (!this.#hasRightToLeft) return undefined;
-    // The type of a callout and the label of a footnote are English in any text.
-    const label =
-      node.getChild('CalloutTitle')?.firstChild ?? node.getChild('CalloutMark') ?? node.getChild('FootnoteLabel');
-    const direction = directionOf(this.#textOf({ from: label?.to ?? node.from, to: node.to }));
+    const direction = directionOf(this.#shown.textOf(directedTextOf(node)));
     return direction === null || direction === this.#open.direction ? undefined : direction;
-  }
-
-  #textOf({ from, to }: SourceRange): string {
-    return this.#shown.text.slice(this.#shown.positionOf(from), this.#shown.positionOf(to));
   }
 
   #markupOf(node: SyntaxNode): Markup {
@@ -247,11 +236,11 @@ class HtmlWriter {
       case 'FrontMatter':
         return this.#properties(node);
       case 'LinkReference':
-        return this.#used.has(node.from) ? '' : block('p');
+        return this.#usedDefinitions.has(node.from) ? '' : block('p');
       case 'FootnoteDefinition':
         return block('div', ' class="footnote"');
       case 'FootnoteLabel':
-        return `<sup>${escapeHtml(this.#textOf(node))}</sup> `;
+        return `<sup>${escapeHtml(this.#shown.textOf(node))}</sup> `;
       case 'Table': {
         this.#columns = columnsOf(node, note);
         const width = this.#columns.reduce((sum, { least }) => sum + least + 1, 0);
@@ -290,7 +279,7 @@ class HtmlWriter {
       case 'Summary':
         return this.#partOfDetails(node);
       case 'BlockId':
-        return generatedId.test(note.textOf(node)) ? '' : element('small');
+        return isGeneratedId(note.textOf(node)) ? '' : element('small');
       case 'NoteTag':
         return isTag(node) ? element('span', ' class="tag"') : contentOnly;
       case 'NoteLink': {
@@ -312,17 +301,15 @@ class HtmlWriter {
     }
   }
 
-  /** Broken properties may be a person's text between two rules, which must not disappear. */
   #properties(node: SyntaxNode): string {
-    if (frontMatterOf(this.#note.textOf(node))?.syntax !== 'broken') return '';
-    return `<p>${escapeHtml(this.#textOf(node).trim()).replaceAll('\n', '<br>\n')}</p>\n`;
+    if (!showsProperties(node, this.#note)) return '';
+    return `<p>${escapeHtml(this.#shown.textOf(node).trim()).replaceAll('\n', '<br>\n')}</p>\n`;
   }
 
   #code(node: SyntaxNode): string {
-    const [label = '', code = ''] = ['CodeInfo', 'CodeText'].map((name) =>
-      escapeHtml(node.getChildren(name).reduce((text, part) => text + this.#note.textOf(part), '')),
-    );
-    const html = `<pre>${label === '' ? '' : `<small>${label}\n</small>`}<code>${code}</code></pre>\n`;
+    const { label, code } = codeOf(node, this.#note);
+    const head = label === '' ? '' : `<small>${escapeHtml(label)}\n</small>`;
+    const html = `<pre>${head}<code>${escapeHtml(code)}</code></pre>\n`;
     const diagram = diagramSourceOf(node, this.#note);
     return diagram === null ? html : (this.#target.diagram?.(diagram, html) ?? html);
   }
@@ -345,7 +332,7 @@ class HtmlWriter {
 
   /** The summary may stand in the next paragraph. */
   #directionBehind({ to }: SourceRange): Direction {
-    return directionOf(this.#textOf({ from: to, to: to + 200 })) ?? this.#open.direction;
+    return directionOf(this.#shown.textOf({ from: to, to: to + 200 })) ?? this.#open.direction;
   }
 
   #linkOrImage(node: SyntaxNode): Markup {
@@ -354,7 +341,7 @@ class HtmlWriter {
     const { address } = destination;
     const title = attribute('title', destination.title);
     if (isAmong(node.name, imageNodes) && this.#target.showsImage(address)) {
-      const description = escapeHtml(this.#textOf(node));
+      const description = escapeHtml(this.#shown.textOf(node));
       const width = attribute('width', String(this.#note.widthOf(node) ?? ''));
       const image = `<img${attribute('src', address)} alt="${description}"${width}${title}>`;
       return [`${image}<span class="caption">`, '</span>'];

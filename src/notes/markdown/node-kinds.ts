@@ -152,6 +152,15 @@ export const nameOf = ({ name }: NamedNode): NodeName => (name === '' ? 'Documen
 
 export const kindOf = (node: NamedNode): NodeKind => nodeKinds[nameOf(node)];
 
+/** The nodes of one place. A `switch` over them fails the type check when the table gets another. */
+export type NodeNameAt<Place extends NodeKind['place']> = {
+  [Name in NodeName]: (typeof nodeKinds)[Name]['place'] extends Place ? Name : never;
+}[NodeName];
+
+export function isPlacedAt<Place extends NodeKind['place']>(name: NodeName, place: Place): name is NodeNameAt<Place> {
+  return nodeKinds[name].place === place;
+}
+
 export function isAmong<Name extends NodeName>(name: string | undefined, names: readonly Name[]): name is Name {
   return (names as readonly (string | undefined)[]).includes(name);
 }

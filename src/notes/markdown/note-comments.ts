@@ -38,8 +38,8 @@ export function criticMarksOf(note: ParsedNote): CriticMark[] {
 }
 
 /** Returns the shown text of a passage, in one line. */
-export function passageText(shown: ShownText, { from, to }: ThreadPlace): string {
-  return shown.text.slice(shown.positionOf(from), shown.positionOf(to)).replace(/\s+/g, ' ').trim();
+export function passageText(shown: ShownText, place: ThreadPlace): string {
+  return shown.textOf(place).replace(/\s+/g, ' ').trim();
 }
 
 export interface CommentPart {

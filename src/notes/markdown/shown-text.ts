@@ -42,6 +42,11 @@ export class ShownText {
     return { from: this.#characterAt(from).from, to: this.#characterAt(Math.max(from, to - 1)).to };
   }
 
+  /** Returns the shown text of a range of the note. */
+  textOf({ from, to }: SourceRange): string {
+    return this.text.slice(this.positionOf(from), this.positionOf(to));
+  }
+
   /** Returns the position in `text` of a position in the note. */
   positionOf(position: number): number {
     const index = lastIndexWhere(this.marks, ({ from }) => from < position);

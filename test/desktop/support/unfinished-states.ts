@@ -1,4 +1,5 @@
 /** The table of all that a person can be in the middle of. `disturbances.test.ts` disturbs each row in every way. */
+import { join } from 'node:path';
 import type { CDPSession, Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { quoteVersion } from '../../../src/notes/text/second-version.ts';
@@ -161,6 +162,14 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   }),
   'the dialog of templates': field(click('list-menu', 'from-template', 'title-from-template')),
   'the dialog that exports': dialog(click('menu-button', 'export-note', 'format-html')),
+  'the report of an export': {
+    text: '%%Not for print%%',
+    async begin(scene) {
+      await scene.app.chooseInDialogs(join(scene.app.dataFolder, 'exported.docx'));
+      await click('menu-button', 'export-note', 'format-docx', 'confirm-button')(scene);
+      await untilFocused(scene, '[data-testid=export-report] button');
+    },
+  },
   'the dialog that copies to another group': dialog(click('menu-button', 'copy-to')),
   'the dialog that shares': dialog(click('menu-button', 'share-note', 'share-access-write'), 'select'),
   'the question before sharing more': {

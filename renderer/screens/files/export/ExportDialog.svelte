@@ -5,7 +5,8 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { exportNotes, exportTitle, type ExportFormat } from './exporting.ts';
+  import { exportNotes, exportTitle, type ExportFormat, type ExportOutcome } from './exporting.ts';
+  import ExportReport from './ExportReport.svelte';
 
   /** `notes` null: all notes. */
   let { notes, onclose }: { notes: readonly string[] | null; onclose: () => void } = $props();
@@ -15,6 +16,7 @@
   const closed = new AbortController();
   let format = $state<ExportFormat>('markdown');
   let hasComments = $state(false);
+  let report = $state.raw<ExportOutcome | null>(null);
   const title = $derived.by(() => {
     if (notes === null) return t.exportAllTitle;
     return notes.length > 1 ? i18n.messages.list.exportTitle(notes.length) : t.exportNoteTitle(exportTitle(app, notes));
@@ -23,44 +25,52 @@
   async function save(): Promise<void> {
     const outcome = await exportNotes(app, notes, { format, hasComments }, closed.signal);
     if (outcome === null) return;
-    app.toast.show(outcome);
-    onclose();
+    if (outcome.losses.length > 0) report = outcome;
+    else {
+      app.toast.show(outcome.sentence);
+      onclose();
+    }
   }
 </script>
 
-<ConfirmDialog
-  {title}
-  confirmLabel={t.export}
-  action={exporting}
-  danger={false}
-  onconfirm={() => void exporting.run(save)}
-  onclose={() => {
-    closed.abort();
-    onclose();
-  }}
->
-  <div class="formats">
-    <Choices
-      label={t.format}
-      choices={[
-        { value: 'markdown', name: 'Markdown', description: t.formats.markdown },
-        { value: 'html', name: 'HTML', description: t.formats.html },
-        { value: 'pdf', name: 'PDF', description: t.formats.pdf },
-      ]}
-      current={format}
-      columns={1}
-      testId="format"
-      onchoose={(chosen: ExportFormat) => (format = chosen)}
-    />
-    {#if format !== 'markdown'}
-      <label
-        ><input type="checkbox" bind:checked={hasComments} data-testid="export-comments" />{i18n.messages.comments
-          .inExport}</label
-      >
-    {/if}
-  </div>
-  {#if exporting.busy}<Spinner label={t.preparing} />{/if}
-</ConfirmDialog>
+{#if report !== null}
+  <ExportReport outcome={report} namesNotes={notes?.length !== 1} {onclose} />
+{:else}
+  <ConfirmDialog
+    {title}
+    confirmLabel={t.export}
+    action={exporting}
+    danger={false}
+    onconfirm={() => void exporting.run(save)}
+    onclose={() => {
+      closed.abort();
+      onclose();
+    }}
+  >
+    <div class="formats">
+      <Choices
+        label={t.format}
+        choices={[
+          { value: 'markdown', name: 'Markdown', description: t.formats.markdown },
+          { value: 'docx', name: 'Word', description: t.formats.docx },
+          { value: 'html', name: 'HTML', description: t.formats.html },
+          { value: 'pdf', name: 'PDF', description: t.formats.pdf },
+        ]}
+        current={format}
+        columns={1}
+        testId="format"
+        onchoose={(chosen: ExportFormat) => (format = chosen)}
+      />
+      {#if format !== 'markdown'}
+        <label
+          ><input type="checkbox" bind:checked={hasComments} data-testid="export-comments" />{i18n.messages.comments
+            .inExport}</label
+        >
+      {/if}
+    </div>
+    {#if exporting.busy}<Spinner label={t.preparing} />{/if}
+  </ConfirmDialog>
+{/if}
 
 <style>
   .formats {

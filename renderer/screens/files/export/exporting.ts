@@ -1,24 +1,33 @@
 /** Exports and prints the chosen notes, or all notes if `chosen` is null. */
+import type { WordLoss } from '../../../../src/word/types.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { MemberError } from '../../../client/rpc.ts';
 import { PageWriter } from './page-writer.ts';
 
-export type ExportFormat = 'markdown' | 'html' | 'pdf';
+export type ExportFormat = 'markdown' | 'docx' | 'html' | 'pdf';
+
+export interface ExportOutcome {
+  readonly sentence: string;
+  /** The things that a Word file does not carry. */
+  readonly losses: readonly WordLoss[];
+}
 
 /** In characters of HTML. Chromium lays out all pages of a PDF at once, so a PDF has a limit of some thousand pages. */
 const maxLength = { html: 200_000_000, pdf: 10_000_000 };
 
-/** Asks for a place and exports. Returns a sentence about the result, or null if the person cancels. Throws MemberError. */
+/** Asks for a place and exports. Returns null if the person cancels. Throws MemberError. */
 export async function exportNotes(
   app: AppState,
   chosen: readonly string[] | null,
   { format, hasComments }: { readonly format: ExportFormat; readonly hasComments: boolean },
   signal: AbortSignal,
-): Promise<string | null> {
+): Promise<ExportOutcome | null> {
   const t = i18n.messages;
-  const outcome = (sentence: string, missingImages: number): string =>
-    missingImages === 0 ? sentence : `${sentence} ${t.files.missingImages(missingImages)}`;
+  const outcome = (sentence: string, missingImages: number): ExportOutcome => ({
+    sentence: missingImages === 0 ? sentence : `${sentence} ${t.files.missingImages(missingImages)}`,
+    losses: [],
+  });
   if (format === 'markdown') {
     const parent = await app.shell.chooseFile({ purpose: 'export-notes', name: '' });
     if (parent === null) return null;
@@ -30,11 +39,17 @@ export async function exportNotes(
     const { notes, folder, missingImages } = await app.connection.call('notes.export', params);
     return outcome(t.backup.exported(notes, folder), missingImages);
   }
+  const name = exportTitle(app, chosen);
+  if (format === 'docx') {
+    const { makeWordFile } = await import('./word-export.ts');
+    const file = await makeWordFile(app, { title: name, chosen: chosen ?? allNotes(app), hasComments }, signal);
+    if (file === null) return null;
+    const saved = await app.shell.saveWordFile({ name, bytes: file.bytes }).catch(throwUnwritable);
+    return saved === null ? null : { sentence: t.files.saved(saved), losses: file.losses };
+  }
   const html = await render(app, chosen, maxLength[format], { hasComments, signal });
   if (signal.aborted) return null;
-  const saved = await app.shell.savePage({ format, name: exportTitle(app, chosen), html }).catch((error: unknown) => {
-    throw new MemberError('file-unwritable', String(error));
-  });
+  const saved = await app.shell.savePage({ format, name, html }).catch(throwUnwritable);
   return saved === null ? null : outcome(t.files.saved(saved.name), saved.missingImages);
 }
 
@@ -55,13 +70,19 @@ export function exportTitle(app: AppState, chosen: readonly string[] | null): st
   return title === '' ? i18n.messages.notes.untitled : title;
 }
 
+const allNotes = (app: AppState): string[] => app.notes.notes?.map(({ note }) => note) ?? [];
+
+function throwUnwritable(error: unknown): never {
+  throw new MemberError('file-unwritable', String(error));
+}
+
 async function render(
   app: AppState,
   chosen: readonly string[] | null,
   limit: number,
   { hasComments = false, signal }: { readonly hasComments?: boolean; readonly signal?: AbortSignal } = {},
 ): Promise<string> {
-  const ids = new Set(chosen ?? app.notes.notes?.map(({ note }) => note));
+  const ids = new Set(chosen ?? allNotes(app));
   const notes = Array.from(ids, (note) => ({ note, title: exportTitle(app, [note]) }));
   const { targets } = await app.connection.call('links.targets', {});
   const page = new PageWriter(targets.filter(({ note }) => ids.has(note)));

@@ -1,0 +1,101 @@
+/** Makes a Word file in the window, which can draw diagrams and convert pictures. Load this file only for an export. */
+import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
+import { diagramAddress } from '../../../../src/api/shell/diagram-address.ts';
+import { diagramSourcesIn } from '../../../../src/notes/markdown/diagrams.ts';
+import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { readNotes, readPictures } from '../../../../src/word/read-source.ts';
+import {
+  TooLargeForWordError,
+  type WordDiagram,
+  type WordFile,
+  type WordNote,
+  type WordPicture,
+  type WordSource,
+} from '../../../../src/word/types.ts';
+import { MemberError } from '../../../client/rpc.ts';
+import { descriptionOf } from '../../../editor/diagrams/diagram-words.ts';
+import { painter } from '../../../editor/diagrams/window-painter.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
+import type { WordWorkerAnswer } from './word-worker.ts';
+
+interface WordChoice {
+  readonly title: string;
+  readonly chosen: readonly string[];
+  readonly hasComments: boolean;
+}
+
+/** A page of A4 has this many pixels on its longer side at 300 dpi. */
+const maxSidePixels = 3_500;
+/** Keeps the letters of a diagram sharp on paper. */
+const diagramScale = 3;
+
+/** Returns null if `signal` aborts the work. Throws MemberError. */
+export async function makeWordFile(
+  { connection }: AppState,
+  { title, chosen, hasComments }: WordChoice,
+  signal: AbortSignal,
+): Promise<WordFile | null> {
+  try {
+    const { notes, targets } = await readNotes(connection, chosen, i18n.messages.notes.untitled);
+    const pictures = await readPictures(connection, notes, (name) => pixelsOf(attachmentAddress(name), 'jpg', 1));
+    const diagrams = await drawDiagrams(notes, signal);
+    return signal.aborted ? null : await inWorker({ title, notes, targets, pictures, diagrams, hasComments }, signal);
+  } catch (error) {
+    throw error instanceof TooLargeForWordError ? new MemberError('page-too-long', error.message) : error;
+  }
+}
+
+async function drawDiagrams(notes: readonly WordNote[], signal: AbortSignal): Promise<WordSource['diagrams']> {
+  const diagrams = new Map<string, WordDiagram>();
+  const sources = notes.flatMap(({ text }) => (/mermaid/i.test(text) ? diagramSourcesIn(ParsedNote.of(text)) : []));
+  for (const source of new Set(sources)) {
+    const drawing = await painter.draw({ source, scheme: 'light' }, signal);
+    if (drawing?.type !== 'picture') continue;
+    const { encodedSvg, width, height, background } = drawing;
+    const picture = await pixelsOf(diagramAddress(encodedSvg), 'png', diagramScale, { width, height, background });
+    const description = descriptionOf(source, i18n.messages.diagrams);
+    if (picture !== null) diagrams.set(source, { ...picture, description });
+  }
+  return diagrams;
+}
+
+/** Paints an image on white paper. Returns null if the image does not load. */
+async function pixelsOf(
+  address: string,
+  type: 'png' | 'jpg',
+  wantedScale: number,
+  look?: { readonly width: number; readonly height: number; readonly background: string },
+): Promise<WordPicture | null> {
+  try {
+    const image = Object.assign(new Image(), { src: address });
+    await image.decode();
+    const { width, height, background = 'white' } = look ?? { width: image.naturalWidth, height: image.naturalHeight };
+    const scale = Math.min(wantedScale, maxSidePixels / Math.max(width, height));
+    const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
+    const context = canvas.getContext('2d');
+    if (context === null) return null;
+    for (const colour of ['white', background]) {
+      context.fillStyle = colour;
+      context.fillRect(0, 0, canvas.width, canvas.height);
+    }
+    context.drawImage(image, 0, 0, canvas.width, canvas.height);
+    const blob = await canvas.convertToBlob({ type: type === 'png' ? 'image/png' : 'image/jpeg', quality: 0.9 });
+    return { type, bytes: new Uint8Array(await blob.arrayBuffer()), width, height };
+  } catch {
+    return null;
+  }
+}
+
+async function inWorker(source: WordSource, signal: AbortSignal): Promise<WordFile | null> {
+  const worker = new Worker(new URL('./word-worker.ts', import.meta.url));
+  const answer = await new Promise<WordWorkerAnswer | null>((resolve) => {
+    worker.onmessage = ({ data }: MessageEvent<WordWorkerAnswer>) => resolve(data);
+    worker.onerror = () => resolve('failed');
+    signal.addEventListener('abort', () => resolve(null), { once: true });
+    worker.postMessage(source);
+  }).finally(() => worker.terminate());
+  if (answer === 'too-large') throw new TooLargeForWordError();
+  if (answer === 'failed') throw new MemberError('internal', 'The Word file could not be made.');
+  return answer;
+}

@@ -1,0 +1,90 @@
+/** `raftpad export --format docx`. The command makes the file itself, so no member has to load the library. */
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { numbered, safeFileName } from '../../api/files/file-names.ts';
+import { markOrigin } from '../../storage/files/origin-mark.ts';
+import { readNotes, readPictures } from '../../word/read-source.ts';
+import { TooLargeForWordError, type WordFile, type WordLoss, type WordLossKind } from '../../word/types.ts';
+import { wordFileOf } from '../../word/word-file.ts';
+import type { RunningMember } from '../members/running-member.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import { oneLine, type Terminal } from '../shared/terminal.ts';
+
+export interface WordRequest {
+  /** A folder, or a file with the ending `.docx`. */
+  readonly target: string;
+  /** Undefined: all notes. */
+  readonly chosen: readonly string[] | undefined;
+  readonly groupName: string;
+  /** The title of notes that have none. */
+  readonly untitled: string;
+  readonly hasComments: boolean;
+}
+
+const ending = '.docx';
+const maxNamedNotes = 3;
+
+const lossWords: Readonly<Record<WordLossKind, string>> = {
+  'missing-pictures': 'images that this member has not received: left out',
+  'unconverted-pictures': 'WebP images: left out. The export of the window converts them',
+  'web-pictures': 'images on the web: only their links',
+  files: 'attached files: only their names',
+  diagrams: 'diagrams: their source. The export of the window draws them',
+  formulas: 'formulas that Word cannot show: their source',
+  links: 'links to notes outside the file, or that cannot open: only their text',
+  comments: 'comments: left out. --comments includes them',
+  remarks: 'unprinted remarks: left out',
+  properties: 'properties: left out',
+};
+
+/** Throws CommandFailure. */
+export async function exportToWord(member: RunningMember, terminal: Terminal, request: WordRequest): Promise<void> {
+  terminal.progress('Exporting…');
+  const { title, notes, bytes, losses } = await convert(member, request).catch((error: unknown) => {
+    if (!(error instanceof TooLargeForWordError)) throw error;
+    throw new CommandFailure('refused', `${error.message} Choose fewer with --note, or export Markdown.`);
+  });
+  const { target } = request;
+  const namesFile = target.toLowerCase().endsWith(ending);
+  const stem = namesFile ? target.slice(0, -ending.length) : path.join(target, safeFileName(title) || 'Raftpad');
+  const file = await writeNewFile(stem, bytes).catch((error: unknown) => {
+    throw new CommandFailure('cannotWrite', `Nothing was saved. Choose another folder. (${String(error)})`);
+  });
+  terminal.result({ path: file, notes, losses }, [file]);
+  if (losses.length > 0) terminal.remark('The Word file does not carry everything:');
+  for (const loss of losses) terminal.remark(oneLine(lossLine(loss, notes > 1)));
+}
+
+async function convert(
+  member: RunningMember,
+  { chosen, groupName, untitled, hasComments }: WordRequest,
+): Promise<WordFile & { readonly title: string; readonly notes: number }> {
+  const wanted = chosen ?? (await member.call('notes.list', {})).notes.map(({ note }) => note);
+  const { notes, targets } = await readNotes(member, wanted, untitled);
+  const pictures = await readPictures(member, notes);
+  const title = (chosen !== undefined && notes.length === 1 ? notes[0]?.title : undefined) ?? groupName;
+  const file = await wordFileOf({ title, notes, targets, pictures, diagrams: new Map(), hasComments });
+  return { ...file, title, notes: notes.length };
+}
+
+/** Takes the first unused name, and returns it. `stem`: the wanted path without its ending. Throws system errors. */
+async function writeNewFile(stem: string, bytes: Uint8Array): Promise<string> {
+  await mkdir(path.dirname(stem + ending), { recursive: true });
+  for (let count = 1; ; count += 1) {
+    const file = numbered(stem, count) + ending;
+    try {
+      await writeFile(file, bytes, { flag: 'wx' });
+      await markOrigin(file);
+      return file;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'EEXIST') continue;
+      await rm(file, { force: true }).catch(() => undefined); // report the first error
+      throw error;
+    }
+  }
+}
+
+function lossLine({ kind, count, notes }: WordLoss, namesNotes: boolean): string {
+  const titles = [...notes.slice(0, maxNamedNotes), ...(notes.length > maxNamedNotes ? ['…'] : [])];
+  return `  ${count} × ${lossWords[kind]}${namesNotes ? ` (in ${titles.join(', ')})` : ''}`;
+}

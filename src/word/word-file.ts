@@ -1,0 +1,73 @@
+/** Makes one Word file of notes. The library is large, so load this file only when a person exports. */
+import { Document, Packer, Paragraph, type ParagraphChild } from 'docx';
+import { directionOf } from '../notes/markdown/direction.ts';
+import { ParsedNote } from '../notes/markdown/parsed-note.ts';
+import type { WordFile, WordNote, WordSource } from './types.ts';
+import { blocksOfNote } from './writer/blocks.ts';
+import { DocumentComments } from './writer/comments.ts';
+import { DocumentFootnotes } from './writer/footnotes.ts';
+import { DocumentLinks } from './writer/links.ts';
+import { DocumentLists } from './writer/lists.ts';
+import { LossTally } from './writer/losses.ts';
+import { DocumentPictures } from './writer/pictures.ts';
+import { hyperlink, textRuns, xmlText, type RunFormat } from './writer/runs.ts';
+import { DocumentSize } from './writer/size.ts';
+import { page, styleIds, styles } from './writer/styles.ts';
+
+/** Each note begins on a new page. Several notes get a list of their titles first. Throws TooLargeForWordError. */
+export async function wordFileOf(source: WordSource): Promise<WordFile> {
+  const notes = source.notes.map((note) => ({ ...note, parsed: ParsedNote.of(note.text) }));
+  const losses = new LossTally();
+  const links = new DocumentLinks(notes, source.targets);
+  const comments = new DocumentComments(source.hasComments);
+  const footnotes = new DocumentFootnotes();
+  const lists = new DocumentLists();
+  const size = new DocumentSize();
+  const pictures = new DocumentPictures(source, size);
+
+  const contents = notes.length === 1 ? [] : contentsOf(source, links);
+  const bodies = notes.flatMap(({ parsed, ...note }) => [
+    titleOf(note, links, contents.length > 0),
+    ...blocksOfNote({
+      note: parsed,
+      links: links.within(note.note),
+      comments: comments.within(parsed),
+      footnotes: footnotes.within(parsed),
+      lists,
+      pictures,
+      size,
+      lose: (kind) => losses.add(kind, note),
+    }),
+  ]);
+
+  const document = new Document({
+    title: xmlText(source.title),
+    creator: '',
+    lastModifiedBy: '',
+    styles,
+    comments: { children: comments.all },
+    footnotes: footnotes.all,
+    sections: [{ properties: { page }, children: [...contents, ...bodies] }],
+  });
+  return { bytes: new Uint8Array(await Packer.toArrayBuffer(document)), losses: losses.all };
+}
+
+function contentsOf({ title, notes }: WordSource, links: DocumentLinks): Paragraph[] {
+  const entries = notes.map((entry) => {
+    const { bidirectional, children } = lineOf(entry.title, { style: styleIds.link });
+    const link = hyperlink(links.targetOf(entry.note), children);
+    return new Paragraph({ style: styleIds.listItem, bidirectional, children: [link] });
+  });
+  return [new Paragraph({ style: styleIds.title, ...lineOf(title) }), ...entries];
+}
+
+function titleOf({ note, title }: WordNote, links: DocumentLinks, pageBreakBefore: boolean): Paragraph {
+  const { bidirectional, children } = lineOf(title);
+  const bookmark = links.bookmarkOf(note);
+  return new Paragraph({ style: styleIds.title, pageBreakBefore, bidirectional, children: [bookmark, ...children] });
+}
+
+function lineOf(text: string, format: RunFormat = {}): { bidirectional: boolean; children: ParagraphChild[] } {
+  const direction = directionOf(text) ?? 'ltr';
+  return { bidirectional: direction === 'rtl', children: textRuns(text, format, direction) };
+}

@@ -1,0 +1,274 @@
+/** Writes the text of a block, with its formats, links, pictures, formulas, footnotes and comments. */
+import type { SyntaxNode } from '@lezer/common';
+import { FootnoteReferenceRun, Paragraph } from 'docx';
+import { attachmentAt, imageAt, savedFileName } from '../../api/attachments/attachments.ts';
+import { shownTypeOf } from '../../api/attachments/file-kinds.ts';
+import { directionControls, directionOf, type Direction } from '../../notes/markdown/direction.ts';
+import { isGeneratedId } from '../../notes/markdown/exported-parts.ts';
+import { elementOfTag } from '../../notes/markdown/grammar/html-tags.ts';
+import { imageNodes, isAmong, isPlacedAt, nameOf, type NodeNameAt } from '../../notes/markdown/node-kinds.ts';
+import { isCriticMark } from '../../notes/markdown/note-comments.ts';
+import { isTag, linkTextOf, type SourceRange } from '../../notes/markdown/parsed-note.ts';
+import { placeInAddress } from '../../notes/markdown/places.ts';
+import type { ShownText } from '../../notes/markdown/shown-text.ts';
+import { equationOf } from './equations.ts';
+import type { NoteScope } from './note-scope.ts';
+import { ParagraphContent } from './paragraph-content.ts';
+import { textRuns, type HyperlinkTarget, type RunFormat } from './runs.ts';
+import { colours, shadingOf, styleIds, textWidthTwips } from './styles.ts';
+
+export interface TextSetting {
+  readonly direction: Direction;
+  readonly format: RunFormat;
+  /** The width that pictures can have. */
+  readonly roomTwips: number;
+}
+
+/** The effect of a node on the text within it. */
+interface InlineSpan {
+  readonly format?: RunFormat;
+  /** The text is left out, or something else stands for it. */
+  readonly isReplaced?: true;
+  /** The text is the name of a file. */
+  readonly isFileName?: true;
+  readonly end?: (() => void) | undefined;
+}
+
+const formats = {
+  strong: { bold: true },
+  em: { italics: true },
+  del: { strike: true },
+  u: { underline: {} },
+  mark: { shading: shadingOf('F4E1BF') },
+  kbd: { style: styleIds.code },
+} as const satisfies Record<string, RunFormat>;
+
+const formatsOfElements: Readonly<Partial<Record<string, RunFormat>>> = formats;
+const plain: InlineSpan = {};
+const replaced: InlineSpan = { isReplaced: true };
+const small: RunFormat = { style: styleIds.small };
+
+export class InlineWriter {
+  readonly #scope: NoteScope;
+  readonly #shown: ShownText;
+  readonly #setting: TextSetting;
+  readonly #content: ParagraphContent;
+  /** The spans around the position, each with the effects of those outside it. */
+  readonly #open: InlineSpan[];
+  /** The end of the written text. */
+  #written = 0;
+
+  constructor(scope: NoteScope, shown: ShownText, setting: TextSetting) {
+    this.#scope = scope;
+    this.#shown = shown;
+    this.#setting = setting;
+    this.#content = new ParagraphContent(setting.direction, scope.size);
+    this.#open = [{ format: setting.format }];
+  }
+
+  /** Writes the part `range` of a node. Uses no recursion, because hostile text nests deeply. */
+  write(root: SyntaxNode, range: SourceRange = root): ParagraphContent {
+    this.#written = range.from;
+    for (let child = root.firstChild; child !== null; child = child.nextSibling)
+      child.cursor().iterate(
+        ({ node }) => this.#enter(node),
+        ({ to }) => this.#leave(to),
+      );
+    this.#writeText(range.to);
+    return this.#content;
+  }
+
+  /** Returns false if the node needs no visit of its children, and no `leave`. */
+  #enter(node: SyntaxNode): boolean {
+    const name = nameOf(node);
+    if (isCriticMark(name)) return this.#criticMark(node);
+    if (!isPlacedAt(name, 'inline') && name !== 'BlockFormula') return false;
+    this.#writeText(node.from);
+    const span = this.#spanOf(name, node);
+    if (span === null) {
+      this.#written = node.to;
+      return false;
+    }
+    const outer = this.#open.at(-1) ?? plain;
+    this.#open.push({ ...outer, end: undefined, ...span, format: { ...outer.format, ...span.format } });
+    return true;
+  }
+
+  #leave(to: number): void {
+    this.#writeText(to);
+    this.#open.pop()?.end?.();
+  }
+
+  #writeText(to: number): void {
+    if (to <= this.#written) return;
+    const { format = {}, isReplaced, isFileName } = this.#open.at(-1) ?? plain;
+    const text = this.#shown.textOf({ from: this.#written, to });
+    this.#written = to;
+    if (!isReplaced) this.#content.addText(isFileName ? text.replace(directionControls, '') : text, format);
+  }
+
+  #criticMark({ name, from }: SyntaxNode): false {
+    const { comments, lose } = this.#scope;
+    if (comments === null && name === 'CriticComment') lose('comments');
+    const anchors = comments?.get(from) ?? [];
+    if (anchors.length > 0) this.#writeText(from);
+    for (const anchor of anchors) this.#content.addAnchor(anchor);
+    return false;
+  }
+
+  /** Writes all that stands before the text of a node. Null: nothing within the node belongs to this paragraph. */
+  #spanOf(name: NodeNameAt<'inline'> | 'BlockFormula', node: SyntaxNode): InlineSpan | null {
+    const { note, links, lose } = this.#scope;
+    switch (name) {
+      case 'Emphasis':
+        return { format: formats.em };
+      case 'StrongEmphasis':
+        return { format: formats.strong };
+      case 'Strikethrough':
+        return { format: formats.del };
+      case 'Highlight':
+        return { format: formats.mark };
+      case 'Subscript':
+        return { format: { subScript: true, superScript: false } };
+      case 'Superscript':
+        return { format: { superScript: true, subScript: false } };
+      case 'InlineCode':
+        return { format: { style: styleIds.code } };
+      case 'TaggedText':
+        return { format: formatsOfElements[elementOfTag(note.textOf(node.firstChild ?? node))] ?? {} };
+      case 'NoteTag':
+        return isTag(node) ? { format: { color: colours.accent } } : plain;
+      case 'BlockId':
+        return isGeneratedId(note.textOf(node)) ? replaced : { format: small };
+      case 'Comment':
+        lose('remarks');
+        return null;
+      case 'Summary':
+        return this.#ownLine({ format: formats.strong });
+      case 'DetailsStart':
+      case 'DetailsEnd':
+        return this.#ownLine(plain);
+      case 'InlineFormula':
+        return this.#formula(node);
+      case 'BlockFormula':
+        this.#content.endLine();
+        return { ...this.#formula(node), end: () => this.#content.endLine() };
+      case 'FootnoteReference':
+        return this.#footnoteReference(node);
+      case 'InlineFootnote':
+        return this.#inlineFootnote(node);
+      case 'NoteLink': {
+        const link = note.noteLinkOf(node);
+        return link === null ? plain : this.#link(links.toNote(link));
+      }
+      case 'Link':
+      case 'Reference':
+      case 'Image':
+      case 'ImageReference':
+      case 'Autolink':
+      case 'URL':
+        return this.#linkOrImage(node);
+      case 'Escape':
+      case 'Entity':
+      case 'LineBreak':
+      case 'HardBreak':
+      case 'HTMLTag':
+      case 'CriticComment':
+        return plain;
+    }
+  }
+
+  #ownLine(span: InlineSpan): InlineSpan {
+    this.#content.endLine();
+    return { ...span, end: () => this.#content.endLine() };
+  }
+
+  #formula(node: SyntaxNode): InlineSpan {
+    const tex = this.#scope.note.formulaOf(node);
+    const equation = equationOf(tex);
+    if (equation === null) {
+      this.#scope.lose('formulas');
+      return { format: { style: styleIds.code } };
+    }
+    this.#scope.size.addElements(tex.length);
+    this.#content.add(equation);
+    return replaced;
+  }
+
+  /** A repeated reference shows the number of the footnote, and links to it. */
+  #footnoteReference(node: SyntaxNode): InlineSpan {
+    const { note, footnotes, links } = this.#scope;
+    const definition = note.definitionOf(node);
+    if (definition === null) return plain;
+    const made = footnotes.madeAt(node.from);
+    if (made !== undefined) {
+      this.#content.add(new FootnoteReferenceRun(made));
+      return replaced;
+    }
+    const format = { style: styleIds.footnoteNumber };
+    const link = this.#link(links.toNote({ title: '', heading: note.textOf(node) }));
+    const number = footnotes.definedAt(definition.from);
+    if (number === undefined) return { ...link, format };
+    this.#content.addText(String(number), format);
+    return { ...link, ...replaced };
+  }
+
+  /** Within another footnote, the text stays in its place. So the recursion has one level. */
+  #inlineFootnote(node: SyntaxNode): InlineSpan | null {
+    const { footnotes } = this.#scope;
+    const number = footnotes.madeAt(node.from);
+    if (number === undefined) return { format: small };
+    const range = linkTextOf(node);
+    const direction = directionOf(this.#shown.textOf(range)) ?? this.#setting.direction;
+    const writer = new InlineWriter(this.#scope, this.#shown, { direction, format: {}, roomTwips: textWidthTwips });
+    const children = [...textRuns(' ', {}, direction), ...writer.write(node, range).children];
+    footnotes.fill(number, [new Paragraph({ style: styleIds.footnote, bidirectional: direction === 'rtl', children })]);
+    this.#content.add(new FootnoteReferenceRun(number));
+    return null;
+  }
+
+  #linkOrImage(node: SyntaxNode): InlineSpan {
+    const { note, links, lose } = this.#scope;
+    const address = note.destinationOf(node)?.address;
+    if (address === undefined) return plain;
+    const isImage = isAmong(node.name, imageNodes);
+    const image = isImage ? imageAt(address) : null;
+    if (image !== null) return this.#picture(node, image);
+    const file = attachmentAt(address);
+    if (file !== null) return this.#file(node, file);
+    const heading = placeInAddress(address);
+    if (heading !== null) return this.#link(links.toNote({ title: '', heading }));
+    const target = links.toAddress(address);
+    // Word would load a remote picture, and so reveal the reader.
+    if (isImage && target !== null) lose('web-pictures');
+    return this.#link(target);
+  }
+
+  /** The description follows the picture, as in the editor. */
+  #picture(node: SyntaxNode, name: string): InlineSpan {
+    const { note, pictures, lose } = this.#scope;
+    const description = this.#shown.textOf(node);
+    const { roomTwips } = this.#setting;
+    const picture = pictures.image(name, { description, width: note.widthOf(node), roomTwips });
+    if (typeof picture === 'string') {
+      lose(picture);
+      this.#content.addText('[🖼]', small);
+    } else this.#content.add(picture);
+    return description.trim() === '' ? plain : this.#ownLine({ format: small });
+  }
+
+  /** Anyone can edit the label of a file, so its type follows. */
+  #file(node: SyntaxNode, name: string): InlineSpan {
+    this.#scope.lose('files');
+    const type = shownTypeOf(savedFileName(name, this.#shown.textOf(node)));
+    return { isFileName: true, end: () => this.#content.addText(` ${type}`, small) };
+  }
+
+  /** Word allows no link in a link. */
+  #link(target: HyperlinkTarget | null): InlineSpan {
+    if (target === null) this.#scope.lose('links');
+    if (target === null || this.#content.isInLink) return plain;
+    this.#content.beginLink(target);
+    return { format: { style: styleIds.link }, end: () => this.#content.endLink() };
+  }
+}

@@ -1,0 +1,81 @@
+import { Bookmark } from 'docx';
+import { completeAddress, isOpenable } from '../../notes/markdown/addresses.ts';
+import { longestAddresses } from '../../notes/markdown/exported-parts.ts';
+import type { ParsedNote } from '../../notes/markdown/parsed-note.ts';
+import { findPlace, placesOf, type LinkPlace } from '../../notes/markdown/places.ts';
+import { titleKey, type NoteLink } from '../../notes/text/tags-and-links.ts';
+import type { WordSource } from '../types.ts';
+import type { HyperlinkTarget } from './runs.ts';
+
+/** The links of one note, and the places in it that links lead to. */
+export interface LinksOfNote {
+  /** Null: the note is not in the file. An empty title means this note. */
+  toNote(link: Pick<NoteLink, 'title' | 'heading'>): HyperlinkTarget | null;
+  /** Null: the address must not open, or there is no room for it. */
+  toAddress(written: string): HyperlinkTarget | null;
+  /** Returns the bookmark of the place that begins at a position, only once. */
+  takeBookmark(position: number): Bookmark | null;
+}
+
+/** Links to notes and headings lead to bookmarks. Their names contain only numbers, and no text of a note. */
+export class DocumentLinks {
+  readonly #notes: ReadonlyMap<string, { readonly index: number; readonly places: readonly LinkPlace[] }>;
+  readonly #notesByTitle: ReadonlyMap<string, string>;
+
+  constructor(
+    notes: readonly { readonly note: string; readonly parsed: ParsedNote }[],
+    targets: WordSource['targets'],
+  ) {
+    this.#notes = new Map(notes.map(({ note, parsed }, index) => [note, { index, places: placesOf(parsed) }]));
+    this.#notesByTitle = new Map(targets.map(({ title, note }) => [titleKey(title), note]));
+  }
+
+  /** Without `position`, the target is the title. */
+  targetOf(note: string, position?: number): { readonly bookmark: string } {
+    // Word hides the bookmarks that begin with an underscore.
+    return { bookmark: `_Note${this.#notes.get(note)?.index ?? 0}_${position ?? 'title'}` };
+  }
+
+  bookmarkOf(note: string, position?: number): Bookmark {
+    return new Bookmark({ id: this.targetOf(note, position).bookmark, children: [] });
+  }
+
+  within(note: string): LinksOfNote {
+    const unmarked = new Set(this.#notes.get(note)?.places.map(({ from }) => from));
+    let addressesLength = 0;
+    return {
+      toNote: ({ title, heading }) =>
+        this.#placeIn(titleKey(title) === '' ? note : this.#notesByTitle.get(titleKey(title)), heading),
+      toAddress(written) {
+        addressesLength += written.length;
+        return addressesLength > longestAddresses ? null : webTarget(written);
+      },
+      takeBookmark: (position) => (unmarked.delete(position) ? this.bookmarkOf(note, position) : null),
+    };
+  }
+
+  /** A link to a heading that is gone leads to its note. */
+  #placeIn(note: string | undefined, heading: string | null): HyperlinkTarget | null {
+    const places = note === undefined ? undefined : this.#notes.get(note)?.places;
+    if (note === undefined || places === undefined) return null;
+    return this.targetOf(note, heading === null ? undefined : findPlace(places, heading)?.from);
+  }
+}
+
+/** Word opens no longer address. */
+const longestAddress = 2_000;
+
+/**
+ * Returns null for an address that must not open. Word reads a link as the field `HYPERLINK "address"`, in which a quote or a
+ * backslash would begin a switch. So these are encoded, like all else that an address must not contain.
+ */
+export function webTarget(written: string): HyperlinkTarget | null {
+  const complete = completeAddress(written);
+  if (!isOpenable(complete)) return null;
+  try {
+    const address = new URL(complete).href.replace(/["\\<>^`{|} ]|%(?![\da-f]{2})/gi, (sign) => encodeURI(sign));
+    return address.length > longestAddress ? null : { address };
+  } catch {
+    return null; // no valid address
+  }
+}

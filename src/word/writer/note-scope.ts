@@ -1,0 +1,21 @@
+import type { ParsedNote } from '../../notes/markdown/parsed-note.ts';
+import type { WordLossKind } from '../types.ts';
+import type { CommentAnchors } from './comments.ts';
+import type { FootnotesOfNote } from './footnotes.ts';
+import type { LinksOfNote } from './links.ts';
+import type { DocumentLists } from './lists.ts';
+import type { DocumentPictures } from './pictures.ts';
+import type { DocumentSize } from './size.ts';
+
+/** One note, and the parts of the file that its writers add to. */
+export interface NoteScope {
+  readonly note: ParsedNote;
+  readonly links: LinksOfNote;
+  readonly comments: CommentAnchors;
+  readonly footnotes: FootnotesOfNote;
+  readonly lists: DocumentLists;
+  readonly pictures: DocumentPictures;
+  readonly size: DocumentSize;
+  /** Counts one thing that the file does not carry. */
+  readonly lose: (kind: WordLossKind) => void;
+}

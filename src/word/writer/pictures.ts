@@ -1,0 +1,78 @@
+import { ImageRun, type IMediaTransformation } from 'docx';
+import { blocksOf, exifIn, orientationOf, withoutBlocks } from '../../api/files/photo-blocks.ts';
+import { withoutLocation } from '../../api/files/photo-location.ts';
+import type { WordPicture, WordSource } from '../types.ts';
+import { xmlText } from './runs.ts';
+import type { DocumentSize } from './size.ts';
+
+const twipsPerPixel = 15;
+/** 220 mm, which leaves room for a title and a caption on the page. */
+const maxHeightPixels = 830;
+
+/** The turns for the Exif orientations from 2 on. Word flips a picture first, and then turns it clockwise. */
+const turns: readonly Pick<IMediaTransformation, 'flip' | 'rotation'>[] = [
+  { flip: { horizontal: true } },
+  { rotation: 180 },
+  { flip: { vertical: true } },
+  { flip: { vertical: true }, rotation: 90 },
+  { rotation: 90 },
+  { flip: { horizontal: true }, rotation: 90 },
+  { rotation: 270 },
+];
+
+export interface PicturePlace {
+  readonly description: string;
+  /** The width that the note asks for, in pixels. */
+  readonly width: number | null;
+  readonly roomTwips: number;
+}
+
+export class DocumentPictures {
+  readonly #source: WordSource;
+  readonly #size: DocumentSize;
+
+  constructor(source: WordSource, size: DocumentSize) {
+    this.#source = source;
+    this.#size = size;
+  }
+
+  /** Returns the picture of an attachment, or the reason why there is none. */
+  image(name: string, place: PicturePlace): ImageRun | 'missing-pictures' | 'unconverted-pictures' {
+    const picture = this.#source.pictures.get(name);
+    if (picture === undefined) return 'missing-pictures';
+    return picture === 'unconverted' ? 'unconverted-pictures' : this.#runOf(picture, place);
+  }
+
+  diagram(source: string, roomTwips: number): ImageRun | null {
+    const diagram = this.#source.diagrams.get(source);
+    if (diagram === undefined) return null;
+    return this.#runOf(diagram, { description: diagram.description, width: null, roomTwips });
+  }
+
+  #runOf(picture: WordPicture, place: PicturePlace): ImageRun {
+    this.#size.addPicture(picture.bytes.length);
+    return new ImageRun({
+      type: picture.type,
+      data: withoutExif(withoutLocation(picture.bytes)),
+      transformation: transformationOf(picture, place),
+      altText: { name: 'Picture', description: xmlText(place.description) },
+    });
+  }
+}
+
+function transformationOf({ bytes, width, height }: WordPicture, place: PicturePlace): IMediaTransformation {
+  const shownWidth = Math.min(place.width ?? width, place.roomTwips / twipsPerPixel);
+  const scale = Math.min(shownWidth / width, maxHeightPixels / height);
+  const orientation = orientationOf(bytes);
+  // Word wants the size before the turn.
+  const [storedWidth, storedHeight] = orientation >= 5 ? [height, width] : [width, height];
+  return { width: storedWidth * scale, height: storedHeight * scale, ...turns[orientation - 2] };
+}
+
+/** Some programs obey the orientation in a picture, and would turn it a second time. */
+function withoutExif(bytes: Uint8Array): Uint8Array {
+  return withoutBlocks(
+    bytes,
+    blocksOf(bytes).filter((block) => exifIn(block) !== null),
+  );
+}

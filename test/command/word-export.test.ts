@@ -1,0 +1,75 @@
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { markdownIn } from '../member/support/folders.ts';
+import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { addImage, png } from '../member/support/images.ts';
+import { writeNote } from '../member/support/notes.ts';
+import { paragraphsIn, partsOf, picturesIn } from '../word/support/word-parts.ts';
+import { Shell } from './support/shell.ts';
+
+describe('raftpad export', () => {
+  const laptops = new Laptops();
+  /** Needs several calls of `files.read`. */
+  const photo = png(4, 3, 500_000);
+  let shelf: MemberProcess;
+  let shell: Shell;
+  let folder: string;
+
+  beforeAll(async () => {
+    shelf = await laptops.start({ name: 'Shelf' });
+    await shelf.call('create', { clusterName: 'Camp' });
+    shell = Shell.of(shelf);
+    folder = await laptops.folder();
+    await addImage(shelf, photo);
+    await writeNote(shelf, 'Plan: day 1', `{==Tents==}{>>Two?<<} ${photo.markdown}`);
+    await writeNote(shelf, 'Budget', '```mermaid\npie\n```');
+    await writeNote(shelf, 'Private', 'Diary');
+  });
+  afterAll(() => laptops.close());
+
+  const toWord = (target: string, ...args: string[]) => shell.run('export', target, '--format', 'docx', ...args);
+  const partsAt = async (file: string) => partsOf(await readFile(path.join(folder, file)));
+
+  it('writes a note with its pictures and comments as a Word file, and replaces no file', async () => {
+    await writeFile(path.join(folder, 'Plan day 1.docx'), 'mine');
+    const stdout = `${path.join(folder, 'Plan day 1 (2).docx')}\n`;
+    expect(await toWord(folder, '--note', 'Plan: day 1', '--comments')).toEqual({ status: 0, stdout, stderr: '' });
+    const parts = await partsAt('Plan day 1 (2).docx');
+    expect(picturesIn(parts).map((bytes) => bytes.equals(photo.content))).toEqual([true]);
+    expect(paragraphsIn(parts['word/comments.xml'])).toEqual(['Two?']);
+    expect(await readFile(path.join(folder, 'Plan day 1.docx'), 'utf8')).toBe('mine');
+  });
+
+  it('writes chosen notes in their order, and says what the file does not carry', async () => {
+    const { stderr } = await toWord(path.join(folder, 'new', 'Two.docx'), '--note', 'budget', '--note', 'Plan: day 1');
+    const lines = paragraphsIn((await partsAt('new/Two.docx'))['word/document.xml']);
+    expect(lines.slice(0, 4)).toEqual(['Camp', 'Budget', 'Plan: day 1', 'Budget']);
+    expect(stderr).toMatch(/1 × diagrams: .*\(in Budget\)\n {2}1 × comments: .*--comments/);
+  });
+
+  it('writes all notes, also if the file of a picture is gone', async () => {
+    await rm(path.join(shelf.dataDirectory, 'attachments', photo.name));
+    expect(JSON.parse((await toWord(folder, '--json', '--comments')).stdout)).toEqual({
+      path: path.join(folder, 'Camp.docx'),
+      notes: 3,
+      losses: [
+        { kind: 'missing-pictures', count: 1, notes: ['Plan: day 1'] },
+        { kind: 'diagrams', count: 1, notes: ['Budget'] },
+      ],
+    });
+  });
+
+  it('writes several chosen notes as Markdown', async () => {
+    const written = await shell.output('export', folder, '--note', 'Budget', '--note', 'Private');
+    expect(Object.keys(await markdownIn(written.trim())).sort()).toEqual(['Budget.md', 'Private.md']);
+  });
+
+  it('refuses an unknown format, and a place where no file can be', async () => {
+    const usage = { status: 64, stderr: expect.stringContaining('docx for Word') };
+    expect(await shell.run('export', folder, '--format', 'word')).toMatchObject(usage);
+    await writeFile(path.join(folder, 'file'), '');
+    const unwritable = { status: 73, stderr: expect.stringContaining('Nothing was saved') };
+    expect(await toWord(path.join(folder, 'file'))).toMatchObject(unwritable);
+  });
+});
