@@ -19,6 +19,7 @@ import { compositionCursor } from './marks/composition-cursor.ts';
 import { onRefusedFormat } from './marks/refusal.ts';
 import { openLinks } from './preview/links.ts';
 import { livePreview } from './preview/live-preview.ts';
+import { mentionMarks } from './preview/mentions.ts';
 import { propertyHint } from './preview/property-hint.ts';
 import { noteLanguage } from './syntax/markdown-language.ts';
 import { mentionCompletion } from './commands/mention-completion.ts';
@@ -86,6 +87,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       history({ minDepth: undoSteps }),
       writeProtection.of([]),
       openNoteLinks(options.targets),
+      mentionMarks(options.targets),
       tableClicks,
       rememberPlace(options.note),
       steadyText,

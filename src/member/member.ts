@@ -303,7 +303,7 @@ export class Member {
   async setName(name: string): Promise<void> {
     requireName(name);
     const { record } = this.#parts;
-    if (name !== record.file.name) await this.lifecycle.cluster?.parts.formerNames.add(record.file.name);
+    if (name !== record.file.name) await this.lifecycle.cluster?.parts.formerNames.changed(record.file.name, name);
     await record.save({ name });
     this.lifecycle.cluster?.parts.directory.introduceSelf();
     this.#parts.network.announce();

@@ -29,6 +29,8 @@ export interface LevelRules {
   readonly knowsMechanicalEdits: boolean;
   /** Lines, revisions and the last change of a note keep the name of a visitor (text/edit-authors.ts). */
   readonly namesVisitors: boolean;
+  /** The roster keeps the earlier names of each member, so that all laptops read old mentions alike. */
+  readonly keepsFormerNames: boolean;
   /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
@@ -54,6 +56,7 @@ const level1: LevelRules = {
   keepsDates: false,
   knowsMechanicalEdits: false,
   namesVisitors: false,
+  keepsFormerNames: false,
   separatesDeletions: false,
   guardsBin: false,
   noteRevisionBytes: 256 * 1024,
@@ -73,6 +76,7 @@ const level2: LevelRules = {
   keepsDates: true,
   knowsMechanicalEdits: false,
   namesVisitors: false,
+  keepsFormerNames: false,
   separatesDeletions: true,
   guardsBin: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
@@ -94,6 +98,7 @@ const level4: LevelRules = {
   guardsBin: true,
   knowsMechanicalEdits: true,
   namesVisitors: true,
+  keepsFormerNames: true,
 };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

@@ -75,6 +75,8 @@ export const limits = {
   /** Remembered notes that left the bin, to give late edits the right reason for their rejection. */
   deletedNotes: 10_000,
   rosterEntries: 1_000,
+  /** The former names of one member. The oldest one leaves first. */
+  formerNames: 10,
   /** People share colours if the cluster has more members. */
   colors: 9,
   /** Open invites per member, so that no member can use up those of the others. */
@@ -188,7 +190,7 @@ export type Command =
    * Sets the display name, addresses and supported feature level of a member. Other members may do this only until the
    * member has introduced itself.
    */
-  | ({ readonly type: 'introduce-member' } & RosterEntry)
+  | ({ readonly type: 'introduce-member' } & Omit<RosterEntry, 'formerNames'>)
   /** Has an effect only if every member supports `level`. */
   | { readonly type: 'raise-feature-level'; readonly level: number }
   | { readonly type: 'name-cluster'; readonly name: string }
@@ -328,4 +330,6 @@ export interface RosterEntry {
   readonly addresses: readonly string[];
   /** The highest level that the member supports. */
   readonly featureLevel: number;
+  /** Oldest first. Absent if there are none, and before feature level 4. */
+  readonly formerNames?: readonly string[];
 }

@@ -2,6 +2,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import type { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
 import { isTag } from '../../../src/notes/markdown/parsed-note.ts';
 import { placeInAddress } from '../../../src/notes/markdown/places.ts';
 import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
@@ -19,6 +20,7 @@ export interface LinkTargets {
   textOf(title: string): Promise<string | null>;
   tags(): Promise<readonly string[]>;
   people(): readonly string[];
+  names(): GroupNames;
   openLink(link: Pick<NoteLink, 'title' | 'heading'>): void;
   openTag(tag: string): void;
 }

@@ -10,6 +10,7 @@ import { Transaction, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/view';
 import type { DecorationSet, ViewUpdate } from '@codemirror/view';
 import { isMac } from '../../ui/input/shortcuts.ts';
+import { hasNewNames } from '../preview/mentions.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import type { Dictionary } from './dictionary.ts';
 import { misspellingsIn, uncheckedParts, type WrittenWord } from './misspellings.ts';
@@ -18,6 +19,8 @@ export interface SpellingHost {
   isOn(): boolean;
   /** The words that the person has added to the dictionary. */
   ownWords(): readonly string[];
+  /** True for a word in the name of a member. */
+  isName(word: string): boolean;
   addWord(word: string): Promise<void>;
   /** Shows the context menu of a misspelled word. */
   showMenu(offer: SpellingOffer): void;
@@ -70,8 +73,8 @@ class SpellChecker {
       this.decorations = this.decorations.map(changes);
     }
     const hasLeftWord = wasTyping && this.#typingAt === null;
-    if (docChanged || viewportChanged || hasLeftWord || syntaxTree(startState) !== syntaxTree(state))
-      this.#checkLater();
+    const hasOtherText = docChanged || viewportChanged || syntaxTree(startState) !== syntaxTree(state);
+    if (hasOtherText || hasLeftWord || transactions.some(hasNewNames)) this.#checkLater();
   }
 
   destroy(): void {
@@ -138,13 +141,15 @@ class SpellChecker {
   }
 
   #skippedParts(): Range<Decoration>[] {
-    const parts = uncheckedParts(parsedNoteOf(this.#view.state), this.#view.viewport);
-    return parts.map(({ from, to }) => skippedBySystem.range(from, to));
+    const { state, viewport } = this.#view;
+    const note = parsedNoteOf(state);
+    const names = misspellingsIn(note, viewport, (word) => !this.#host.isName(word));
+    return [...uncheckedParts(note, viewport), ...names].map(({ from, to }) => skippedBySystem.range(from, to));
   }
 
   #misspellings(): WrittenWord[] {
     const ownWords = new Set(this.#host.ownWords().map(stemOf));
-    const knows = (word: string): boolean => (dictionary?.knows(word) ?? true) || ownWords.has(stemOf(word));
+    const knows = (word: string): boolean => (dictionary?.knows(word) ?? true) || ownWords.has(stemOf(word)) || this.#host.isName(word);
     const note = parsedNoteOf(this.#view.state);
     return this.#view.visibleRanges.flatMap((range) => misspellingsIn(note, range, knows));
   }

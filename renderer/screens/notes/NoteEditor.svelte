@@ -20,6 +20,7 @@
   import { foldControls } from '../../editor/outline/fold-controls.ts';
   import { folding } from '../../editor/outline/folding.ts';
   import { diagrams } from '../../editor/preview/diagrams.ts';
+  import { namesChanged } from '../../editor/preview/mentions.ts';
   import { twoVersions } from '../../editor/preview/two-versions.ts';
   import CommandButton from '../commands/CommandButton.svelte';
   import CommandItem from '../commands/CommandItem.svelte';
@@ -177,6 +178,13 @@
   $effect(() => {
     const ranges = pending.holds ? (session?.pendingRanges ?? []) : [];
     untrack(() => view?.dispatch(showPending(ranges)));
+  });
+
+  let markedNames = app.member.names;
+  $effect(() => {
+    const { names } = app.member;
+    if (names !== markedNames) untrack(() => view?.dispatch({ effects: namesChanged.of(null) }));
+    markedNames = names;
   });
 
   function measureHeading(): void {

@@ -11,6 +11,7 @@ export function noteSpelling(app: AppState): Extension {
   return spelling({
     isOn: () => app.settings.current?.checkSpelling === true,
     ownWords,
+    isName: (word) => app.member.names.hasWord(word),
     addWord: (word) => app.settings.change({ ownWords: [...ownWords(), word].slice(-maxOwnWords) }),
     showMenu: (offer) => void showMenu(app, offer),
   });

@@ -1,5 +1,6 @@
 import type { ClusterStatus, MemberStatus, NearbyStatus, NewcomerLine } from '../../../src/api/contract.ts';
 import type { MemberProcessState, Shell } from '../../../src/api/shell/shell.ts';
+import { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
 import { DeliveryWatch, noDelivery, type Delivery } from './delivery.ts';
 import { distinctInitials } from '../../ui/people/initials.ts';
 import { inOrder, type Person } from '../../ui/people/person.ts';
@@ -14,8 +15,9 @@ export class MemberState {
   #status = $state.raw<MemberStatus | null>(null);
   #nearby = $state.raw<NearbyStatus | null>(null);
   #initials = $state.raw<ReadonlyMap<string, string>>(distinctInitials([]));
-  /** The people for whom the initials were chosen. */
-  #initialsKey = '';
+  #names = $state.raw(new GroupNames([]));
+  /** The people for whom the initials and the names were made. */
+  #peopleKey = '';
   #delivery = $state.raw(noDelivery);
   readonly #deliveryWatch = new DeliveryWatch((delivery) => (this.#delivery = delivery));
 
@@ -86,6 +88,11 @@ export class MemberState {
     }));
   }
 
+  /** Decides whom a mention means. Stays the same object until the people or their names change. */
+  get names(): GroupNames {
+    return this.#names;
+  }
+
   /** The names for `@`. The own one comes last. */
   get mentionable(): readonly string[] {
     const others = this.laptops.filter(({ member, name }) => member !== this.self && name !== '');
@@ -135,9 +142,12 @@ export class MemberState {
     const members = inOrder(cluster?.members ?? []);
     this.#status = { ...status, cluster: cluster && { ...cluster, members } };
     const laptops = laptopsOf(this.#status.cluster);
-    const key = JSON.stringify(laptops.map(({ member, name, color }) => [member, name, color]));
-    if (key !== this.#initialsKey) this.#initials = distinctInitials(laptops);
-    this.#initialsKey = key;
+    const key = JSON.stringify(laptops.map(({ member, name, formerNames, color }) => [member, name, formerNames, color]));
+    if (key !== this.#peopleKey) {
+      this.#initials = distinctInitials(laptops);
+      this.#names = new GroupNames(laptops);
+    }
+    this.#peopleKey = key;
     this.#connection.hasLostMajority = (this.cluster?.lostMajority ?? null) !== null;
     this.#deliveryWatch.update(takesPartIn(status), status.waitingEdits);
   }

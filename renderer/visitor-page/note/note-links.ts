@@ -16,6 +16,7 @@ export function linkTargets(visit: VisitState, source: string): LinkTargets {
     textOf: () => Promise.resolve(null),
     tags: () => Promise.resolve([]),
     people: () => visit.member.mentionable,
+    names: () => visit.member.names,
     openLink({ title, heading }) {
       const key = titleKey(title);
       const note = key === '' ? source : visit.notes.notes?.find((line) => titleKey(line.title) === key)?.note;

@@ -113,6 +113,9 @@ export function commentHost(visit: VisitState, view: EditorView): CommentHost {
     get mentionable() {
       return member.mentionable;
     },
+    get names() {
+      return member.names;
+    },
     next: { label: t.nextComment, title: t.nextComment },
     openLink: openWebLink,
     announce: (removal) => toast.show(t.removed[removal], { label: t.bar.undo, run: () => undoOnce(view) }),

@@ -137,12 +137,14 @@ export interface SnapshotTransferLine {
 }
 
 /** `color` may change when the laptop moves to `members`. */
-export type NewcomerLine = Pick<MemberLine, 'member' | 'fingerprint' | 'name' | 'color' | 'connected'>;
+export type NewcomerLine = Pick<MemberLine, 'member' | 'fingerprint' | 'name' | 'formerNames' | 'color' | 'connected'>;
 
 export interface MemberLine {
   readonly member: string;
   readonly fingerprint: string;
   readonly name: string;
+  /** Earlier names, which still count in mentions. Absent if none is known. Before feature level 4, a laptop knows only its own. */
+  readonly formerNames?: readonly string[];
   /**
    * From 0 to 8, the same in every window. Does not change while the laptop is a member. Null: a new member whose admission
    * is not committed yet.

@@ -16,7 +16,6 @@ import { Documents } from './editing/documents.ts';
 import { MendWatch } from './editing/mend-watch.ts';
 import { NoteListChanges } from './editing/note-list-changes.ts';
 import { Agenda } from './catalog/agenda.ts';
-import type { FormerNames } from './catalog/former-names.ts';
 import { GuestDeletions } from './catalog/guest-deletions.ts';
 import { MentionWatch } from './catalog/mention-watch.ts';
 import { NoteDoubts } from './catalog/note-doubts.ts';
@@ -30,6 +29,7 @@ import { Images } from './images/images.ts';
 import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
 import { Absences } from './membership/recovery/absences.ts';
 import { ConnectedPeers } from './membership/peers/connected-peers.ts';
+import type { FormerNames } from './membership/peers/former-names.ts';
 import { MemberDirectory, type ClusterIdentity } from './membership/peers/member-directory.ts';
 import { mostMembers } from './membership/joining/member-limit.ts';
 import { MemberStreams } from './membership/peers/member-streams.ts';
@@ -161,7 +161,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     draftLinks,
     noteList: noteListChanges,
   });
-  const agenda = new Agenda({ clock, notes, documents, directory, formerNames });
+  const agenda = new Agenda({ clock, notes, documents, directory });
   const mends = new MendWatch({ clock, self, documents, memberEvents });
   const noteIndex = new NoteIndex({ clock, notes, documents });
   const noteList = new NoteList({ ...shared, documents });

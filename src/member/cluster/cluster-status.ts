@@ -88,10 +88,12 @@ function memberLine(
   const isSelf = member === raft.self;
   const vote = isVoter(raft.configuration, member);
   const isConnected = isSelf || connected.has(member);
+  const formerNames = directory.formerNamesOf(member);
   return {
     member,
     fingerprint: fingerprint(member),
     name: directory.nameOf(member),
+    ...(formerNames.length > 0 && { formerNames }),
     color: notes.colorOf(member),
     self: isSelf,
     vote,

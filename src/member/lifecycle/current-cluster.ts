@@ -7,7 +7,7 @@ import type { FoundTextStore } from '../../storage/found-text-store.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { AttachmentStore } from '../cluster/images/attachment-store.ts';
-import { FormerNames, type SavedNames } from '../cluster/catalog/former-names.ts';
+import { FormerNames, type SavedNames } from '../cluster/membership/peers/former-names.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { DigestPolicy } from '../cluster/divergence/divergence.ts';
 import { messageOf } from '../errors.ts';

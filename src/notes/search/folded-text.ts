@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { wholePairsLength } from '../text/unicode.ts';
-import { fold, unfoldRange, type TextRange } from './fold.ts';
+import { fold, unfoldRange, type TextRange } from '../text/fold.ts';
 
 /** Takes less than a millisecond to fold. */
 const partLength = 16_384;

@@ -4,7 +4,7 @@ import { criticMarksOf } from '../markdown/note-comments.ts';
 import { ParsedNote } from '../markdown/parsed-note.ts';
 import { ShownText } from '../markdown/shown-text.ts';
 import { readComment, signaturePattern, type CriticMark } from '../text/critic-marks.ts';
-import type { TextRange } from './fold.ts';
+import type { TextRange } from '../text/fold.ts';
 import { FoldedText } from './folded-text.ts';
 import { excerptAround, wordPlace } from './words.ts';
 

@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { wholePairsLength } from '../text/unicode.ts';
-import { fold, unfoldRange, type TextRange } from './fold.ts';
+import { fold, unfoldRange, type TextRange } from '../text/fold.ts';
 
 /**
  * Returns the folded words of a query. Text without spaces, for example Chinese, is one word, and so is a phrase in quotation

@@ -1,6 +1,7 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
-import { isName } from '../text/names.ts';
+import { rulesOf } from '../feature-levels.ts';
+import { isName, namesAfterChange } from '../text/names.ts';
 import { isId } from './valid-values.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason, RosterEntry } from '../types.ts';
@@ -53,18 +54,26 @@ export class Roster {
       this.#hash = null; // also if the new entry is rejected below
     }
     // Only the member itself can state its feature level. Otherwise, the cluster could use an unsupported one.
-    return this.restore(by === member ? entry : { ...entry, featureLevel: 1 });
+    const featureLevel = by === member ? entry.featureLevel : 1;
+    return this.restore({ ...entry, featureLevel, formerNames: this.#formerNamesWith(entry) });
+  }
+
+  #formerNamesWith({ member, name }: RosterEntry): readonly string[] {
+    const known = this.#entries.get(member);
+    if (known === undefined || !rulesOf(this.#featureLevel).keepsFormerNames) return [];
+    return namesAfterChange(known.formerNames ?? [], known.name, name);
   }
 
   /** Sets the entry of a current or former member. */
-  restore({ member, name, addresses, featureLevel }: RosterEntry): NoEffectReason | null {
+  restore({ member, name, addresses, featureLevel, formerNames = [] }: RosterEntry): NoEffectReason | null {
     if (!isId(member)) return 'bad-id';
-    if (!isName(name)) return 'bad-name';
+    if (!isName(name) || !formerNames.every(isName)) return 'bad-name';
     if (!Array.isArray(addresses) || addresses.length > limits.addresses || !addresses.every(isAddress))
       return 'bad-address';
     if (!isLevel(featureLevel)) return 'bad-level';
     if (!this.#entries.has(member) && this.#entries.size >= limits.rosterEntries) return 'too-many';
-    this.#entries.set(member, { member, name, addresses: [...addresses], featureLevel });
+    const entry = { member, name, addresses: [...addresses], featureLevel };
+    this.#entries.set(member, formerNames.length === 0 ? entry : { ...entry, formerNames });
     this.#hash = null;
     return null;
   }
@@ -92,9 +101,10 @@ export class Roster {
   hash(): Hash128 {
     if (this.#hash !== null) return this.#hash;
     const hasher = new Hasher().text(this.#clusterName).number(this.#featureLevel);
-    for (const { member, name, addresses, featureLevel } of this.#entries.values()) {
+    for (const { member, name, addresses, featureLevel, formerNames = [] } of this.#entries.values()) {
       hasher.text(member).text(name).number(featureLevel).number(addresses.length);
       for (const address of addresses) hasher.text(address);
+      for (const former of formerNames) hasher.text(former);
     }
     this.#hash = hasher.finish();
     return this.#hash;

@@ -117,11 +117,13 @@ export class StateCapture {
       block.bytes(value);
       yield block.view();
     }
-    for (const { member, name, featureLevel, addresses } of state.roster) {
+    for (const { member, name, featureLevel, addresses, formerNames = [] } of state.roster) {
       block.clear();
       block.text(member);
       block.text(name);
       block.number(featureLevel);
+      if (rulesOf(state.featureLevel).keepsFormerNames) block.number(formerNames.length);
+      for (const former of formerNames) block.text(former);
       for (const address of addresses) block.text(address);
       yield block.view();
     }

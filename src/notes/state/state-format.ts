@@ -21,7 +21,7 @@
  *     then for each note in the bin: index, member, time and size of its deletion; then its blocks, as above
  *     deleted* = id*, up to `deletedPerBlock` in a block
  *     for each register: name, value to the end of the block
- *     for each member:   id, name, feature level, address*
+ *     for each member:   id, name, feature level, in format 4: former names, former name*; then address*
  *     for each invite:   id, public key, inviter, duration, state, member
  *     colours  = (member, colour)*
  *     for each staged merge: member, note, hash of the delta, parts, log index*; then a block for each log index

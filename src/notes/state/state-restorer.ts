@@ -169,10 +169,12 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
     if (roster.entry(member) !== undefined) throw damaged('a member exists twice');
     const name = reader.text();
     const level = reader.number();
+    const formerCount = rulesOf(featureLevel).keepsFormerNames ? reader.number(limits.formerNames) : 0;
+    const formerNames = Array.from({ length: formerCount }, () => reader.text());
     const addresses: string[] = [];
     while (!reader.atEnd && addresses.length <= limits.addresses) addresses.push(reader.text());
     reader.end();
-    accept(roster.restore({ member, name, addresses, featureLevel: level }));
+    accept(roster.restore({ member, name, addresses, featureLevel: level, formerNames }));
   }
   const invites = new InviteTable();
   for (let i = 0; i < inviteCount; i += 1) {

@@ -29,6 +29,12 @@ export function fitName(name: string, fallback: string): string {
   return isName(fit) ? fit : fallback;
 }
 
+/** Returns the former names of a member, oldest first, after it has changed its name from `before` to `after`. */
+export function namesAfterChange(formerNames: readonly string[], before: string, after: string): string[] {
+  const names = [...formerNames.filter((name) => name !== before), before];
+  return names.filter((name) => name !== after).slice(-limits.formerNames);
+}
+
 /** Appends a suffix to a title, and shortens the title if both are too long. */
 export function withSuffix(title: string, suffix: string): string {
   const room = limits.titleLength - suffix.length;

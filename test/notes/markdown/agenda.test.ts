@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { dueDateOf } from '../../../src/notes/markdown/agenda/due-date.ts';
-import { GroupNames, mentionSignsIn, suggestMentions } from '../../../src/notes/markdown/agenda/mentions.ts';
+import { GroupNames, suggestMentions } from '../../../src/notes/markdown/agenda/mentions.ts';
 import { agendaInSteps, type NoteAgenda } from '../../../src/notes/markdown/agenda/note-agenda.ts';
 
 const names = ['Ana', 'Ana Lee', 'Bo Berg', '陈明', "Dee's Mac"];
-const group = new GroupNames(names);
+const group = new GroupNames(names.map((name) => ({ name })));
 
 function agendaOf(text: string, name = 'Ana'): NoteAgenda {
   const steps = agendaInSteps(text, { name, group });
@@ -22,7 +22,37 @@ it.each<[string, string[]]>([
   ['---\nowner: "@Ana"\n---\n', []],
 ])('%j mentions %j', (text, people) => {
   expect(new Set(names.filter((name) => agendaOf(text, name).mentions.length > 0))).toEqual(new Set(people));
-  if (people.length > 0) expect(mentionSignsIn(text).map((at) => group.mentionedAt(text, at))).toEqual(people);
+  if (people.length > 0) expect(group.mentionsIn(text).map(({ name }) => name)).toEqual(people);
+});
+
+/** `Annie < Ana Berg` is Annie, whose name was Ana Berg. */
+function groupOf(people: string): GroupNames {
+  const lists = people.split(', ').map((person) => person.split(' < '));
+  return new GroupNames(lists.map(([name = '', ...formerNames]) => ({ name, formerNames })));
+}
+
+it.each<[string, string, string[]]>([
+  ['José Núñez', '@jose nunez! @JOSÉ, @Jose\u0301.', ['@jose nunez: José Núñez', '@JOSÉ: José Núñez', '@Jose\u0301: José Núñez']],
+  ['Zoe, Łukasz, Işık', '@Zoë @lukasz @ISIK', ['@Zoë: Zoe', '@lukasz: Łukasz', '@ISIK: Işık']],
+  ['Strauß, Νίκος', '@STRAUSS. @ΝΙΚΟΣ ＠ｓｔｒａｕß', ['@STRAUSS: Strauß', '@ΝΙΚΟΣ: Νίκος', '＠ｓｔｒａｕß: Strauß']],
+  ['Rene, René', '@rené @rene', ['@rené: René', '@rene: Rene']],
+  ['Hà Lê, Hạ Vũ', '@Hạ @Hà', ['@Hạ: Hạ Vũ', '@Hà: Hà Lê']],
+  ['이수', '@이순 @이수는', ['@이수: 이수']],
+  ['Annie < Ana Berg < Nita', '@ana berg @Ana @Nita', ['@ana berg: Annie', '@Ana: Annie', '@Nita: Annie']],
+  ['Annie < Ana, Ana', '@Ana', ['@Ana: Ana']],
+  ['Annie < Ana, Ana Ruiz', '@Ana', ['@Ana: Annie']],
+  ['Annie < Ana Berg, Ana Ruiz', '@Ana @Ana Berg', ['@Ana: Ana Ruiz', '@Ana Berg: Annie']],
+  ['Annie < Ana Berg, Ana Ruiz, Ana Lee', '@Ana', []],
+  ['Bo, Bo @Bo', '@Bo @Bo', ['@Bo @Bo: Bo @Bo']],
+])('among %s, %j has the mentions %j', (people, text, expected) => {
+  const mentions = groupOf(people).mentionsIn(text);
+  expect(mentions.map(({ from, to, name }) => `${text.slice(from, to)}: ${name}`)).toEqual(expected);
+});
+
+it('a signature and the words of a name outlast a change of the name', () => {
+  const renamed = groupOf("Annie < Ana Núñez-O'Hara < Bo, Bo, Dee’s Mac");
+  expect(["Ana Núñez-O'Hara", 'Bo', 'Eve'].map((name) => renamed.presentName(name))).toEqual(['Annie', 'Bo', 'Eve']);
+  expect(['Annie’s', 'Nunez', 'O’Hara', 'Dee', 'Anni'].filter((word) => !renamed.hasWord(word))).toEqual(['Anni']);
 });
 
 it.each<[string, string | null]>([
@@ -34,6 +64,12 @@ it.each<[string, string | null]>([
   ['Pay ➕ 2026-03-01 ✅ 2026-03-02', null],
   ['Read https://example.org/2026-03-14/news and 2026-03-14.pdf', null],
   ['Pay 2026-02-30', null],
+  ['Read [[Minutes 2026-01-05]], [[2026-01-06]] and [[Plan#2026-01-07|the plan]]', null],
+  ['Read [[Minutes 2026-01-05]] by 2026-03-14', '2026-03-14'],
+  ['Read [Offer 2026-01-05 final](attachments/a.pdf), `git log 2026-01-06` and #2026-01-07', null],
+  ['[Register by 2026-03-14](https://example.org)', '2026-03-14'],
+  ['Pay 📅 [[2026-03-14]]', '2026-03-14'],
+  ['Pay [due:: [[2026-03-14]]]', '2026-03-14'],
 ])('the task %j is due %s', (task, due) => {
   expect(dueDateOf(task)).toBe(due);
 });
@@ -71,6 +107,7 @@ it('a line has one mention of the reader, however many signs it has', () => {
 it.each<[string, string[] | undefined]>([
   ['Ask @', ['Ana Lee', 'Bo', '陈明']],
   ['Ask @le', ['Ana Lee']],
+  ['Ask @LÉ', ['Ana Lee']],
   ['请＠陈', ['陈明']],
   ['Ask @Bo', undefined],
   ['Meet @ ', undefined],

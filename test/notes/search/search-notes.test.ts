@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { fold } from '../../../src/notes/search/fold.ts';
+import { fold } from '../../../src/notes/text/fold.ts';
 import { queryWithOperators } from '../../../src/notes/search/query.ts';
 import { SearchCache } from '../../../src/notes/search/search-cache.ts';
 import { sieveParts, WordSieve } from '../../../src/notes/search/word-sieve.ts';

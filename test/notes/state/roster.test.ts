@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { limits, type RosterEntry } from '../../../src/notes/types.ts';
-import { Machine, noEffect } from '../support/commands.ts';
+import { Machine, machineWithNote, noEffect } from '../support/commands.ts';
 
 /** A state machine of a cluster with these members. */
 function cluster(...members: string[]): Machine {
@@ -23,6 +23,20 @@ describe('the roster', () => {
     expect(introduce(machine, ann).events).toEqual([{ type: 'roster-changed' }]);
     introduce(machine, entryOf('m1', { name: 'Anna' }));
     expect(machine.roster()).toEqual([entryOf('m1', { name: 'Anna' })]);
+  });
+
+  it('keeps the last former names from level 4 on, also in a snapshot', () => {
+    const afterNames = (level: number, names: readonly string[]): Machine => {
+      const machine = machineWithNote('Plan', level);
+      for (const name of names) introduce(machine, entryOf('ann', { name, featureLevel: level }));
+      return machine;
+    };
+    expect(afterNames(3, ['Anna']).member('ann')?.formerNames).toBeUndefined();
+    const machine = afterNames(4, ['Anna', 'Anna', 'Nita', 'Ann']);
+    expect(restoreState(machine.capture().chunks()).member('ann')?.formerNames).toEqual(['Anna', 'Nita']);
+    expect(machine.digest()).not.toEqual(afterNames(4, ['Ann', 'Ann', 'Nita', 'Ann']).digest());
+    const many = Array.from({ length: limits.formerNames + 1 }, (_, n) => `Ann ${n}`);
+    expect(afterNames(4, many).member('ann')?.formerNames).toEqual(many.slice(0, -1));
   });
 
   it('has the name of the cluster', () => {

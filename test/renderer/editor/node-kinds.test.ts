@@ -19,6 +19,7 @@ stopTheClock();
 const load = (file: string) => import(['../../../renderer/editor/', file, '.ts'].join(''));
 const { linkCompletion, tagCompletion } = await load('commands/note-completion');
 const { mentionCompletion } = await load('commands/mention-completion');
+const { mentionsWithin } = await load('preview/mentions');
 const { formatCompletion } = await load('insert-menu');
 
 const targets = { titles: () => ['Plan'], tags: () => Promise.resolve(['trip']), people: () => ['Ana'] };
@@ -73,8 +74,11 @@ async function whatWorks(example: string): Promise<string> {
     const found = await menu(new CompletionContext(stateAfter(typed), end(typed), false));
     if (found !== null && found.options.length > 0) works.push(typed);
   }
-  const { tasks, mentions } = finished(agendaInSteps(text('@Ana'), { name: 'Ana', group: new GroupNames(['Ana']) }));
+  const group = new GroupNames([{ name: 'Ana' }]);
+  const { tasks, mentions } = finished(agendaInSteps(text('@Ana'), { name: 'Ana', group }));
   if (mentions.length + tasks.flatMap(({ people }) => people).length > 0) works.push('mention');
+  const marked = mentionsWithin(stateAfter('@Ana'), { from: 0, to: text('@Ana').length }, group);
+  expect(marked).toHaveLength(works.includes('mention') ? 1 : 0);
   if (tagsAndLinksOf(text('#trip')).tags.includes('trip')) works.push('tag');
   const note = ParsedNote.of(text('teh'));
   if (misspellingsIn(note, { from: 0, to: note.tree.length }, (word) => word !== 'teh').length > 0)

@@ -5,7 +5,8 @@
 
   let { name }: { name: string } = $props();
   const host = useCommentHost();
-  const person = $derived(host.people.find((each) => each.name === name));
+  const present = $derived(host.names.presentName(name));
+  const person = $derived(host.people.find((each) => each.name === present));
 </script>
 
-<Face {name} color={person?.color ?? 8} initials={person?.initials} size={20} />
+<Face name={present} color={person?.color ?? 8} initials={person?.initials} size={20} />

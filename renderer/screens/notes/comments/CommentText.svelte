@@ -1,4 +1,4 @@
-<!-- The plain text of a comment. Its addresses open in the browser. -->
+<!-- The plain text of a comment. Its addresses open in the browser, and its mentions stand out. -->
 <script lang="ts">
   import { partsOfComment } from '../../../../src/notes/markdown/note-comments.ts';
   import { completeAddress } from '../../../../src/notes/markdown/addresses.ts';
@@ -11,6 +11,17 @@
     event.preventDefault();
     host.openLink(address);
   }
+
+  /** `name`: the mentioned person, or null for the words between two mentions. */
+  function splitAtMentions(plain: string): { words: string; name: string | null }[] {
+    const pieces = [];
+    let done = 0;
+    for (const { from, to, name } of host.names.mentionsIn(plain)) {
+      pieces.push({ words: plain.slice(done, from), name: null }, { words: plain.slice(from, to), name });
+      done = to;
+    }
+    return [...pieces, { words: plain.slice(done), name: null }];
+  }
 </script>
 
 <p dir="auto" class:shortened={isShortened}>
@@ -18,7 +29,11 @@
     {#if part.isAddress}
       {@const address = completeAddress(part.text)}
       <a href={address} draggable="false" onclick={(event) => open(event, address)}>{part.text}</a>
-    {:else}{part.text}{/if}
+    {:else}
+      {#each splitAtMentions(part.text) as { words, name }, at (at)}
+        {#if name === null}{words}{:else}<span class="mention" title={name}>{words}</span>{/if}
+      {/each}
+    {/if}
   {/each}
 </p>
 

@@ -117,15 +117,16 @@
           <span class="hint">{t.unsigned}</span>
         {:else}
           {@const atMs = Date.parse(signature.time)}
-          <CommentAuthor name={signature.name} />
-          <b class="one-line" dir="auto">{signature.name}</b>
+          {@const name = host.names.presentName(signature.name)}
+          <CommentAuthor {name} />
+          <b class="one-line" dir="auto">{name}</b>
           {#if atMs > 0}
             <time class="hint one-line" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
           {/if}
         {/if}
         {#if !isReadOnly && card.status === 'open' && card.edit === null}
           <span class="buttons">
-            {#if signature?.name === host.ownName}
+            {#if signature !== null && host.names.presentName(signature.name) === host.ownName}
               <span class="own">
                 {@render button('pen', t.edit, 'edit-comment', () => beginEdit(comment))}
                 {@render button('trash', t.delete, 'delete-comment', () =>

@@ -19,6 +19,9 @@ export function commentHost(app: AppState): CommentHost {
     get mentionable() {
       return member.mentionable;
     },
+    get names() {
+      return member.names;
+    },
     get next() {
       const { label, shortcut } = command(app, 'next-comment');
       return { label, title: `${label} (${shortcut})` };

@@ -1,4 +1,5 @@
 import { createContext } from 'svelte';
+import type { GroupNames } from '../../../../src/notes/markdown/agenda/mentions.ts';
 import type { Person } from '../../../ui/people/person.ts';
 
 /** Everything that the comments need from the app, or from the page of a visitor. */
@@ -8,6 +9,7 @@ export interface CommentHost {
   readonly people: readonly Pick<Person, 'name' | 'color' | 'initials'>[];
   /** The names that complete an `@`. */
   readonly mentionable: readonly string[];
+  readonly names: GroupNames;
   /** The button that leads to the next thread. */
   readonly next: { readonly label: string; readonly title: string };
   openLink(address: string): void;

@@ -17,6 +17,7 @@ export function linkTargets(app: AppState, note: string): LinkTargets {
         () => [],
       ),
     people: () => app.member.mentionable,
+    names: () => app.member.names,
     openLink: (link) => void app.toasting(() => openLink(app, note, link)),
     openTag(tag) {
       app.tags.show(tag);

@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import type { AgendaResults, MentionLine, TaskLine } from '../../../api/notes/agenda.ts';
-import { GroupNames, nameKey } from '../../../notes/markdown/agenda/mentions.ts';
+import { GroupNames } from '../../../notes/markdown/agenda/mentions.ts';
 import {
   agendaInSteps,
   emptyAgenda,
@@ -16,7 +16,6 @@ import { ApiError } from '../../errors.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
-import type { FormerNames } from './former-names.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { TimedNotes } from './timed-notes.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
@@ -24,8 +23,7 @@ import type { TimeLimit } from '../../shared/time-limits.ts';
 export interface AgendaOptions extends TextSources {
   readonly clock: LaptopClock;
   readonly documents: TextSources['documents'] & Pick<Documents, 'use' | 'edit'>;
-  readonly directory: Pick<MemberDirectory, 'members'>;
-  readonly formerNames: Pick<FormerNames, 'names'>;
+  readonly directory: Pick<MemberDirectory, 'members' | 'formerNamesOf'>;
 }
 
 interface ListBounds {
@@ -38,8 +36,6 @@ interface ListBounds {
 interface OwnPerson extends AgendaReader {
   /** Changes with each present or former name. */
   readonly namesKey: string;
-  /** The keys of all names with which this person has signed comments. */
-  readonly signatures: ReadonlySet<string>;
 }
 
 interface FoundTask {
@@ -133,17 +129,9 @@ export class Agenda {
   }
 
   #reader(): OwnPerson {
-    const { directory, formerNames } = this.#options;
-    const present = directory.members().map(({ name }) => name);
-    const [name = ''] = present;
-    const taken = new Set(present.map(nameKey));
-    const former = formerNames.names.filter((each) => !taken.has(nameKey(each)));
-    return {
-      name,
-      group: new GroupNames(present, new Map(former.map((each) => [each, name]))),
-      namesKey: JSON.stringify([present, former]),
-      signatures: new Set([name, ...former].map(nameKey)),
-    };
+    const { directory } = this.#options;
+    const people = directory.members().map(({ member, name }) => ({ name, formerNames: directory.formerNamesOf(member) }));
+    return { name: people[0]?.name ?? '', group: new GroupNames(people), namesKey: JSON.stringify(people) };
   }
 
   async #visit(
@@ -200,7 +188,7 @@ function taskLine({ source, task: { id, at, text, due, people } }: FoundTask, ow
 }
 
 function mentionLines(source: SearchableNote, { mentions, threads }: NoteAgenda, reader: OwnPerson): MentionLine[] {
-  const isOwn = ({ by }: AgendaComment): boolean => by !== null && reader.signatures.has(nameKey(by));
+  const isOwn = ({ by }: AgendaComment): boolean => by !== null && reader.group.presentName(by) === reader.name;
   const lines: MentionLine[] = [];
   for (const { at, text } of mentions)
     lines.push({ ...placeIn(source, at, at + 1), type: 'text', text, by: null, atMs: null });

@@ -1,8 +1,15 @@
 /** The date of a task, written plainly or as in the Tasks plugin of Obsidian. */
 
-/** The mark in front of a date is an emoji, or a field such as `[due:: 2026-03-14]`. A date in an address is none. */
+/** The mark in front of a date is an emoji, or a field such as `[due:: 2026-03-14]`. A date in an address or a tag is none. */
 const markedDate =
-  /(?:([📅📆🗓⏳⌛🛫➕✅❌])\ufe0f?\s*|(\w{1,20})::\s*|(?<![\w/=.-]))(\d{4}-\d\d-\d\d)(?![\d/]|[-.]\w)/gu;
+  /(?:([📅📆🗓⏳⌛🛫➕✅❌])\ufe0f?\s*|(\w{1,20})::\s*|(?<![\w/=.#-]))(\d{4}-\d\d-\d\d)(?![\d/]|[-.]\w)/gu;
+
+/**
+ * A link to a note or to an attached file, or code. A date in these is part of a name. The group is a link that is only a date behind a
+ * mark, as in `📅 [[2026-03-14]]`.
+ */
+const namedThing =
+  /(?<=(?:[📅📆🗓⏳⌛🛫]\ufe0f?|::) ?)\[\[(\d{4}-\d\d-\d\d)\]\]|\[\[[^[\]]*\]\]|\[[^[\]]*\]\((?!https?:)[^()]*\)|`[^`]*`/gu;
 
 /** The first kind that a task has decides: due, without a mark, scheduled, start. Dates of creation and completion never do. */
 const marksByRank: readonly (readonly string[])[] = [
@@ -14,7 +21,8 @@ const marksByRank: readonly (readonly string[])[] = [
 
 /** Returns `2026-03-14` for `Pay ➕ 2026-03-01 📅 2026-03-14`. Null: the task has no date. */
 export function dueDateOf(task: string): string | null {
-  const dates = Array.from(task.matchAll(markedDate), ([, emoji, field, date = '']) => ({
+  const words = task.replace(namedThing, (_thing, date?: string) => date ?? '…');
+  const dates = Array.from(words.matchAll(markedDate), ([, emoji, field, date = '']) => ({
     mark: emoji ?? field ?? '',
     date,
   })).filter(({ date }) => isInCalendar(date));

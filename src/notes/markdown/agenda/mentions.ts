@@ -1,4 +1,5 @@
 /** A mention is plain text: `@` and the name of a person. Only the names of the group tell where it ends. */
+import { fold, unfoldRange } from '../../text/fold.ts';
 
 const longestName = 80;
 const mostSuggestions = 8;
@@ -12,16 +13,14 @@ const atSigns = '@＠';
 const sign = new RegExp(String.raw`(?<!${wordPart}|[/\\@])[${atSigns}]`, 'gu');
 const endsInWord = new RegExp(`${wordPart}$`, 'u');
 const continuesWord = new RegExp(`^[-_]?${wordPart}`, 'u');
+/** `fold` splits a Korean syllable into its letters, so 이순 begins like 이수. */
+const continuesSyllable = /^[\u11a8-\u11ff]/;
 
 export const hasMentionSign = (text: string): boolean => text.includes('@') || text.includes('＠');
 
 /** Returns the positions at which a mention may begin. */
 export function mentionSignsIn(text: string): number[] {
   return Array.from(text.matchAll(sign), ({ index }) => index);
-}
-
-export function nameKey(name: string): string {
-  return name.normalize('NFC').toLowerCase().replaceAll('’', "'").replaceAll('\u00a0', ' ');
 }
 
 /**
@@ -31,35 +30,107 @@ export function nameKey(name: string): string {
 export function suggestMentions(typed: string, people: readonly string[]): { from: number; names: string[] } | null {
   const from = mentionSignsIn(typed).at(-1);
   if (from === undefined) return null;
-  const begun = nameKey(typed.slice(from + 1));
-  if (begun.startsWith(' ') || people.some((name) => [nameKey(name), `${nameKey(name)} `].includes(begun))) return null;
-  const names = [...new Set(people)].filter((name) => ` ${nameKey(name)}`.includes(` ${begun}`));
+  const begun = fold(typed.slice(from + 1));
+  if (begun.startsWith(' ') || people.some((name) => [fold(name), `${fold(name)} `].includes(begun))) return null;
+  const names = [...new Set(people)].filter((name) => ` ${fold(name)}`.includes(` ${begun}`));
   return names.length === 0 ? null : { from, names: names.slice(0, mostSuggestions) };
 }
 
-/** Decides whom a mention means. */
-export class GroupNames {
-  /** Each spelling with the present name that it stands for. The longest spelling comes first. */
-  readonly #spellings: readonly (readonly [key: string, name: string])[];
+export interface NamedPerson {
+  readonly name: string;
+  readonly formerNames?: readonly string[];
+}
 
-  /** `former`: earlier names, with the present name of their person. A present name outranks them. */
-  constructor(present: readonly string[], former: ReadonlyMap<string, string> = new Map()) {
-    const whole = [...former, ...present.map((name) => [name, name] as const)];
-    const spellings = new Map([...uniqueFirstNames(present), ...whole].map(([key, name]) => [nameKey(key), name]));
-    this.#spellings = [...spellings].sort(([a], [b]) => b.length - a.length);
+/** A mention with its sign, and the present name of its person. */
+export interface PersonMention {
+  readonly from: number;
+  readonly to: number;
+  readonly name: string;
+}
+
+/** One way to write a person behind the sign. */
+interface NameSpelling {
+  readonly written: string;
+  /** `written` without case and accents. */
+  readonly key: string;
+  /** The present name. */
+  readonly name: string;
+}
+
+/**
+ * Decides whom a mention means. The longest spelling wins, and then the one with the same accents. If several people still fit, the
+ * first of these rows decides:
+ *
+ *     a present name                  @Ana Lee
+ *     a former name                   @Ana Berg, who is now Annie
+ *     the start of a present name     @Ana for Ana Lee, unless the group also has an Ana Ruiz
+ *     the start of a former name      @Ana for Annie, unless another name begins or began with it
+ */
+export class GroupNames {
+  /** Present names come first. */
+  readonly #wholeNames: readonly NameSpelling[];
+  /** The longest comes first. */
+  readonly #spellings: readonly NameSpelling[];
+  readonly #words: ReadonlySet<string>;
+
+  constructor(people: readonly NamedPerson[]) {
+    const present = people.map(({ name }) => spellingOf(name, name));
+    const former = people.flatMap(({ name, formerNames = [] }) => formerNames.map((each) => spellingOf(each, name)));
+    this.#wholeNames = [...present, ...former];
+    this.#spellings = [...this.#wholeNames, ...uniqueFirstNames(present), ...uniqueFirstNames(this.#wholeNames)]
+      .filter(({ key }) => key !== '')
+      .sort((a, b) => b.key.length - a.key.length);
+    this.#words = new Set(this.#wholeNames.flatMap(({ key }) => key.match(/[\p{L}\p{M}]+(?:'\p{L}{2,})*/gu) ?? []));
   }
 
   /** Reads the name behind the sign at `position`. `@Ana Lee` means Ana Lee and not Ana, and `@Anabel` means neither. */
-  mentionedAt(text: string, position: number): string | null {
+  mentionAt(text: string, position: number): PersonMention | null {
     // Two further characters show whether the word of the longest name goes on.
-    const words = nameKey(text.slice(position + 1, position + 1 + longestName + 2));
-    const isWhole = (key: string): boolean => !endsInWord.test(key) || !continuesWord.test(words.slice(key.length));
-    return this.#spellings.find(([key]) => words.startsWith(key) && isWhole(key))?.[1] ?? null;
+    const behind = text.slice(position + 1, position + 1 + longestName + 2);
+    const folded = fold(behind);
+    const longest = this.#spellings.find(({ key }) => folded.startsWith(key) && endsAfter(key, folded));
+    if (longest === undefined) return null;
+    const [, length] = unfoldRange(behind, [0, longest.key.length]);
+    const typed = withAccents(behind.slice(0, length));
+    const exact = this.#spellings.find(({ key, written }) => key === longest.key && withAccents(written) === typed);
+    return { from: position, to: position + 1 + length, name: (exact ?? longest).name };
+  }
+
+  /** Returns the mentions of a plain text. A sign within a name, as in `@Bo @ home`, begins none. */
+  mentionsIn(text: string): PersonMention[] {
+    const mentions: PersonMention[] = [];
+    for (const position of mentionSignsIn(text)) {
+      const mention = position < (mentions.at(-1)?.to ?? 0) ? null : this.mentionAt(text, position);
+      if (mention !== null) mentions.push(mention);
+    }
+    return mentions;
+  }
+
+  /** Returns the present name of the person who once signed with `name`. An unknown name stays as it is. */
+  presentName(name: string): string {
+    return this.#wholeNames.find(({ written }) => written === name)?.name ?? name;
+  }
+
+  /** True for `Berg` and `berg’s` if someone is or was Bo Berg. */
+  hasWord(word: string): boolean {
+    return this.#words.has(fold(word).replace(/'s$/, ''));
   }
 }
 
-/** `@Ana` is enough for Ana Lee, unless the group also has an Ana Ruiz. */
-function uniqueFirstNames(names: readonly string[]): (readonly [first: string, name: string])[] {
-  const firsts = [...new Set(names)].map((name) => [nameKey(name).replace(/(?<=\S) .*/, ''), name] as const);
-  return firsts.filter(([first, name]) => !firsts.some(([other, owner]) => other === first && owner !== name));
+const spellingOf = (written: string, name: string): NameSpelling => ({ written, key: fold(written), name });
+
+const withAccents = (name: string): string => name.normalize('NFC').toLowerCase();
+
+function endsAfter(key: string, folded: string): boolean {
+  const rest = folded.slice(key.length);
+  return !continuesSyllable.test(rest) && !(endsInWord.test(key) && continuesWord.test(rest));
 }
+
+/** Returns the first words that only one person has. `René` and `Rene` are different words here. */
+function uniqueFirstNames(spellings: readonly NameSpelling[]): NameSpelling[] {
+  const firsts = spellings.map(({ written, name }) => spellingOf(written.replace(/(?<=\S)\s.*/, ''), name));
+  return firsts.filter((first) => !firsts.some((other) => other.name !== first.name && isSameWord(other, first)));
+}
+
+const isSameWord = (a: NameSpelling, b: NameSpelling): boolean =>
+  a.key === b.key && withAccents(a.written) === withAccents(b.written);

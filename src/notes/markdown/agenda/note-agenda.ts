@@ -145,8 +145,8 @@ function partition(
 function* peopleAt(signs: readonly number[], text: string, group: GroupNames): Generator<void, string[]> {
   const people = new Set<string>();
   for (const at of signs) {
-    const person = group.mentionedAt(text, at);
-    if (person !== null) people.add(person);
+    const mention = group.mentionAt(text, at);
+    if (mention !== null) people.add(mention.name);
     yield;
   }
   return [...people];
@@ -158,7 +158,7 @@ function* mentionsAt(signs: readonly number[], text: string, reader: AgendaReade
   let nextLine = 0;
   for (const at of signs) {
     if (at < nextLine) continue;
-    if (reader.group.mentionedAt(text, at) === reader.name) {
+    if (reader.group.mentionAt(text, at)?.name === reader.name) {
       mentions.push({ at, text: lineAround(text, at) });
       const lineBreak = text.indexOf('\n', at);
       nextLine = lineBreak === -1 ? text.length : lineBreak + 1;

@@ -8,6 +8,7 @@ import { asLogIndex, asMemberId, type MemberId } from '../../../../raft/types.ts
 import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import { fingerprint } from '../../../shared/names.ts';
+import type { FormerNames } from './former-names.ts';
 import type { Newcomers } from './newcomers.ts';
 import type { Introduction, TrustedPeers } from './trusted-peers.ts';
 
@@ -25,6 +26,7 @@ export interface MemberDirectoryOptions {
   readonly identity: ClusterIdentity;
   /** The present name of this laptop. */
   readonly ownName: () => string;
+  readonly formerNames: Pick<FormerNames, 'names'>;
   readonly network: Pick<Network, 'self' | 'addresses'>;
   readonly notes: NotesState;
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
@@ -49,6 +51,13 @@ export class MemberDirectory {
     const { network, ownName, trusted } = this.#options;
     if (member === network.self) return ownName();
     return this.authorName(member) ?? trusted.introducedName(member) ?? fingerprint(member);
+  }
+
+  /** Returns the names by which older texts may mention a member. */
+  formerNamesOf(member: string): readonly string[] {
+    const { network, notes, formerNames } = this.#options;
+    const logged = notes.member(member)?.formerNames ?? [];
+    return member === network.self ? [...new Set([...formerNames.names, ...logged])] : logged;
   }
 
   /** Returns the name of a laptop that may appear in a draft: a member, a former one or a newcomer. Null: a stranger. */

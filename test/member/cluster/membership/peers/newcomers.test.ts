@@ -72,6 +72,7 @@ it('an uncommitted configuration of a neighbour does not bring back a removed la
   const configuration = { ...emptyConfiguration, voters: [ana, ed], learners: [bo] };
   const status = { configuration, configurationIndex: 50, commitIndex: 7, leader: null } as unknown as RaftStatus;
   const directoryOfBo = new MemberDirectory({
+    formerNames: { names: [] },
     identity: { id: '', name: 'Camp', introduction: null },
     ownName: () => 'Bo',
     network: { self: bo, addresses: () => [] },

@@ -1,5 +1,5 @@
 /**
- * Makes texts comparable for a search: without case, accents, character width and Unicode composition. Each character is
+ * Makes texts comparable for a search or a mention: without case, accents, character width and Unicode composition. Each character is
  * folded on its own, so that parts of a text can be folded separately, and a found place has one place in the original text.
  */
 

@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fold, unfoldRange } from '../../../src/notes/search/fold.ts';
+import { fold, unfoldRange } from '../../../src/notes/text/fold.ts';
 import { FoldedText } from '../../../src/notes/search/folded-text.ts';
 import { SearchCache } from '../../../src/notes/search/search-cache.ts';
 import { finished } from '../../../src/notes/state/state-digest.ts';

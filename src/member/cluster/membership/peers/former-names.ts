@@ -1,10 +1,13 @@
+import { namesAfterChange } from '../../../../notes/text/names.ts';
+
 export interface SavedNames {
   readonly names: readonly string[];
 }
 
-const mostNames = 10;
-
-/** The earlier names of this laptop in its cluster. Texts keep a name as it was written, and still mean the same person. */
+/**
+ * The earlier names of this laptop in its cluster. Texts keep a name as it was written, and still mean the same person. The log has
+ * these names only from feature level 4 on, and only if it has seen them.
+ */
 export class FormerNames {
   #names: readonly string[];
   readonly #save: (saved: SavedNames) => Promise<void>;
@@ -19,8 +22,8 @@ export class FormerNames {
     return this.#names;
   }
 
-  async add(name: string): Promise<void> {
-    this.#names = [...this.#names.filter((each) => each !== name), name].slice(-mostNames);
+  async changed(before: string, after: string): Promise<void> {
+    this.#names = namesAfterChange(this.#names, before, after);
     await this.#save({ names: this.#names });
   }
 }
