@@ -183,7 +183,7 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
     if (!this.folders.isInUse(folder)) {
       const [name] = formerGroups;
       if (name === undefined) return null;
-      return { folder, clusterId, name, state: 'former', needsPerson: summary?.needsPerson ?? false };
+      return { folder, clusterId, name, state: 'former', needsPerson: summary?.needsPerson ?? false, newLines: 0 };
     }
     const { type } = this.#processes.get(folder)?.state ?? {};
     const hasFailed = type === 'failed' || type === 'outdated';
@@ -192,13 +192,16 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
     const isWaiting =
       summary !== undefined &&
       (summary.needsPerson || summary.joinRequests.length > 0 || summary.waitingAtIndex !== null);
+    const isOpen = hasNotes && !hasFailed;
+    const newLines = isOpen ? (summary?.newLines ?? 0) : 0;
     return {
       folder,
       clusterId,
       name: groupName,
-      state: hasNotes && !hasFailed ? 'open' : 'closed',
+      state: isOpen ? 'open' : 'closed',
       // The window itself shows the state of its group.
-      needsPerson: folder !== this.folders.shown && (hasFailed || isWaiting),
+      needsPerson: folder !== this.folders.shown && (hasFailed || isWaiting || newLines > 0),
+      newLines,
     };
   }
 

@@ -15,6 +15,7 @@ export * from './cluster/phase.ts';
 export * from './cluster/cluster-status.ts';
 export type * from './notes/notes.ts';
 export type * from './notes/agenda.ts';
+export type * from './notes/inbox.ts';
 export type * from './notes/doubts.ts';
 export type * from './notes/history.ts';
 export type * from './notes/presence.ts';

@@ -34,6 +34,7 @@ export const errorCodes = [
   'unknown-note',
   'unknown-version', // the version has left the history of the note
   'unknown-task', // the words of the task have changed, or it is gone
+  'unknown-mention', // the line was changed or removed
   'unknown-doubt', // someone has settled the doubt, or has deleted its text
   'unknown-member',
   'unknown-cluster',

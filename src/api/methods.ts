@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { agendaMethods, type AgendaResults } from './notes/agenda.ts';
+import { inboxMethods, type InboxResults } from './notes/inbox.ts';
 import { backupMethods, type BackupResults } from './import-export/backups.ts';
 import { copyMethods, type CopyResults } from './notes/copies.ts';
 import { doubtMethods, type DoubtResults } from './notes/doubts.ts';
@@ -20,6 +21,7 @@ import { visitMethods, type VisitResults } from './visits/visits.ts';
 /** The methods of the API, with the schemas of their parameters. Each area declares its methods and results in one file. */
 export const methods = {
   ...agendaMethods,
+  ...inboxMethods,
   ...backupMethods,
   ...copyMethods,
   ...doubtMethods,
@@ -39,6 +41,7 @@ export const methods = {
 } as const;
 
 export type Results = AgendaResults &
+  InboxResults &
   BackupResults &
   CopyResults &
   DoubtResults &

@@ -264,6 +264,16 @@ function plainHandlers(member: Member): Handlers {
     }),
     'mentions.list': ({ limit = defaultAgendaLines, withinMs = Infinity }) =>
       soundParts().agenda.mentions({ limit, withinMs }),
+    'inbox.list': ({ limit = defaultAgendaLines, withinMs = Infinity, newSinceMs = Infinity }) =>
+      soundParts().inbox.list({ limit, withinMs, newSinceMs }),
+    'inbox.see': async () => {
+      await soundParts().inbox.see();
+      return {};
+    },
+    'inbox.setDone': async ({ note, mention, done = true }) => {
+      await soundParts().inbox.setDone(note, mention, done);
+      return {};
+    },
 
     'doubts.list': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
       soundParts().doubts.list({ note, mine }, limit),

@@ -78,7 +78,8 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies, visits }: Member, s
     needsPerson: phasesForPerson.includes(phase.type) || wasLeftBehind(status) || foundTexts > 0,
     joinRequests: joinRequests.map(({ member, name }) => ({ member, name })),
     waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
-    mention: lifecycle.cluster?.parts.mentionWatch.latest ?? undefined,
+    mention: lifecycle.cluster?.parts.arrivals.latest ?? undefined,
+    newLines: lifecycle.cluster?.parts.inbox.newCount ?? 0,
     linkEndsSoon: visits.hasLinkThatEndsSoon,
     otherVersions: (cluster?.members ?? [])
       .filter(({ appVersion, foreign }) => (appVersion === null ? foreign === 'newer' : appVersion !== self.appVersion))

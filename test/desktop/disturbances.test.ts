@@ -211,7 +211,7 @@ describe('when its control disappears, the focus goes', () => {
     await app.get('restore-open').press('Enter');
     await focus().toMatch(/^div editor/);
 
-    await app.get('nav-for-me').click();
+    await app.showOtherTasks();
     await app.get('task').filter({ hasText: 'Pay' }).getByRole('checkbox').press('Space');
     await app.get('task').filter({ hasText: 'Pay' }).waitFor({ state: 'detached' });
     await app.get('toast-action').waitFor();

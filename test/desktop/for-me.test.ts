@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import { writeFolder } from '../member/support/folders.ts';
 import type { MemberProcess } from '../member/support/harness.ts';
 import { appendText, writeNote } from '../member/support/notes.ts';
@@ -40,6 +41,8 @@ describe('a person among colleagues', () => {
         .locator('strong')
         .allInnerTexts(),
     );
+  const newCount = () => expect.poll(() => ana.get('nav-for-me').getByTestId('new-count').allInnerTexts());
+  const marked = () => expect.poll(() => ana.page.locator('.mention').allInnerTexts());
   const focused = () => expect.poll(() => ana.page.evaluate('document.activeElement.dataset.testid'));
 
   it('sees what is new, and what needs her', story, async () => {
@@ -51,6 +54,7 @@ describe('a person among colleagues', () => {
       await writeNote(bo, 'Minutes', 'Monday\n\n- [ ] Order tea\n- [ ] @Ana books the room 📅 2026-03-14');
       await unread().toEqual(['Minutes']);
       await expect.poll(notified).toEqual(['Bo Berg mentioned you in “Minutes”']);
+      await newCount().toEqual(['1']);
     });
 
     await step('@ suggests people in the text and in a comment', async () => {
@@ -58,6 +62,7 @@ describe('a person among colleagues', () => {
       await ana.page.getByRole('option', { name: '@Bo Berg' }).click();
       await ana.type('and @Ana');
       await ana.untilText('Ask @Bo Berg and @Ana');
+      await marked().toEqual(['@Bo Berg', '@Ana']);
       await ana.page.keyboard.press('Shift+Home');
       await ana.page.keyboard.press('ControlOrMeta+Shift+m');
       await ana.get('comment-field').pressSequentially('Well, @b');
@@ -66,13 +71,16 @@ describe('a person among colleagues', () => {
       expect(await ana.get('comment-field').inputValue()).toBe('Well, @Bo Berg ');
       await ana.page.keyboard.press('Enter');
       await expect.poll(async () => (await bo.call('mentions.list', {})).mentions).toMatchObject([{}, { by: 'Ana' }]);
+      await marked().toEqual(['@Bo Berg', '@Ana', '@Bo Berg']);
     });
 
     await step('a tick on her page reaches the note, which stays unread', async () => {
       await ana.get('nav-for-me').click();
-      await expect
-        .poll(() => ana.get('task').allInnerTexts())
-        .toEqual([expect.stringContaining('books the room'), expect.stringContaining('Order tea')]);
+      const tasks = () => expect.poll(() => ana.get('task').allInnerTexts());
+      await tasks().toEqual([expect.stringMatching(/books the room.*Bo Berg · .*\d.* Minutes/s)]);
+      await newCount().toEqual([]);
+      await ana.get('other-tasks').getByTestId('unfold').click();
+      await tasks().toEqual([expect.stringContaining('books the room'), expect.stringContaining('Order tea')]);
       await checkScreen(ana, 'for-me');
       await ana.get('my-tasks').getByRole('checkbox').click();
       await expect.poll(async () => (await bo.call('tasks.list', {})).total).toBe(1);
@@ -82,7 +90,7 @@ describe('a person among colleagues', () => {
     });
 
     await step('a click leads to the line, and the marks outlast a reload until all are read', async () => {
-      await ana.get('other-tasks').getByRole('button').click();
+      await ana.get('other-tasks').getByTestId('open-line').click();
       await focused().toBe('editor');
       await ana.page.keyboard.type('Please ');
       await expect.poll(() => ana.text()).toContain('- [ ] Please Order tea');
@@ -94,6 +102,48 @@ describe('a person among colleagues', () => {
       await ana.get('list-menu').click();
       await ana.get('mark-read').click();
       await unread().toEqual([]);
+    });
+  });
+
+  it('has one inbox for all groups', story, async () => {
+    const signed = (name: string, text: string): string =>
+      writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
+    const reply = ana.get('mentions').getByTestId('mention').filter({ hasText: 'Ten suits me' });
+
+    await step('in her private notes, a reply gives a count, and a dot to its group', async () => {
+      await ana.get('group-menu').click();
+      await ana.get('group-item').filter({ hasText: 'Private' }).click();
+      await ana.get('nav-people').filter({ hasText: 'Private' }).waitFor();
+      const thread = `{==nine==}${signed('Ana', 'Too early?')}${signed('Bo Berg', 'Ten suits me')}`;
+      await writeNote(bo, 'Trip', `${'A long day.\n\n'.repeat(2_000)}@Bo and @Bob meet Xiaoyu at ${thread}, teh end.`);
+      await newCount().toEqual(['1']);
+      expect(await ana.get('groups').getAttribute('data-needs-person')).toBe('true');
+    });
+
+    await step('she marks the reply as done, and takes that back', async () => {
+      await ana.get('nav-for-me').click();
+      await expect.poll(() => reply.innerText()).toMatch(/Bo Berg replied · .*\d.* · .+ › Trip/);
+      await newCount().toEqual([]);
+      expect(await reply.getAttribute('data-new')).toBe('true');
+      await reply.getByTestId('mark-done').click();
+      await reply.waitFor({ state: 'detached' });
+      await ana.get('done-mentions').getByTestId('unfold').click();
+      await expectAccessible(ana, 'for-me-done');
+      await ana.get('done-mentions').getByTestId('mark-done').click();
+    });
+
+    await step('a click leads to the thread in the other group', async () => {
+      await reply.getByTestId('open-line').click();
+      await ana.page.locator('[data-active=true]', { hasText: 'Ten suits me' }).waitFor();
+    });
+
+    await step('after a new name, the old one is still a mention, and the new one is spelled right', async () => {
+      const misspelled = () => expect.poll(() => ana.page.locator('.cm-misspelled').allTextContents());
+      if (process.platform !== 'darwin') await misspelled().toEqual(['Xiaoyu', 'teh']);
+      await bo.call('setName', { name: 'Xiaoyu' });
+      await ana.page.locator('.mention[title=Xiaoyu]').waitFor();
+      await marked().toEqual(['@Bo']);
+      if (process.platform !== 'darwin') await misspelled().toEqual(['teh']);
     });
   });
 

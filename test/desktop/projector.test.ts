@@ -66,5 +66,14 @@ describe('a projector', () => {
       await app.get('live').waitFor({ state: 'detached' });
       await app.get('hidden-notes').waitFor();
     });
+    await step('"For me" has the titles of the other group only when the notes are shown', async () => {
+      await app.page.keyboard.press('ControlOrMeta+k');
+      await app.page.locator('[data-command=for-me]').click();
+      await app.get('search-command').first().waitFor({ state: 'hidden' });
+      expect(await app.page.locator('body').textContent()).not.toContain('Secret');
+      await app.get('show-notes').click();
+      await app.get('nav-for-me').click();
+      await app.get('mention').filter({ hasText: 'Secret marks' }).waitFor();
+    });
   });
 });

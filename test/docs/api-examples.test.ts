@@ -189,6 +189,9 @@ async function useTasks(examples: ExampleRunner, ana: MemberProcess): Promise<vo
   const { tasks } = await examples.run(ana, 'tasks.list');
   await examples.run(ana, 'tasks.tick', { note, task: tasks[0]!.task });
   await examples.run(ana, 'mentions.list');
+  const { mentions } = await examples.run(ana, 'inbox.list');
+  await examples.run(ana, 'inbox.see');
+  await examples.run(ana, 'inbox.setDone', { note, mention: mentions.lines[0]!.mention });
 }
 
 async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Promise<void> {

@@ -154,6 +154,16 @@ describe('the groups of an app', () => {
     expect(groups.list.lines.map(({ needsPerson }) => needsPerson)).toEqual([true, true, true, false, false]);
   });
 
+  it('count their new lines, which mark only a hidden group', () => {
+    const groups = appWith(temporaryFolder(), 'Hidden', 'Shown');
+    groups.running.get('member')!.reports('Hidden', [], { newLines: 2 });
+    groups.shownMember.reports('Shown', [], { newLines: 1 });
+    expect(groups.list.lines).toMatchObject([
+      { newLines: 2, needsPerson: true },
+      { newLines: 1, needsPerson: false },
+    ]);
+  });
+
   it('are at most eight, and sleep and shut down together', () => {
     const groups = appWith(temporaryFolder(), ...sharedFolders);
     expect(groups.list.free).toBeNull();

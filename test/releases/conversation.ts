@@ -130,6 +130,11 @@ async function useTasksAndTags(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'notes.list', { named: 'Chores' });
   await talk.call('Ana', 'search', { text: 'tag:home is:task', operators: true, all: true });
   await talk.call('Ana', 'mentions.list', {});
+  if (talk.has('inbox.list')) {
+    const { mentions } = await talk.call('Ana', 'inbox.list', {});
+    await talk.call('Ana', 'inbox.see', {});
+    await talk.call('Ana', 'inbox.setDone', { note: chores, mention: mentions.lines[0]!.mention });
+  }
   const { tasks } = await talk.call('Ana', 'tasks.list', { mine: true });
   await talk.call('Ana', 'tasks.tick', { note: chores, task: tasks[0]!.task, committed: true });
   await talk.fails('Ana', 'tasks.tick', { note: chores, task: 'other' }, 'unknown-task');

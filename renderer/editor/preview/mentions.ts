@@ -80,5 +80,4 @@ class MentionMarks {
   }
 }
 
-const markOf = (name: string): Decoration =>
-  Decoration.mark({ class: 'mention', attributes: { title: name } });
+const markOf = (name: string): Decoration => Decoration.mark({ class: 'mention', attributes: { title: name } });

@@ -149,7 +149,8 @@ class SpellChecker {
 
   #misspellings(): WrittenWord[] {
     const ownWords = new Set(this.#host.ownWords().map(stemOf));
-    const knows = (word: string): boolean => (dictionary?.knows(word) ?? true) || ownWords.has(stemOf(word)) || this.#host.isName(word);
+    const knows = (word: string): boolean =>
+      (dictionary?.knows(word) ?? true) || ownWords.has(stemOf(word)) || this.#host.isName(word);
     const note = parsedNoteOf(this.#view.state);
     return this.#view.visibleRanges.flatMap((range) => misspellingsIn(note, range, knows));
   }

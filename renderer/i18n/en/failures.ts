@@ -35,6 +35,7 @@ export const failuresEn = {
   'too-many-tests': 'Several tests are running. Wait until one of them has finished.',
   'unknown-note': 'This note does not exist any more.',
   'unknown-version': 'This version is not in the history any more. Choose a later one.',
+  'unknown-mention': 'Someone has just changed this line, so nothing was marked. Try again.',
   'unknown-doubt': 'Someone has just dealt with this place, so nothing was changed.',
   'unknown-task': 'Someone has just changed or removed this task, so it stays as it is.',
   'unknown-member': 'This laptop is gone. It may have cancelled its request.',

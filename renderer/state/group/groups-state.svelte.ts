@@ -73,6 +73,11 @@ export class GroupsState {
     return this.others.filter(({ state }) => state === 'open').map(({ folder }) => folder);
   }
 
+  /** The number of new lines for this person, in all groups. */
+  get newLines(): number {
+    return this.lines.reduce((sum, { newLines }) => sum + newLines, 0);
+  }
+
   /** The folder for the next group. Null: all are in use. */
   get free(): GroupFolder | null {
     return this.#list.free;

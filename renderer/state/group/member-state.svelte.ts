@@ -142,7 +142,9 @@ export class MemberState {
     const members = inOrder(cluster?.members ?? []);
     this.#status = { ...status, cluster: cluster && { ...cluster, members } };
     const laptops = laptopsOf(this.#status.cluster);
-    const key = JSON.stringify(laptops.map(({ member, name, formerNames, color }) => [member, name, formerNames, color]));
+    const key = JSON.stringify(
+      laptops.map(({ member, name, formerNames, color }) => [member, name, formerNames, color]),
+    );
     if (key !== this.#peopleKey) {
       this.#initials = distinctInitials(laptops);
       this.#names = new GroupNames(laptops);

@@ -1,79 +1,193 @@
-import type { DoubtLine, MentionLine, TaskLine } from '../../../src/api/contract.ts';
+import { SvelteMap } from 'svelte/reactivity';
+import type { DoubtLine, InboxMention, InboxTask, PartialList, TaskLine } from '../../../src/api/contract.ts';
+import { compareMentions, compareTasks } from '../../../src/api/notes/inbox-order.ts';
+import { privateFolder, type GroupFolder } from '../../../src/api/shell/groups.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
+import type { GroupsState, OtherMember } from '../group/groups-state.svelte.ts';
+import { Query } from '../query.svelte.ts';
 import { NoteQuery } from './note-query.svelte.ts';
 
-export interface PartialList<Line> {
-  readonly lines: readonly Line[];
-  readonly total: number;
+export type InGroup<Line> = Line & { readonly folder: GroupFolder };
+
+interface ForMeLines {
+  readonly doubts: DoubtLine;
+  readonly mentions: InboxMention;
+  readonly mine: InboxTask | TaskLine;
+  readonly others: TaskLine;
+  readonly done: InboxMention;
 }
 
-interface ForMeLists {
-  readonly doubts: PartialList<DoubtLine>;
-  readonly mine: PartialList<TaskLine>;
-  readonly mentions: PartialList<MentionLine>;
-  readonly others: PartialList<TaskLine>;
+type ForMeList = keyof ForMeLines;
+type GroupLists = { readonly [List in ForMeList]: PartialList<ForMeLines[List]> };
+type MergedLists = { readonly [List in ForMeList]: PartialList<InGroup<ForMeLines[List]>> };
+
+interface GroupAnswer {
+  readonly lists: GroupLists;
   /** False: the member is still reading older notes. */
   readonly isComplete: boolean;
 }
 
 const firstLines = 25;
 const moreLines = 200;
-/** The times for the first answers: one for reading notes, and one for the lists that use what was read. */
+/** The times for the first answers: one for reading notes, and one for the list that uses what was read. */
 const firstReadingMs = 500;
 const firstListingMs = 60;
+/** Only the shown group reports each change of a note. */
+const otherGroupsMs = 5_000;
 
-/** A page that opens again shows these until its new answer arrives. */
-const lastLists = new WeakMap<MemberConnection, ForMeLists>();
+/** A page that opens again shows these until its new answers arrive. They never reach a disk. */
+const lastAnswers = new SvelteMap<GroupFolder, GroupAnswer>();
 
-/** The lists of the page "For me". Each begins with a few lines, so that thousands of tasks do not delay the page. */
+/**
+ * The lists of the page "For me", from all groups. Each group answers on its own, so one that hangs delays no other. Each list begins
+ * with a few lines, so that thousands of tasks do not delay the page.
+ */
 export class ForMeState {
-  readonly query: NoteQuery<ForMeLists>;
   readonly #connection: MemberConnection;
-  readonly #limits = { doubts: firstLines, mine: firstLines, mentions: firstLines, others: firstLines };
-  #hasAsked = false;
+  readonly #groups: GroupsState;
+  readonly #shownQuery: NoteQuery<GroupAnswer>;
+  readonly #queries = new SvelteMap<GroupFolder, Query<GroupAnswer>>();
+  readonly #limits = $state({
+    doubts: firstLines,
+    mentions: firstLines,
+    mine: firstLines,
+    others: firstLines,
+    done: firstLines,
+  });
+  /** A line stays new for as long as the page is open. */
+  readonly #openedAtMs = Date.now();
+  readonly #timer = setInterval(() => this.#loadOthers(), otherGroupsMs);
+  #isStopped = false;
 
-  constructor(connection: MemberConnection) {
+  readonly lists: MergedLists = $derived({
+    doubts: this.#merged('doubts', () => 0),
+    mentions: this.#merged('mentions', compareMentions),
+    mine: this.#merged('mine', compareTasks),
+    others: this.#merged('others', compareTasks),
+    done: this.#merged('done', compareMentions),
+  });
+
+  constructor(connection: MemberConnection, groups: GroupsState) {
     this.#connection = connection;
-    this.query = new NoteQuery(connection, () => this.#ask());
+    this.#groups = groups;
+    this.#shownQuery = new NoteQuery(connection, this.#questionFor(groups.shown));
+    this.#queries.set(groups.shown, this.#shownQuery);
   }
 
-  /** Null until the first answer in this window. */
-  get lists(): ForMeLists | null {
-    return this.query.answer ?? lastLists.get(this.#connection) ?? null;
+  /** True while a group has given no complete answer, and has not failed. */
+  get isReading(): boolean {
+    return this.#folders.some((folder) => {
+      const { answer = null, failure = null } = this.#queries.get(folder) ?? {};
+      return failure === null && answer?.isComplete !== true;
+    });
+  }
+
+  /** The groups whose last question has failed. */
+  get failed(): readonly GroupFolder[] {
+    return this.#folders.filter((folder) => (this.#queries.get(folder)?.failure ?? null) !== null);
   }
 
   stop(): void {
-    this.query.stop();
-    if (this.query.answer !== null) lastLists.set(this.#connection, this.query.answer);
+    this.#isStopped = true;
+    this.#shownQuery.stop();
+    clearInterval(this.#timer);
   }
 
-  showMore(list: Exclude<keyof ForMeLists, 'isComplete'>): void {
+  load(): void {
+    void this.#shownQuery.load();
+    this.#loadOthers();
+  }
+
+  /** Asks the groups that have just opened, and those with new lines. */
+  groupsChanged(): void {
+    for (const { folder, state, newLines } of this.#groups.lines)
+      if (state === 'open' && (newLines > 0 || !this.#queries.has(folder))) void this.#load(folder);
+  }
+
+  showMore(list: ForMeList): void {
     this.#limits[list] += moreLines;
-    void this.query.load();
+    this.load();
   }
 
-  async setDone({ note, task }: TaskLine, done: boolean): Promise<void> {
-    await this.#connection.call('tasks.tick', { note, task, done }).finally(() => this.query.load());
+  /** Ticks a task in its note, or marks a mention on this laptop. */
+  async setDone(line: InGroup<TaskLine | InboxMention>, done: boolean): Promise<void> {
+    const { note, folder } = line;
+    const member = this.#memberOf(folder);
+    try {
+      if ('task' in line) await member.call('tasks.tick', { note, task: line.task, done });
+      else await member.call('inbox.setDone', { note, mention: line.mention, done });
+    } finally {
+      await this.#load(folder);
+    }
   }
 
-  /** The first call reads the texts for the tasks and mentions. With thousands of unread texts, the lines of the latest ones appear first. */
-  async #ask(): Promise<ForMeLists> {
-    const reading = this.#hasAsked ? {} : { withinMs: firstReadingMs };
-    this.#hasAsked = true;
-    const mine = await this.#connection.call('tasks.list', { mine: true, limit: this.#limits.mine, ...reading });
-    const listing = mine.isComplete ? {} : { withinMs: firstListingMs };
-    const [others, mentions, doubts] = await Promise.all([
-      this.#connection.call('tasks.list', { others: true, limit: this.#limits.others, ...listing }),
-      this.#connection.call('mentions.list', { limit: this.#limits.mentions, ...listing }),
-      this.#connection.call('doubts.list', { mine: true, limit: this.#limits.doubts }),
-    ]);
-    if (!mine.isComplete) setTimeout(() => void this.query.load());
-    return {
-      doubts: { lines: doubts.doubts, total: doubts.total },
-      mine: { lines: mine.tasks, total: mine.total },
-      mentions: { lines: mentions.mentions, total: mentions.total },
-      others: { lines: others.tasks, total: others.total },
-      isComplete: mine.isComplete,
+  get #folders(): readonly GroupFolder[] {
+    return [this.#groups.shown, ...this.#groups.openOthers];
+  }
+
+  #memberOf(folder: GroupFolder): OtherMember {
+    return folder === this.#groups.shown ? this.#connection : this.#groups.memberOf(folder);
+  }
+
+  #loadOthers(): void {
+    for (const folder of this.#groups.openOthers) void this.#load(folder);
+  }
+
+  #load(folder: GroupFolder): Promise<void> {
+    const query = this.#queries.get(folder) ?? new Query(this.#questionFor(folder));
+    this.#queries.set(folder, query);
+    return query.load();
+  }
+
+  #merged<List extends ForMeList>(
+    list: List,
+    compare: (a: ForMeLines[List], b: ForMeLines[List]) => number,
+  ): PartialList<InGroup<ForMeLines[List]>> {
+    const lines: InGroup<ForMeLines[List]>[] = [];
+    let total = 0;
+    for (const folder of this.#folders) {
+      const answer = this.#queries.get(folder)?.answer ?? null;
+      const part = (answer ?? lastAnswers.get(folder))?.lists[list];
+      for (const line of part?.lines ?? []) lines.push({ ...line, folder, ...(answer === null && { isNew: false }) });
+      total += part?.total ?? 0;
+    }
+    return { lines: lines.sort(compare).slice(0, this.#limits[list]), total };
+  }
+
+  /** With thousands of unread texts, the first answer has only the lines of the latest ones. */
+  #questionFor(folder: GroupFolder): () => Promise<GroupAnswer> {
+    let hasAsked = false;
+    return async () => {
+      const reading = hasAsked ? {} : { withinMs: firstReadingMs };
+      hasAsked = true;
+      const answer = await this.#ask(folder, reading);
+      lastAnswers.set(folder, answer);
+      if (this.#isStopped) return answer;
+      if (!answer.isComplete) setTimeout(() => void this.#load(folder));
+      // Nobody sees a window in the background.
+      else if (document.hasFocus()) await this.#memberOf(folder).call('inbox.see', {});
+      return answer;
     };
   }
+
+  async #ask(folder: GroupFolder, reading: { withinMs?: number }): Promise<GroupAnswer> {
+    const member = this.#memberOf(folder);
+    const limit = Math.max(...Object.values(this.#limits));
+    const inbox = await member.call('inbox.list', { limit, newSinceMs: this.#openedAtMs, ...reading });
+    const { tasks: mine, mentions, done, isComplete } = inbox;
+    const [rest, merged] = await Promise.all([
+      member.call('tasks.list', { others: true, limit, ...(!isComplete && { withinMs: firstListingMs }) }),
+      member.call('doubts.list', { mine: true, limit }),
+    ]);
+    const others = { lines: rest.tasks, total: rest.total };
+    const lists = { doubts: { lines: merged.doubts, total: merged.total }, mentions, mine, others, done };
+    return { lists: folder === privateFolder ? withAllTasksMine(lists) : lists, isComplete };
+  }
+}
+
+/** Nobody else could do a task in the private notes. */
+function withAllTasksMine(lists: GroupLists): GroupLists {
+  const { mine, others } = lists;
+  const all = { lines: [...mine.lines, ...others.lines], total: mine.total + others.total };
+  return { ...lists, mine: all, others: { lines: [], total: 0 } };
 }

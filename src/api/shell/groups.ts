@@ -24,6 +24,12 @@ export const methodsAcrossGroups = [
   'status',
   'create',
   'search',
+  'inbox.list',
+  'inbox.see',
+  'inbox.setDone',
+  'tasks.list',
+  'tasks.tick',
+  'doubts.list',
   'notes.create',
   'notes.edit',
   'notes.delete',
@@ -55,6 +61,8 @@ export interface GroupLine {
    * - `former`: this laptop has left the group, and keeps a copy.
    */
   readonly state: 'open' | 'closed' | 'former';
-  /** True for join requests, stuck text or a failure. */
+  /** True for join requests, stuck text, a failure, or new lines. */
   readonly needsPerson: boolean;
+  /** The number of new lines for the page "For me". */
+  readonly newLines: number;
 }

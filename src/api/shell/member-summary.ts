@@ -29,6 +29,8 @@ export const memberSummarySchema = z.object({
   waitingAtIndex: z.number().nullable(),
   /** The last mention of this laptop's person since the member started. */
   mention: newMention.optional(),
+  /** The number of new lines in the inbox. */
+  newLines: z.number().optional(),
   /** True in the last five minutes of a link for visitors. */
   linkEndsSoon: z.boolean().optional(),
   /** Members with another version of Raftpad. `version` null: too new to communicate with this laptop. */

@@ -16,7 +16,10 @@ import { Documents } from './editing/documents.ts';
 import { MendWatch } from './editing/mend-watch.ts';
 import { NoteListChanges } from './editing/note-list-changes.ts';
 import { Agenda } from './catalog/agenda.ts';
+import { Arrivals } from './catalog/arrivals.ts';
 import { GuestDeletions } from './catalog/guest-deletions.ts';
+import { InboxMarks, type InboxFile } from './catalog/inbox-marks.ts';
+import { Inbox } from './catalog/inbox.ts';
 import { MentionWatch } from './catalog/mention-watch.ts';
 import { NoteDoubts } from './catalog/note-doubts.ts';
 import { NoteList } from './catalog/note-list.ts';
@@ -68,6 +71,7 @@ export interface ClusterOptions {
   readonly found: FoundFolder;
   readonly agesFile: AgesFile;
   readonly sharingFile: SharingFile;
+  readonly inboxFile: InboxFile;
   /** The present name of this laptop. */
   readonly ownName: () => string;
   readonly formerNames: FormerNames;
@@ -166,6 +170,9 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const noteIndex = new NoteIndex({ clock, notes, documents });
   const noteList = new NoteList({ ...shared, documents });
   const versions = new NoteVersions({ ...shared, documents, mends });
+  const marks = new InboxMarks(options.inboxFile, events);
+  const arrivals = new Arrivals({ ...shared, marks, noteList, versions });
+  const mentionWatch = new MentionWatch({ ...shared, documents, agenda, marks, arrivals });
   const presence = new Presence({ ...shared, documents });
   const forSharing = { ...shared, documents, presence, disk, noteIndex, noteList, noteListChanges, versions };
   return {
@@ -196,7 +203,9 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     mends,
     versions,
     doubts: new NoteDoubts({ ...shared, documents, mends }),
-    mentionWatch: new MentionWatch({ ...shared, documents, agenda, noteList, versions }),
+    arrivals,
+    mentionWatch,
+    inbox: new Inbox({ clock, notes, documents, agenda, versions, marks, mentionWatch }),
     noteIndex,
     noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus, commitProgress }),
     tagEditor: new TagEditor({ clock, random, notes, documents, noteIndex }),
@@ -284,8 +293,9 @@ export function checkLeader({ self, consensus, connected, documents }: ClusterPa
 export async function stopParts(parts: ClusterParts): Promise<void> {
   const { consensus, invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams } = parts;
   const { documents, presence, images, snapshots, noteListChanges, search, logChanges } = parts;
-  // The next start then shows the same notes, even without the other members. A disk that hangs must not delay the stop.
-  await Promise.race([consensus.persistCommitIndex(), backgroundDelay(parts.clock, persistTimeoutMs)]);
+  // The next start then shows the same notes and news, even without the other members. A disk that hangs must not delay the stop.
+  const persisted = Promise.all([consensus.persistCommitIndex(), parts.mentionWatch.lookNow()]);
+  await Promise.race([persisted, backgroundDelay(parts.clock, persistTimeoutMs)]);
   consensus.stop(
     new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
   );

@@ -29,6 +29,19 @@ export const inviteAgesFile = {
 /** See `FormerNames`. */
 export const formerNamesFile = { name: 'names.json', schema: z.object({ names: z.array(z.string()).readonly() }) };
 
+const lineOrigin = z.object({ by: z.string().nullable(), visitor: z.string().optional(), atMs: z.number().nullable() });
+const inboxMark = z.object({
+  note: z.string(),
+  key: z.string(),
+  id: z.string(),
+  origin: lineOrigin.nullable(),
+  seenAtMs: z.number().nullable(),
+  isDone: z.boolean(),
+});
+
+/** See `InboxMarks`. */
+export const inboxFile = { name: 'inbox.json', schema: z.object({ marks: z.array(inboxMark).readonly() }) };
+
 const [ofNote, ofTag, ofAll] = sharedScope.options;
 const keptLink = z.object({
   visit: z.string(),

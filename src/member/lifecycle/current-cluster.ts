@@ -7,6 +7,7 @@ import type { FoundTextStore } from '../../storage/found-text-store.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { AttachmentStore } from '../cluster/images/attachment-store.ts';
+import type { SavedInbox } from '../cluster/catalog/inbox-marks.ts';
 import { FormerNames, type SavedNames } from '../cluster/membership/peers/former-names.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { DigestPolicy } from '../cluster/divergence/divergence.ts';
@@ -17,7 +18,7 @@ import type { SavedAges } from '../cluster/membership/joining/invite-ages.ts';
 import type { Newcomer } from '../cluster/membership/peers/newcomers.ts';
 import type { SavedSharing } from '../cluster/sharing/sharing-exchange.ts';
 import type { ReadOnlyNotes } from './repair/read-only-notes.ts';
-import { ClusterFile, formerNamesFile, inviteAgesFile, newcomersFile, sharingFile } from './cluster-file.ts';
+import { ClusterFile, formerNamesFile, inboxFile, inviteAgesFile, newcomersFile, sharingFile } from './cluster-file.ts';
 import { Emitter, Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
@@ -68,6 +69,7 @@ export class CurrentCluster {
   readonly #savedAges: ClusterFile<SavedAges>;
   readonly #savedNames: ClusterFile<SavedNames>;
   readonly #savedSharing: ClusterFile<SavedSharing>;
+  readonly #savedInbox: ClusterFile<SavedInbox>;
   #cluster: Cluster | null = null;
   #memberThrottle: Throttle | null = null;
   #formatRaised: Promise<void> | null = null;
@@ -79,6 +81,7 @@ export class CurrentCluster {
     this.#savedAges = new ClusterFile(parts.directory, inviteAgesFile);
     this.#savedNames = new ClusterFile(parts.directory, formerNamesFile);
     this.#savedSharing = new ClusterFile<SavedSharing>(parts.directory, sharingFile);
+    this.#savedInbox = new ClusterFile<SavedInbox>(parts.directory, inboxFile);
     parts.events.statusChanged.listen(() => this.#raiseFormat());
   }
 
@@ -112,6 +115,10 @@ export class CurrentCluster {
       sharingFile: {
         saved: await this.#savedSharing.read(identity.id),
         save: (sharing: SavedSharing) => this.#savedSharing.save(identity.id, sharing),
+      },
+      inboxFile: {
+        read: () => this.#savedInbox.read(identity.id),
+        save: (inbox: SavedInbox) => this.#savedInbox.save(identity.id, inbox),
       },
       ownName: () => record.file.name,
       formerNames: new FormerNames(await this.#savedNames.read(identity.id), (names) =>

@@ -249,6 +249,13 @@ export class DesktopApp {
     if ((await fold.getAttribute('open')) === null) await fold.locator('summary').click();
   }
 
+  /** Opens "For me", and unfolds the tasks of other people. */
+  async showOtherTasks(): Promise<void> {
+    await this.get('nav-for-me').click();
+    const fold = this.get('other-tasks').getByTestId('unfold');
+    if ((await fold.getAttribute('aria-expanded')) === 'false') await fold.click();
+  }
+
   async createCluster(clusterName: string, laptopName: string): Promise<void> {
     await this.get('create-laptop-name').fill(laptopName);
     await this.unfold('start-group');

@@ -339,9 +339,9 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   // Focused rows
   'a note in the list': { begin: ({ row }) => row.focus() },
   'a tag in the tree': focused(keys(), '[data-tag=money]'),
-  'a task in "For me"': focused(click('nav-for-me'), '[data-testid=task] input'),
+  'a task in "For me"': focused(({ app }) => app.showOtherTasks(), '[data-testid=task] input'),
   'a mention in "For me"': {
-    ...focused(click('nav-for-me'), '[data-testid=mention] button'),
+    ...focused(click('nav-for-me'), '[data-testid=mention] [data-testid=open-line]'),
     // The page asks for its lists after a pause.
     async finish({ app }) {
       await app.get('mention').filter({ hasText: 'please' }).first().waitFor();

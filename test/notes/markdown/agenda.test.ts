@@ -32,7 +32,11 @@ function groupOf(people: string): GroupNames {
 }
 
 it.each<[string, string, string[]]>([
-  ['José Núñez', '@jose nunez! @JOSÉ, @Jose\u0301.', ['@jose nunez: José Núñez', '@JOSÉ: José Núñez', '@Jose\u0301: José Núñez']],
+  [
+    'José Núñez',
+    '@jose nunez! @JOSÉ, @Jose\u0301.',
+    ['@jose nunez: José Núñez', '@JOSÉ: José Núñez', '@Jose\u0301: José Núñez'],
+  ],
   ['Zoe, Łukasz, Işık', '@Zoë @lukasz @ISIK', ['@Zoë: Zoe', '@lukasz: Łukasz', '@ISIK: Işık']],
   ['Strauß, Νίκος', '@STRAUSS. @ΝΙΚΟΣ ＠ｓｔｒａｕß', ['@STRAUSS: Strauß', '@ΝΙΚΟΣ: Νίκος', '＠ｓｔｒａｕß: Strauß']],
   ['Rene, René', '@rené @rene', ['@rené: René', '@rene: Rene']],

@@ -98,7 +98,7 @@ describe('the change of a visitor', () => {
 
   it('notifies the people whom it mentions, also the host, and under no other name than her own', async () => {
     const { time, ana, bo, note, enter } = await sharedPlan();
-    const latest = (laptop: Laptop) => laptop.member.lifecycle.requireNotes().parts.mentionWatch.latest;
+    const latest = (laptop: Laptop) => laptop.member.lifecycle.requireNotes().parts.arrivals.latest;
     const mia = await enter('Mia');
     await time.finish(mia.write(note, 'Boats', ' for @Ana'));
     await time.finish(mia.write(note, 'Maps', '{>>Chen: @Bo pay this<<}'));

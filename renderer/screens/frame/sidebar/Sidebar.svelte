@@ -10,6 +10,7 @@
   import { command } from '../../commands/commands.ts';
   import GroupMenu from '../../shared/GroupMenu.svelte';
   import GroupState from './GroupState.svelte';
+  import NewCount from './NewCount.svelte';
   import NoteList from './NoteList.svelte';
   import RunningShares from './RunningShares.svelte';
   import TagTree from './TagTree.svelte';
@@ -77,7 +78,7 @@
       class="button quiet for-me"
       aria-current={current('for-me')}
       data-testid="nav-for-me"
-      onclick={forMe.run}><Icon name="mention" />{forMe.label}</button
+      onclick={forMe.run}><Icon name="mention" />{forMe.label}<NewCount /></button
     >
     <CommandButton id="sidebar" data-testid="hide-sidebar" />
   </div>

@@ -3,6 +3,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import CommandButton from '../../commands/CommandButton.svelte';
+  import NewCount from './NewCount.svelte';
 
   let { groupName }: { groupName: string } = $props();
   const app = useApp();
@@ -13,7 +14,10 @@
   <CommandButton id="sidebar" data-testid="show-sidebar" />
   {#if app.sidebar.isNarrow}<strong class="one-line">{app.groups.isPrivate ? t.groups.private : groupName}</strong>{/if}
   <CommandButton id="search" />
-  <CommandButton id="for-me" aria-current={app.screen === 'for-me' ? 'page' : undefined} />
+  <div class="for-me">
+    <CommandButton id="for-me" aria-current={app.screen === 'for-me' ? 'page' : undefined} />
+    <NewCount isOnIcon />
+  </div>
   <CommandButton id="new-note" disabled={app.notes.creating.busy} />
 </nav>
 
@@ -29,6 +33,9 @@
   .above {
     flex-direction: row;
     padding: 4px 14px 4px 8px;
+  }
+  .for-me {
+    position: relative;
   }
   strong {
     flex: 1;

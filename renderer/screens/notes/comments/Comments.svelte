@@ -57,6 +57,8 @@
   let mayMoveText = $state(untrack(() => awaitsDoubts || mayHaveCards(view.state)));
   const hasMargin = $derived(width >= (mayMoveText ? leastWidthForMargin : widthWithFreeMargin));
   const inSheet = $derived(hasMargin ? undefined : cards.find(({ key }) => key === opened));
+  /** The end of the passage whose card opens as soon as it exists. */
+  let wantedEnd: number | null = null;
   let layer: HTMLElement;
   let sheet: HTMLElement;
 
@@ -114,6 +116,14 @@
     // “Show the place” also shows what each side had written.
     const foundDoubt = found && state.field(doubtsField).find(({ from, to }) => from <= found.to && found.from <= to);
     if (foundDoubt) return turnTo(foundDoubt.key, false);
+    // “For me” leads to the end of a passage. In a long note, the parser gets there later.
+    if (found !== undefined) wantedEnd = found.from === found.to ? found.to : null;
+    else if (update?.selectionSet === true) wantedEnd = null;
+    const wanted = all.find(({ to }) => to === wantedEnd);
+    if (wanted !== undefined) {
+      wantedEnd = null;
+      return turnTo(wanted.key, false);
+    }
     count = cardsOf(state).filter(
       ({ status, draft, edit }) => status === 'open' || draft !== '' || edit !== null,
     ).length;

@@ -1,29 +1,57 @@
 <!-- One list of the page "For me". The list is one Tab stop, and the arrow keys move within it. -->
+<script module lang="ts">
+  /** The folds that the person has opened, by their test ID. They stay open until the window loads again. */
+  const openFolds = $state<Record<string, boolean>>({});
+</script>
+
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { PartialList } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { PartialList } from '../../../state/notes/for-me-state.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
   import { gridKeys } from './grid-keys.ts';
 
   interface Props {
     title: string;
     list: PartialList<unknown>;
+    /** True for lines that do not need the person. */
+    isFolded?: boolean;
     testId: string;
     onmore: () => void;
     children: Snippet;
   }
-  let { title, list, testId, onmore, children }: Props = $props();
+  let { title, list, isFolded = false, testId, onmore, children }: Props = $props();
   const hidden = $derived(list.total - list.lines.length);
+  const isOpen = $derived(!isFolded || openFolds[testId] === true);
 </script>
 
+{#snippet heading()}
+  {title} <small>{i18n.number(list.total)}</small>
+{/snippet}
+
 {#if list.total > 0}
-  <section data-testid={testId}>
-    <h2>{title} <small>{i18n.number(list.total)}</small></h2>
-    <ul {@attach gridKeys}>{@render children()}</ul>
-    {#if hidden > 0}
-      <button type="button" class="button quiet" onclick={onmore}
-        >{i18n.messages.forMe.more(i18n.number(hidden))}</button
-      >
+  <section class:folded={isFolded} data-testid={testId}>
+    <h2>
+      {#if isFolded}
+        <button
+          type="button"
+          class="row-button"
+          aria-expanded={isOpen}
+          data-testid="unfold"
+          onclick={() => (openFolds[testId] = !isOpen)}
+          ><Icon name={isOpen ? 'down' : 'turn'} size={16} /><span>{@render heading()}</span></button
+        >
+      {:else}
+        {@render heading()}
+      {/if}
+    </h2>
+    {#if isOpen}
+      <ul {@attach gridKeys}>{@render children()}</ul>
+      {#if hidden > 0}
+        <button type="button" class="button quiet" onclick={onmore}
+          >{i18n.messages.forMe.more(i18n.number(hidden))}</button
+        >
+      {/if}
     {/if}
   </section>
 {/if}
@@ -32,14 +60,21 @@
   section {
     margin-top: 24px;
   }
+  :global(.folded) + .folded {
+    margin-top: 0;
+  }
   h2 {
     margin-bottom: 6px;
     font-size: 15px;
     font-weight: 650;
   }
+  .row-button {
+    gap: 16px;
+    padding-inline-start: 8px;
+  }
   small {
     margin-inline-start: 4px;
-    color: var(--ink-3);
+    color: var(--ink-2);
     font-weight: 500;
   }
 </style>

@@ -1,38 +1,53 @@
-<!-- A task, a mention or a doubt. A click leads to its line. -->
+<!-- A task, a mention or a doubt, with who wrote it, when and where. A click leads to its line, also in another group. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { DoubtLine, MentionLine, TaskLine } from '../../../../src/api/contract.ts';
+  import type { DoubtLine, InboxMention, InboxTask, TaskLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import type { InGroup } from '../../../state/notes/for-me-state.svelte.ts';
 
   interface Props {
-    line: TaskLine | MentionLine | DoubtLine;
+    line: InGroup<TaskLine | InboxTask | InboxMention | DoubtLine>;
     text: string;
-    due?: string | null;
-    author?: string | null;
+    author: string | null;
     testId: string;
     /** The box or the icon in front. */
     children: Snippet;
+    /** A button at the end. */
+    action?: Snippet;
   }
-  let { line, text, due = null, author = null, testId, children }: Props = $props();
+  let { line, text, author, testId, children, action }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
+  const isNew = $derived('isNew' in line && line.isNew);
+  const atMs = $derived('origin' in line ? line.origin.atMs : null);
+  const due = $derived('due' in line ? line.due : null);
   const dayEndMs = $derived(due === null ? null : new Date(`${due}T23:59:59`).getTime());
+  const group = $derived(app.groups.openOthers.length === 0 ? null : app.groups.nameOf(line.folder));
 
-  /** The cursor goes behind the box of a task, where typing cannot damage it. */
+  /** The cursor goes behind the box of a task, where typing cannot damage it. The end of a passage opens its card. */
   function open(): void {
-    const [from, to] = line.place;
+    const { note, folder, place } = line;
+    const [from, to] = place;
     const hasCard = 'doubt' in line || ('type' in line && line.type !== 'text');
-    const cursor = 'task' in line ? to + 1 : from;
-    app.openNote(line.note, hasCard ? [to, to] : [cursor, cursor]);
+    const cursor = 'task' in line ? to + 1 : hasCard ? to : from;
+    if (folder === app.groups.shown) app.openNote(note, [cursor, cursor]);
+    else void app.closing.switchTo(folder, { type: 'note', note, place: [cursor, cursor] });
   }
 </script>
 
-<li data-testid={testId}>
+<li data-testid={testId} data-new={isNew}>
   {@render children()}
-  <button type="button" onclick={open}>
-    <span dir="auto">{text}</span>
-    <small class="one-line">{author === null ? '' : `${author} · `}{line.title || t.notes.untitled}</small>
+  <button type="button" data-testid="open-line" onclick={open}>
+    <span dir="auto" class:new={isNew}
+      >{#if isNew}<i class="dot" role="img" aria-label={t.forMe.isNew}></i>{/if}{text}</span
+    >
+    <small>
+      {#if author !== null}<bdi>{author}</bdi> ·{/if}
+      {#if atMs !== null}<time title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time> ·{/if}
+      {#if group !== null}<bdi>{group}</bdi> ›{/if}
+      <bdi>{line.title || t.notes.untitled}</bdi>
+    </small>
     {#if dayEndMs !== null}
       {@const isOverdue = dayEndMs < Date.now()}
       <time datetime={due} class:overdue={isOverdue}
@@ -40,12 +55,13 @@
       >
     {/if}
   </button>
+  {@render action?.()}
 </li>
 
 <style>
   li {
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
+    grid-template-columns: auto minmax(0, 1fr) auto;
     padding: 2px 0;
     border-top: 1px solid var(--hair);
   }
@@ -68,10 +84,23 @@
     font-size: 14.5px;
     overflow-wrap: anywhere;
   }
+  .new {
+    font-weight: 600;
+  }
+  .dot {
+    display: inline-block;
+    width: 8px;
+    height: 8px;
+    margin-inline-end: 6px;
+    border-radius: 50%;
+    background: var(--gold);
+    vertical-align: 1px;
+  }
   small,
   time {
     color: var(--ink-3);
     font-size: 12.5px;
+    overflow-wrap: anywhere;
   }
   .overdue {
     color: var(--warn);

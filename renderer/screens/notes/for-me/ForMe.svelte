@@ -1,48 +1,65 @@
-<!-- The tasks of all notes, the places where someone addresses this person, and those where a merge has guessed about their words. -->
+<!-- The inbox of all groups: where someone addresses this person, their tasks, and the places where a merge has guessed about their words. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte';
-  import type { MentionLine, TaskLine } from '../../../../src/api/contract.ts';
+  import { onDestroy, untrack } from 'svelte';
+  import type { InboxMention, InboxTask, TaskLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { ForMeState } from '../../../state/notes/for-me-state.svelte.ts';
+  import { ForMeState, type InGroup } from '../../../state/notes/for-me-state.svelte.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { command } from '../../commands/commands.ts';
+  import { authorName } from '../author-name.ts';
   import { plainPreview } from '../plain-preview.ts';
   import AgendaList from './AgendaList.svelte';
   import AgendaRow from './AgendaRow.svelte';
 
+  type FinishableLine = InGroup<TaskLine | InboxTask | InboxMention>;
+
   const app = useApp();
   const t = $derived(i18n.messages);
-  const page = new ForMeState(app.connection);
+  const page = new ForMeState(app.connection, app.groups);
   const lists = $derived(page.lists);
+  const isEmpty = $derived(lists.doubts.total + lists.mentions.total + lists.mine.total === 0);
   onDestroy(() => page.stop());
 
-  async function tick(task: TaskLine): Promise<void> {
-    await page.setDone(task, true);
-    const undo = { label: t.window.undo, run: (): void => void app.toasting(() => page.setDone(task, false)) };
-    app.toast.show(t.forMe.ticked(plainPreview(task.text).slice(0, 60)), undo);
+  $effect(() => {
+    // The list changes when a group opens or has new lines.
+    void app.groups.lines;
+    untrack(() => page.groupsChanged());
+  });
+
+  /** A comment is plain text already. */
+  function wordsOf(line: FinishableLine): string {
+    return 'type' in line && line.type !== 'text' ? line.text : plainPreview(line.text) || line.text;
   }
 
-  function ticked(task: TaskLine, box: HTMLInputElement): void {
-    void app.toasting(() => tick(task).finally(() => (box.checked = false)));
+  function authorOf(line: FinishableLine): string | null {
+    if (!('origin' in line) || line.origin.by === null) return null;
+    const name = authorName({ name: line.origin.by, visitor: line.origin.visitor });
+    return 'type' in line && line.type !== 'text' ? t.forMe.wrote[line.type](name) : name;
   }
 
-  /** A row keeps its element when new mentions arrive above it. Equal lines of one note are numbered. */
-  function withKeys(lines: readonly MentionLine[]): { line: MentionLine; key: string }[] {
-    const counts: Record<string, number> = {};
-    return lines.map((line) => {
-      const name = `${line.note} ${line.text}`;
-      counts[name] = (counts[name] ?? 0) + 1;
-      return { line, key: `${counts[name]} ${name}` };
-    });
+  async function finish(line: FinishableLine): Promise<void> {
+    await page.setDone(line, true);
+    const undo = { label: t.window.undo, run: () => reopen(line) };
+    if (!app.projector.isOn) app.toast.show(t.forMe.ticked(wordsOf(line).slice(0, 60)), undo);
+  }
+
+  function reopen(line: FinishableLine): void {
+    void app.toasting(() => page.setDone(line, false));
+  }
+
+  function ticked(task: FinishableLine, box: HTMLInputElement): void {
+    void app.toasting(() => finish(task).finally(() => (box.checked = false)));
   }
 </script>
 
-{#snippet taskRows(tasks: readonly TaskLine[])}
-  {#each tasks as task (`${task.note} ${task.task}`)}
-    {@const text = plainPreview(task.text) || task.text}
-    <AgendaRow line={task} {text} due={task.due} testId="task">
+<svelte:window onfocus={() => page.load()} />
+
+{#snippet taskRows(tasks: readonly InGroup<TaskLine | InboxTask>[])}
+  {#each tasks as task (`${task.folder} ${task.note} ${task.task}`)}
+    {@const text = wordsOf(task)}
+    <AgendaRow line={task} {text} author={authorOf(task)} testId="task">
       <label>
         <input type="checkbox" aria-label={text} onchange={({ currentTarget }) => ticked(task, currentTarget)} />
       </label>
@@ -50,67 +67,86 @@
   {/each}
 {/snippet}
 
-<main class="screen" data-testid="for-me" aria-busy={page.query.answer?.isComplete !== true}>
+{#snippet mentionRows(mentions: readonly InGroup<InboxMention>[], isDone: boolean)}
+  {@const label = isDone ? t.forMe.reopen : t.forMe.markDone}
+  {#each mentions as line (`${line.folder} ${line.note} ${line.mention}`)}
+    <AgendaRow
+      line={isDone ? { ...line, isNew: false } : line}
+      text={wordsOf(line)}
+      author={authorOf(line)}
+      testId="mention"
+    >
+      <span><Icon name={line.type === 'text' ? 'mention' : 'comment'} /></span>
+      {#snippet action()}
+        <button
+          type="button"
+          class="button quiet square"
+          aria-label={label}
+          title={label}
+          data-testid="mark-done"
+          onclick={() => (isDone ? reopen(line) : void app.toasting(() => finish(line)))}
+          ><Icon name={isDone ? 'again' : 'check'} /></button
+        >
+      {/snippet}
+    </AgendaRow>
+  {/each}
+{/snippet}
+
+<main class="screen" data-testid="for-me" aria-busy={page.isReading}>
   <div class="sheet">
     <div>
       <h1 class="title">{command(app, 'for-me').label}</h1>
-      {#if page.query.answer === null && page.query.failure !== null}
-        <p class="error" role="alert">{t.failures[page.query.failure]}</p>
-        <button type="button" class="button" onclick={() => void page.query.load()}>{t.app.tryAgain}</button>
-      {:else if lists === null}
-        <Spinner label={t.app.loadingShort} />
-      {:else if lists.isComplete && lists.doubts.total + lists.mine.total + lists.mentions.total + lists.others.total === 0}
+      {#each page.failed as folder (folder)}
+        <p class="error" role="alert">{t.forMe.noAnswer(app.groups.nameOf(folder))}</p>
+      {/each}
+      {#if page.failed.length > 0}
+        <button type="button" class="button" onclick={() => page.load()}>{t.app.tryAgain}</button>
+      {:else if isEmpty && !page.isReading}
         <p class="lead">{t.forMe.empty} {t.forMe.emptyHint(app.member.status?.self.name ?? '')}</p>
-      {:else}
-        {#if !lists.isComplete}<Spinner label={t.forMe.reading} />{/if}
-        <AgendaList
-          title={t.doubts.forMe}
-          list={lists.doubts}
-          testId="my-doubts"
-          onmore={() => page.showMore('doubts')}
-        >
-          {#each lists.doubts.lines as line (`${line.note} ${line.doubt}`)}
-            {@const names = line.sides.map(({ by }) => by?.name ?? t.doubts.unknown)}
-            <AgendaRow
-              {line}
-              text={plainPreview(line.text) || line.text}
-              author={t.doubts.mergedFrom(names)}
-              testId="my-doubt"
-            >
-              <span><Icon name="warning" /></span>
-            </AgendaRow>
-          {/each}
-        </AgendaList>
-        <AgendaList title={t.forMe.mine} list={lists.mine} testId="my-tasks" onmore={() => page.showMore('mine')}>
-          {@render taskRows(lists.mine.lines)}
-        </AgendaList>
-        <AgendaList
-          title={t.forMe.mentions}
-          list={lists.mentions}
-          testId="mentions"
-          onmore={() => page.showMore('mentions')}
-        >
-          {#each withKeys(lists.mentions.lines) as { line, key } (key)}
-            {@const { type, by, text } = line}
-            <AgendaRow
-              {line}
-              text={type === 'text' ? plainPreview(text) || text : text}
-              author={type === 'text' || by === null ? null : t.forMe.wrote[type](by)}
-              testId="mention"
-            >
-              <span><Icon name={type === 'text' ? 'mention' : 'comment'} /></span>
-            </AgendaRow>
-          {/each}
-        </AgendaList>
-        <AgendaList
-          title={t.forMe.others}
-          list={lists.others}
-          testId="other-tasks"
-          onmore={() => page.showMore('others')}
-        >
-          {@render taskRows(lists.others.lines)}
-        </AgendaList>
       {/if}
+      <AgendaList title={t.doubts.forMe} list={lists.doubts} testId="my-doubts" onmore={() => page.showMore('doubts')}>
+        {#each lists.doubts.lines as line (`${line.folder} ${line.note} ${line.doubt}`)}
+          {@const names = line.sides.map(({ by }) => by?.name ?? t.doubts.unknown)}
+          <AgendaRow
+            {line}
+            text={plainPreview(line.text) || line.text}
+            author={t.doubts.mergedFrom(names)}
+            testId="my-doubt"
+          >
+            <span><Icon name="warning" /></span>
+          </AgendaRow>
+        {/each}
+      </AgendaList>
+      <AgendaList
+        title={t.forMe.mentions}
+        list={lists.mentions}
+        testId="mentions"
+        onmore={() => page.showMore('mentions')}
+      >
+        {@render mentionRows(lists.mentions.lines, false)}
+      </AgendaList>
+      <AgendaList title={t.forMe.mine} list={lists.mine} testId="my-tasks" onmore={() => page.showMore('mine')}>
+        {@render taskRows(lists.mine.lines)}
+      </AgendaList>
+      <AgendaList
+        title={t.forMe.others}
+        list={lists.others}
+        isFolded
+        testId="other-tasks"
+        onmore={() => page.showMore('others')}
+      >
+        {@render taskRows(lists.others.lines)}
+      </AgendaList>
+      <AgendaList
+        title={t.forMe.done}
+        list={lists.done}
+        isFolded
+        testId="done-mentions"
+        onmore={() => page.showMore('done')}
+      >
+        {@render mentionRows(lists.done.lines, true)}
+      </AgendaList>
+      {#if page.isReading}<Spinner label={t.forMe.reading} />{/if}
     </div>
   </div>
 </main>
@@ -126,6 +162,9 @@
     width: 32px;
     height: 36px;
     color: var(--ink-3);
+  }
+  .square {
+    margin-top: 2px;
   }
   input {
     width: 16px;

@@ -1,5 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { AgendaResults, MentionLine, TaskLine } from '../../../api/notes/agenda.ts';
+import { compareTasks } from '../../../api/notes/inbox-order.ts';
+import { Hasher, hashToHex } from '../../../notes/encoding/hash128.ts';
 import { GroupNames } from '../../../notes/markdown/agenda/mentions.ts';
 import {
   agendaInSteps,
@@ -10,12 +12,14 @@ import {
   type NoteTask,
 } from '../../../notes/markdown/agenda/note-agenda.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { numbering } from '../../../notes/text/comment-threads.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
+import type { ComparedLine } from './changed-lines.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { TimedNotes } from './timed-notes.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
@@ -43,12 +47,15 @@ interface FoundTask {
   readonly task: NoteTask;
 }
 
-interface OwnMention {
-  readonly at: number;
-  readonly words: string;
-  /** The author of a comment. */
-  readonly by: string | null;
+/** A task of this person, a mention, or a reply. The key is a hash, numbered among equal lines. */
+export interface OwnLine extends ComparedLine {
+  readonly line: TaskLine | MentionLine;
+  readonly isTicked: boolean;
 }
+
+/** The inbox has the last tasks and the last mentions of a note, up to this number of each. */
+const mostOwnLines = 1_000;
+const keyDigits = 12;
 
 /** The tasks and mentions of all notes. A text is read at the first question about it, so starting and typing cost nothing. */
 export class Agenda {
@@ -63,7 +70,7 @@ export class Agenda {
     only: { mine: boolean; others: boolean; note: NoteId | null },
     { limit, withinMs }: ListBounds,
   ): Promise<AgendaResults['tasks.list']> {
-    const reader = this.#reader();
+    const reader = this.reader();
     const own: FoundTask[] = [];
     const others: FoundTask[] = [];
     const wanted = localTexts(this.#options).filter(({ note }) => (only.note ?? note) === note);
@@ -75,7 +82,8 @@ export class Agenda {
         if (isOwn ? !only.others : !only.mine) (isOwn ? own : others).push({ source, task });
       }
     });
-    const first = [...byDate(own), ...byDate(others)].slice(0, limit);
+    const byDate = (a: FoundTask, b: FoundTask): number => compareTasks(a.task, b.task);
+    const first = [...own.sort(byDate), ...others.sort(byDate)].slice(0, limit);
     const tasks = first.map((found) => taskLine(found, reader.name));
     return { tasks, total: own.length + others.length, isComplete: notes.isComplete };
   }
@@ -83,14 +91,14 @@ export class Agenda {
   /** Returns those of the notes that have an open task. */
   async withOpenTasks(notes: readonly SearchableNote[]): Promise<Set<NoteId>> {
     const found = new Set<NoteId>();
-    await this.#visit(notes, this.#reader(), ({ note }, { tasks }) => {
+    await this.#visit(notes, this.reader(), ({ note }, { tasks }) => {
       if (tasks.some(({ isDone }) => !isDone)) found.add(note);
     });
     return found;
   }
 
   async mentions({ limit, withinMs }: ListBounds): Promise<AgendaResults['mentions.list']> {
-    const reader = this.#reader();
+    const reader = this.reader();
     const found: MentionLine[][] = [];
     const notes = new TimedNotes(this.#options.clock, localTexts(this.#options), withinMs);
     await this.#visit(notes, reader, (source, agenda) => found.push(mentionLines(source, agenda, reader)));
@@ -98,19 +106,13 @@ export class Agenda {
     return { mentions: all.slice(0, limit), total: all.length, isComplete: notes.isComplete };
   }
 
-  /** Returns the mentions of this person in each of the texts that has any, also those in tasks that are done. */
-  async ownMentionsIn(texts: readonly Text[]): Promise<Map<Text, OwnMention[]>> {
-    const reader = this.#reader();
-    const found = new Map<Text, OwnMention[]>();
-    const notes = texts.map((text) => ({ note: '', title: '', text }));
+  /** Returns the lines that address this person, for each of the notes that has any. */
+  async ownLinesIn(notes: Iterable<SearchableNote>): Promise<Map<SearchableNote, OwnLine[]>> {
+    const reader = this.reader();
+    const found = new Map<SearchableNote, OwnLine[]>();
     await this.#visit(notes, reader, (source, agenda) => {
-      const inTasks = agenda.tasks
-        .filter(({ people }) => people.includes(reader.name))
-        .map(({ at, text }) => ({ at, words: text, by: null }));
-      const elsewhere = mentionLines(source, agenda, reader)
-        .filter(({ type }) => type !== 'reply')
-        .map(({ place: [at], text, by }) => ({ at, words: text, by }));
-      if (inTasks.length + elsewhere.length > 0) found.set(source.text, [...inTasks, ...elsewhere]);
+      const lines = ownLines(source, agenda, reader);
+      if (lines.length > 0) found.set(source, lines);
     });
     return found;
   }
@@ -119,7 +121,7 @@ export class Agenda {
   async tick(note: NoteId, id: string, isDone: boolean, commitLimit: TimeLimit | null): Promise<number | null> {
     const { documents } = this.#options;
     const { text } = documents.use(note);
-    const steps = this.#agendaOf(text, this.#reader());
+    const steps = this.#agendaOf(text, this.reader());
     const { tasks } = (await runInSlices(this.#options.clock, steps, sliceMs, {})) ?? emptyAgenda;
     const task = tasks.find((each) => each.id === id);
     const at = task === undefined ? null : movedLine(text, task.at, documents.use(note).text);
@@ -128,9 +130,12 @@ export class Agenda {
     return await documents.edit(note, [{ from: at + 1, to: at + 2, insert: isDone ? 'x' : ' ' }], commitLimit);
   }
 
-  #reader(): OwnPerson {
+  /** Returns this person, with the present names of the group. */
+  reader(): OwnPerson {
     const { directory } = this.#options;
-    const people = directory.members().map(({ member, name }) => ({ name, formerNames: directory.formerNamesOf(member) }));
+    const people = directory
+      .members()
+      .map(({ member, name }) => ({ name, formerNames: directory.formerNamesOf(member) }));
     return { name: people[0]?.name ?? '', group: new GroupNames(people), namesKey: JSON.stringify(people) };
   }
 
@@ -171,20 +176,23 @@ export class Agenda {
   }
 }
 
-/** Tasks without a date come last, and equal ones keep their order. */
-function byDate(found: readonly FoundTask[]): FoundTask[] {
-  const days = new Map<string, FoundTask[]>();
-  for (const each of found) {
-    const day = each.task.due ?? 'never';
-    if (!days.has(day)) days.set(day, []);
-    days.get(day)?.push(each);
-  }
-  return [...days.keys()].sort().flatMap((day) => days.get(day) ?? []);
-}
-
 function taskLine({ source, task: { id, at, text, due, people } }: FoundTask, ownName: string): TaskLine {
   const mine = people.includes(ownName);
   return { ...placeIn(source, at, at + '[ ]'.length), task: id, text, due, people, mine };
+}
+
+function ownLines(source: SearchableNote, agenda: NoteAgenda, reader: OwnPerson): OwnLine[] {
+  const numbered = numbering();
+  const ownLine = (line: OwnLine['line'], signature: string, isTicked: boolean): OwnLine => {
+    const hash = hashToHex(new Hasher().text(signature).text(line.text).finish()).slice(0, keyDigits);
+    return { key: numbered(hash).replace(' ', '.'), words: line.text, signature, line, isTicked };
+  };
+  const tasks = agenda.tasks.filter(({ people }) => people.includes(reader.name)).slice(-mostOwnLines);
+  const mentions = mentionLines(source, agenda, reader).slice(-mostOwnLines);
+  return [
+    ...tasks.map((task) => ownLine(taskLine({ source, task }, reader.name), '', task.isDone)),
+    ...mentions.map((line) => ownLine(line, line.by === null ? '' : `${line.by} ${line.atMs}`, false)),
+  ];
 }
 
 function mentionLines(source: SearchableNote, { mentions, threads }: NoteAgenda, reader: OwnPerson): MentionLine[] {

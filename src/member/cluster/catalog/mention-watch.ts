@@ -1,66 +1,68 @@
 import { Text } from '@codemirror/state';
-import type { NoteLine } from '../../../api/notes/notes.ts';
-import type { NewMention } from '../../../api/shell/member-summary.ts';
 import { hasMentionSign } from '../../../notes/markdown/agenda/mentions.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { criticMarksIn } from '../../../notes/text/critic-marks.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
 import { messageOf } from '../../errors.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import type { NoteListChange } from '../../shared/member-events.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
-import type { ClusterIdentity } from '../membership/peers/member-directory.ts';
 import type { Agenda } from './agenda.ts';
+import type { Arrivals } from './arrivals.ts';
+import type { InboxMarks } from './inbox-marks.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
-import { newMentions } from './new-mentions.ts';
-import type { NoteList } from './note-list.ts';
-import type { NoteVersions } from './note-versions.ts';
 
 export interface MentionWatchOptions extends TextSources {
   readonly clock: LaptopClock;
-  readonly self: MemberId;
-  readonly identity: Pick<ClusterIdentity, 'introduction'>;
   readonly notes: Pick<NotesState, 'texts' | 'document'>;
-  readonly agenda: Pick<Agenda, 'ownMentionsIn'>;
-  readonly noteList: Pick<NoteList, 'line'>;
-  readonly versions: Pick<NoteVersions, 'authors'>;
-  readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;
+  readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
+  readonly marks: Pick<InboxMarks, 'load' | 'save'>;
+  readonly arrivals: Pick<Arrivals, 'edited' | 'deleted'>;
+  readonly events: Pick<ClusterEvents, 'isOver'>;
+}
+
+interface ChangedNotes {
+  readonly edited: { readonly before: SearchableNote; readonly after: SearchableNote }[];
+  readonly deleted: Set<NoteId>;
 }
 
 /** `@Ana` may be on its way to `@Anabel`, so a note is read after a pause. People in a meeting may never pause. */
 const pauseMs = 2_000;
 const longestWaitMs = 15_000;
-/** The question for the author of a line may read the whole note, and one edit can bring thousands of mentions. */
-const mostAskedAuthors = 20;
 
 /**
- * Notices new mentions of this laptop's person, for a notification. Compares a note that others have changed with its text at
- * the last look, so the start reads no text. A mention whose line is edited, moved, ticked or merged is not new.
+ * Notices changes of the lines that address this laptop's person. Compares a changed note with its text at the last look, so the
+ * start reads no text.
  */
 export class MentionWatch {
-  /** Null: nobody has mentioned this person since the start. */
-  latest: NewMention | null = null;
   readonly #options: MentionWatchOptions;
   readonly #looks = new SerialQueue();
   readonly #lastTexts = new Map<NoteId, Text>();
-  /** The lines that were known before, so that a line which is cut and pasted later does not notify again. */
-  readonly #knownLines = new Map<NoteId, Set<string>>();
   /** Null stands for all notes. */
   readonly #changed = new Map<NoteId | null, { readonly sinceMs: number; readonly lastMs: number }>();
   #timer: Timer | null = null;
+  #isRunning = false;
 
   constructor(options: MentionWatchOptions) {
     this.#options = options;
   }
 
   start(): void {
+    this.#isRunning = true;
     for (const { note, text } of localTexts(this.#options)) this.#lastTexts.set(note, text);
   }
 
   stop(): void {
+    this.#isRunning = false;
     this.#timer?.cancel();
+  }
+
+  /** Resolves when the marks fit the present texts, without waiting for a pause. */
+  lookNow(): Promise<void> {
+    return this.#look([null]);
   }
 
   notesChanged(change: NoteListChange): void {
@@ -80,91 +82,80 @@ export class MentionWatch {
         this.#timer = null;
         const due = this.#takeDue();
         this.#plan();
-        this.#looks
-          .run(() => this.#lookAt(due))
-          .catch((error: unknown) => console.error(`raftpad: a search for mentions failed: ${messageOf(error)}`));
+        if (due.length > 0) void this.#look(due);
       })
       .unref();
   }
 
-  #takeDue(): NoteId[] {
+  #takeDue(): (NoteId | null)[] {
     const nowMs = this.#options.clock.awakeMs();
     const due = [...this.#changed]
       .filter(([, { sinceMs, lastMs }]) => nowMs - lastMs >= pauseMs || nowMs - sinceMs >= longestWaitMs)
       .map(([note]) => note);
     for (const note of due) this.#changed.delete(note);
-    return due.flatMap((note) => note ?? localTexts(this.#options).map((each) => each.note));
+    return due;
+  }
+
+  #look(notes: readonly (NoteId | null)[]): Promise<void> {
+    return this.#looks
+      .run(() => this.#lookAt(notes.flatMap((note) => note ?? this.#allNotes())))
+      .catch((error: unknown) => console.error(`raftpad: a search for mentions failed: ${messageOf(error)}`));
+  }
+
+  /** Includes the notes that were deleted. */
+  #allNotes(): NoteId[] {
+    return [...new Set([...this.#lastTexts.keys(), ...localTexts(this.#options).map(({ note }) => note)])];
   }
 
   async #lookAt(notes: readonly NoteId[]): Promise<void> {
-    const { events, noteList, agenda } = this.#options;
-    const changed = (await runInSlices(this.#options.clock, this.#changedSigns(notes), sliceMs, {})) ?? [];
-    const present = await agenda.ownMentionsIn(changed.map(({ text }) => text));
-    const mentioning = changed.filter(({ text }) => present.has(text));
-    const earlier = await agenda.ownMentionsIn(mentioning.map(({ before }) => before));
-    for (const { note, before, text } of mentioning) {
-      const [now = [], then = []] = [present.get(text), earlier.get(before)];
-      const known = this.#knownLines.get(note) ?? new Set();
-      for (const { words } of then) known.add(words);
-      const added = newMentions(then, now, known);
-      for (const { words } of now) known.add(words);
-      this.#knownLines.set(note, new Set([...known].slice(-2 * Math.max(now.length, 50))));
-      const line = added.length === 0 || events.isOver ? null : noteList.line(note);
-      if (line === null || this.#isOld(line)) continue;
-      const authors = added.slice(0, mostAskedAuthors).map(({ at, by }) => this.#otherAuthor(line, at, by));
-      const author = authors.find((each) => each !== null);
-      if (author === undefined) continue;
-      this.latest = { atMs: this.#options.clock.dateMs(), ...author, title: line.title };
-      events.updateStatus();
-    }
+    const { clock, agenda, marks, arrivals } = this.#options;
+    await marks.load();
+    const changed = await runInSlices(clock, this.#changedSigns(notes), sliceMs, { until: () => !this.#isRunning });
+    if (changed === null) return;
+    const lines = await agenda.ownLinesIn(changed.edited.flatMap(({ before, after }) => [before, after]));
+    if (!this.#isRunning) return;
+    const reader = agenda.reader();
+    for (const { before, after } of changed.edited)
+      arrivals.edited(after.note, lines.get(before) ?? [], lines.get(after) ?? [], reader);
+    if (changed.deleted.size > 0) arrivals.deleted(changed.deleted);
+    await marks.save();
   }
 
-  /** Most edits touch no line with an `@`, and need no parser. */
-  *#changedSigns(notes: readonly NoteId[]): Generator<void, { note: NoteId; before: Text; text: Text }[]> {
-    const changed = [];
+  /** Most edits touch neither a line with an `@` nor a comment, and need no parser. */
+  *#changedSigns(notes: readonly NoteId[]): Generator<void, ChangedNotes> {
+    const changed: ChangedNotes = { edited: [], deleted: new Set() };
     for (const note of notes) {
       const [before = Text.empty, text] = [this.#lastTexts.get(note), this.#textOf(note)];
       // A deleted note keeps its last text, because it may come back.
+      if (text === undefined) changed.deleted.add(note);
       if (text === undefined || text === before) continue;
       this.#lastTexts.set(note, text);
-      const lines = linesWithSigns(text);
-      if (lines !== '' && lines !== linesWithSigns(before)) changed.push({ note, before, text });
+      if (addressingParts(text) !== addressingParts(before))
+        changed.edited.push({ before: { note, title: '', text: before }, after: { note, title: '', text } });
       yield;
     }
     return changed;
   }
 
-  /** An import brings old mentions, and so does the log from before this laptop joined. */
-  #isOld({ dated, waiting, changedIndex }: NoteLine): boolean {
-    const admittedIndex = this.#options.identity.introduction?.configurationIndex ?? 0;
-    return dated === true || (!waiting && changedIndex <= admittedIndex);
-  }
-
   #textOf(note: NoteId): Text | undefined {
     const { documents, notes } = this.#options;
-    return (documents.local(note) ?? notes.document(note))?.text;
-  }
-
-  /**
-   * Returns the author of the mention at a position. Null: it is this laptop's person.
-   *
-   * @param signature the name in a comment. A visitor can type any name there, so it counts only in the line of a member
-   */
-  #otherAuthor(line: NoteLine, at: number, signature: string | null): Pick<NewMention, 'by' | 'visitor'> | null {
-    const { self, versions } = this.#options;
-    const author = versions.authors(line.note, at, at).ranges[0]?.by;
-    if (author?.visitor !== undefined) return { by: author.name, visitor: author.visitor };
-    if (signature !== null) return { by: signature };
-    return (author?.member ?? line.changedByMember) === self ? null : { by: author?.name ?? line.changedBy };
+    const local = documents.local(note);
+    return local?.isDeleted === true ? undefined : (local ?? notes.document(note))?.text;
   }
 }
 
-const signedLines = new WeakMap<Text, string>();
+const knownParts = new WeakMap<Text, string>();
 
 /** A text is a tree of whole lines. After an edit, only the changed branch is read again. */
-function linesWithSigns(text: Text): string {
-  const lines =
-    signedLines.get(text) ?? (text.children?.map(linesWithSigns) ?? text.toJSON().filter(hasMentionSign)).join('');
-  signedLines.set(text, lines);
-  return lines;
+function addressingParts(text: Text): string {
+  const parts =
+    knownParts.get(text) ?? (text.children?.map(addressingParts) ?? text.toJSON().map(addressingPart)).join('');
+  knownParts.set(text, parts);
+  return parts;
+}
+
+function addressingPart(line: string): string {
+  if (hasMentionSign(line)) return line;
+  const marks = line.includes('{>>') ? criticMarksIn(line) : [];
+  return marks.map(({ source }) => source).join('');
 }

@@ -6,7 +6,7 @@ import { describeRevision } from '../../../notes/revisions/describe-revision.ts'
 import { canKeep } from '../../../notes/revisions/revisions.ts';
 import { stepsBack, type NotePast, type RevisionStep } from '../../../notes/revisions/versions.ts';
 import { lineAuthors } from '../../../notes/stamps/line-authors.ts';
-import { newNote } from '../../../notes/stamps/stamped-note.ts';
+import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { authorId, authorWithId, type Author } from '../../../notes/text/author-ids.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
 import { longDifferences } from '../../../notes/text/text-diff.ts';
@@ -20,6 +20,9 @@ import type { NoteListOptions } from './note-list.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export type NoteVersionsOptions = NoteListOptions & { readonly mends: Pick<MendWatch, 'restoring'> };
+
+/** Returns the last edit of the line at a position of the local text. Null: not known. */
+export type LastEdits = (position: number) => (AuthorLine & { readonly atMs: number | null }) | null;
 
 /** A note can have thousands of revisions. Heartbeats and keystrokes wait for at most this long. */
 const sliceMs = 5;
@@ -160,12 +163,29 @@ export class NoteVersions {
     if (session === null && notes.past(note) === null) throw noEffectError('unknown-note');
     const position = session?.position() ?? { epoch: '', version: 0 };
     if (!notes.rules.hasStamps) return { ...position, isRecorded: false, ranges: [] };
-    const version = session?.isWaiting === true ? localPast(session, notes).local : notes.stamped(note);
-    const ranges = lineAuthors(version ?? newNote('', null), from, to).map(({ by, ...range }) => ({
+    const ranges = lineAuthors(this.#stamped(note), from, to).map(({ by, ...range }) => ({
       ...range,
       by: by === null ? null : { ...this.#authorLine(by), color: directory.colorOf(by.editor) },
     }));
     return { ...position, isRecorded: true, ranges };
+  }
+
+  /** The first question reads the whole note, and further ones are quick. */
+  lastEdits(note: NoteId): LastEdits {
+    let version: StampedNote | undefined;
+    return (position) => {
+      if (!this.#options.notes.rules.hasStamps) return null;
+      version ??= this.#stamped(note);
+      const { number } = version.text.lineAt(Math.min(position, version.text.length));
+      const edit = version.runs.slice(number - 1, number)[0]?.edit ?? null;
+      return edit && { ...this.#authorLine(edit), atMs: edit.atMs || null };
+    };
+  }
+
+  #stamped(note: NoteId): StampedNote {
+    const { notes, documents } = this.#options;
+    const session = documents.local(note);
+    return (session?.isWaiting === true ? localPast(session, notes).local : notes.stamped(note)) ?? newNote('', null);
   }
 
   #authorLine({ editor: member, visitor }: Author): AuthorLine {

@@ -52,6 +52,15 @@ it('mentions and replies are still mine after a new name and a restart', async (
   await expect.poll(() => mentionsOf(ana)).toEqual(expected);
 });
 
+it('a mention is still new if the laptop shuts down the moment it arrives', async () => {
+  const [bo, ana] = (await laptops.cluster('Bo', 'Ana')) as [MemberProcess, MemberProcess];
+  await writeNote(bo, 'Plan', 'Ask @Ana');
+  await expect.poll(() => mentionsOf(ana)).toHaveLength(1);
+  await ana.end('SIGTERM');
+  const { mentions } = await (await laptops.restart(ana)).call('inbox.list', {});
+  expect(mentions.lines).toMatchObject([{ isNew: true, origin: { by: 'Bo' } }]);
+});
+
 it('a note that was read before a new name is read again for that name', async () => {
   const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
   await writeNote(ana, 'Plan', 'Ask @Nita\n\n- [ ] @Nita books');

@@ -89,6 +89,7 @@ async function expectReadable(marks: string, properties = ''): Promise<void> {
 
   const answers = [
     await ana.call('tasks.list', {}),
+    await ana.call('inbox.list', { limit: 25 }),
     await ana.call('tags.tree', {}),
     await ana.call('files.list', {}),
     await ana.call('history.list', { note }),

@@ -1,0 +1,125 @@
+import type { LineOrigin } from '../../../api/notes/inbox.ts';
+import type { NoteLine } from '../../../api/notes/notes.ts';
+import type { NewMention } from '../../../api/shell/member-summary.ts';
+import type { AgendaReader } from '../../../notes/markdown/agenda/note-agenda.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import type { ClusterEvents } from '../../shared/cluster-events.ts';
+import type { ClusterIdentity } from '../membership/peers/member-directory.ts';
+import type { OwnLine } from './agenda.ts';
+import { changedLines } from './changed-lines.ts';
+import { firstMark, type InboxMark, type InboxMarks } from './inbox-marks.ts';
+import type { NoteList } from './note-list.ts';
+import type { LastEdits, NoteVersions } from './note-versions.ts';
+
+export interface ArrivalsOptions {
+  readonly clock: LaptopClock;
+  readonly self: MemberId;
+  readonly identity: Pick<ClusterIdentity, 'introduction'>;
+  readonly marks: InboxMarks;
+  readonly noteList: Pick<NoteList, 'line'>;
+  readonly versions: Pick<NoteVersions, 'lastEdits'>;
+  readonly events: Pick<ClusterEvents, 'updateStatus'>;
+}
+
+/** A line that returns within this time was cut and pasted, or its deletion was undone. Later, someone has written it again. */
+const returnMs = 10 * 60_000;
+const mostLostLines = 1_000;
+/** One edit must not push all other marks out. */
+const mostNewLines = 100;
+
+/** Decides which lines are new for this laptop's person. A line keeps its mark when it is edited, moved, ticked or merged. */
+export class Arrivals {
+  /** The last new mention, for a notification. Null: nobody has mentioned this person since the start. */
+  latest: NewMention | null = null;
+  readonly #options: ArrivalsOptions;
+  /** The marks of lines that have just left their note, oldest first. */
+  #lost: { readonly mark: InboxMark; readonly atMs: number }[] = [];
+
+  constructor(options: ArrivalsOptions) {
+    this.#options = options;
+  }
+
+  /** Takes the lines that address the person in a note, before and after some edits. */
+  edited(note: NoteId, before: readonly OwnLine[], after: readonly OwnLine[], reader: AgendaReader): void {
+    const { clock, marks } = this.#options;
+    const mentionsIn = (words: string): number =>
+      reader.group.mentionsIn(words).filter(({ name }) => name === reader.name).length;
+    const { added, reworded, lost } = changedLines(before, after, mentionsIn);
+    for (const [old, { key }] of reworded) {
+      const mark = marks.take(note, old.key);
+      if (mark !== undefined) marks.set({ ...mark, key });
+    }
+    for (const line of lost) this.#lose(note, line, after);
+    this.#lost = this.#lost.filter(({ atMs }) => clock.dateMs() - atMs < returnMs).slice(-mostLostLines);
+    const unknown = added.filter(({ key }) => !this.#recognize(note, key));
+    if (unknown.length > 0) this.#markAsNew(note, unknown.filter(({ isTicked }) => !isTicked).slice(-mostNewLines));
+    for (const { key, isTicked } of after) {
+      const mark = isTicked ? marks.get(note, key) : undefined;
+      if (mark?.seenAtMs === null) marks.set({ ...mark, seenAtMs: 0 });
+    }
+  }
+
+  /** The other marks of a deleted note stay, because it may come back. */
+  deleted(notes: ReadonlySet<NoteId>): void {
+    this.#options.marks.see(0, ({ note }) => notes.has(note));
+  }
+
+  /** Nothing tells which of two equal lines was deleted. If only one of them was done, the open one stays. */
+  #lose(note: NoteId, { key, words, signature }: OwnLine, remaining: readonly OwnLine[]): void {
+    const { clock, marks } = this.#options;
+    const atMs = clock.dateMs();
+    const mark = marks.take(note, key) ?? firstMark(note, key, atMs);
+    const twin = remaining.find((line) => line.words === words && line.signature === signature);
+    const twinMark = twin && marks.get(note, twin.key);
+    const changesPlaces = twinMark?.isDone === true && !mark.isDone;
+    if (changesPlaces) marks.set({ ...mark, key: twinMark.key });
+    this.#lost.push({ mark: changesPlaces ? { ...twinMark, key } : mark, atMs });
+  }
+
+  /** Gives a line that has returned its mark back. False: the line has never had one. */
+  #recognize(note: NoteId, key: string): boolean {
+    const { marks } = this.#options;
+    const returned = this.#lost.filter(({ mark }) => mark.key === key && mark.note === note);
+    if (returned.length > 0) this.#lost = this.#lost.filter((each) => !returned.includes(each));
+    for (const { mark } of returned) marks.set(mark);
+    return marks.get(note, key) !== undefined;
+  }
+
+  #markAsNew(note: NoteId, lines: readonly OwnLine[]): void {
+    const { clock, marks, noteList, versions, events } = this.#options;
+    const noteLine = noteList.line(note);
+    if (noteLine === null || this.#isOld(noteLine)) return;
+    const lastEdits = versions.lastEdits(note);
+    for (const { key, line } of lines) {
+      const origin = this.#otherOrigin(line, noteLine, lastEdits);
+      if (origin === null) continue;
+      marks.set({ ...firstMark(note, key, clock.dateMs()), origin, seenAtMs: null });
+      if ('type' in line && line.type === 'reply') continue;
+      this.latest = { ...origin, atMs: clock.dateMs(), title: noteLine.title };
+      events.updateStatus();
+    }
+  }
+
+  /** An import brings old mentions, and so does the log from before this laptop joined. */
+  #isOld({ dated, waiting, changedIndex }: NoteLine): boolean {
+    const admittedIndex = this.#options.identity.introduction?.configurationIndex ?? 0;
+    return dated === true || (!waiting && changedIndex <= admittedIndex);
+  }
+
+  /**
+   * Returns the writer of a line. Null: it is this laptop's person. A visitor can sign a comment with any name, so a signature counts
+   * only in the line of a member. An old comment in a line of this person is one that they have copied.
+   */
+  #otherOrigin(line: OwnLine['line'], note: NoteLine, lastEdits: LastEdits): (LineOrigin & { by: string }) | null {
+    const { clock, self } = this.#options;
+    const edit = lastEdits(line.place[1]);
+    const atMs = edit?.atMs ?? clock.dateMs();
+    if (edit?.visitor !== undefined) return { by: edit.name, visitor: edit.visitor, atMs };
+    const isOwnLine = (edit?.member ?? note.changedByMember) === self;
+    if ('task' in line || line.by === null) return isOwnLine ? null : { by: edit?.name ?? note.changedBy, atMs };
+    const signedAtMs = line.atMs ?? atMs;
+    return isOwnLine && atMs - signedAtMs > returnMs ? null : { by: line.by, atMs: signedAtMs };
+  }
+}

@@ -1,0 +1,109 @@
+import type { LineOrigin } from '../../../api/notes/inbox.ts';
+import type { NoteId } from '../../../notes/types.ts';
+
+/** All that this laptop knows about a line of its inbox, besides the text. */
+export interface InboxMark {
+  readonly note: NoteId;
+  /** `OwnLine.key` of the present words. */
+  readonly key: string;
+  /** Stays the same when the words change. */
+  readonly id: string;
+  /** Null: this laptop did not see the line arrive. */
+  readonly origin: LineOrigin | null;
+  /** Null: the line is new. */
+  readonly seenAtMs: number | null;
+  readonly isDone: boolean;
+}
+
+export interface SavedInbox {
+  readonly marks: readonly InboxMark[];
+}
+
+/** Neither call rejects. */
+export interface InboxFile {
+  read(): Promise<SavedInbox | null>;
+  save(saved: SavedInbox): Promise<void>;
+}
+
+const mostMarks = 5_000;
+
+/** Remembers which lines are new or done. The file contains no text of a note, and the start does not wait for it. */
+export class InboxMarks {
+  /** The number of new lines at the last `load` or `save`. */
+  newCount = 0;
+  readonly #file: InboxFile;
+  readonly #events: { updateStatus(): void };
+  /** The last changed mark comes last. */
+  readonly #marks = new Map<string, InboxMark>();
+  #loading: Promise<void> | null = null;
+  #isChanged = false;
+
+  constructor(file: InboxFile, events: { updateStatus(): void }) {
+    this.#file = file;
+    this.#events = events;
+  }
+
+  /** Call this before any other method. */
+  load(): Promise<void> {
+    this.#loading ??= this.#file.read().then((saved) => {
+      for (const mark of saved?.marks ?? []) this.#marks.set(placeOf(mark.note, mark.key), mark);
+      this.#count();
+    });
+    return this.#loading;
+  }
+
+  get(note: NoteId, key: string): InboxMark | undefined {
+    return this.#marks.get(placeOf(note, key));
+  }
+
+  set(mark: InboxMark): void {
+    this.take(mark.note, mark.key);
+    this.#marks.set(placeOf(mark.note, mark.key), mark);
+    this.#isChanged = true;
+  }
+
+  /** Removes a mark, and returns it. */
+  take(note: NoteId, key: string): InboxMark | undefined {
+    const mark = this.get(note, key);
+    if (this.#marks.delete(placeOf(note, key))) this.#isChanged = true;
+    return mark;
+  }
+
+  /** Ends the newness of all lines that `isWanted` accepts. */
+  see(seenAtMs: number, isWanted: (mark: InboxMark) => boolean = () => true): void {
+    for (const mark of this.#all()) if (mark.seenAtMs === null && isWanted(mark)) this.set({ ...mark, seenAtMs });
+  }
+
+  async save(): Promise<void> {
+    if (!this.#isChanged) return;
+    this.#isChanged = false;
+    this.#dropSurplus();
+    this.#count();
+    await this.#file.save({ marks: this.#all() });
+  }
+
+  #all(): InboxMark[] {
+    return [...this.#marks.values()];
+  }
+
+  /** The oldest marks leave, but first those of lines that are neither new nor done. */
+  #dropSurplus(): void {
+    const all = this.#all();
+    const matters = ({ isDone, seenAtMs }: InboxMark): boolean => isDone || seenAtMs === null;
+    const inOrder = [...all.filter((mark) => !matters(mark)), ...all.filter(matters)];
+    for (const { note, key } of inOrder.slice(0, -mostMarks)) this.#marks.delete(placeOf(note, key));
+  }
+
+  #count(): void {
+    const before = this.newCount;
+    this.newCount = this.#all().filter(({ seenAtMs }) => seenAtMs === null).length;
+    if (this.newCount !== before) this.#events.updateStatus();
+  }
+}
+
+/** Returns the mark of a line that had none. */
+export function firstMark(note: NoteId, key: string, nowMs: number): InboxMark {
+  return { note, key, id: `${key}-${nowMs}`, origin: null, seenAtMs: 0, isDone: false };
+}
+
+const placeOf = (note: NoteId, key: string): string => `${note} ${key}`;

@@ -1,0 +1,121 @@
+import { compareMentions, compareTasks } from '../../../api/notes/inbox-order.ts';
+import type { InboxMention, InboxResults, InboxTask, LineOrigin, PartialList } from '../../../api/notes/inbox.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import { ApiError } from '../../errors.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import type { Agenda, OwnLine } from './agenda.ts';
+import { firstMark, type InboxMarks } from './inbox-marks.ts';
+import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
+import type { MentionWatch } from './mention-watch.ts';
+import type { LastEdits, NoteVersions } from './note-versions.ts';
+import { TimedNotes } from './timed-notes.ts';
+
+export interface InboxOptions extends TextSources {
+  readonly clock: LaptopClock;
+  readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
+  readonly versions: Pick<NoteVersions, 'lastEdits'>;
+  readonly marks: InboxMarks;
+  readonly mentionWatch: Pick<MentionWatch, 'lookNow'>;
+}
+
+interface InboxRequest {
+  readonly limit: number;
+  readonly withinMs: number;
+  readonly newSinceMs: number;
+}
+
+interface InboxLines {
+  readonly tasks: InboxTask[];
+  readonly mentions: InboxMention[];
+  readonly done: InboxMention[];
+}
+
+/** Joins the lines that address this laptop's person with their marks. See `src/api/notes/inbox.ts`. */
+export class Inbox {
+  readonly #options: InboxOptions;
+
+  constructor(options: InboxOptions) {
+    this.#options = options;
+  }
+
+  get newCount(): number {
+    return this.#options.marks.newCount;
+  }
+
+  async list({ limit, withinMs, newSinceMs }: InboxRequest): Promise<InboxResults['inbox.list']> {
+    const { clock, agenda, mentionWatch } = this.#options;
+    await mentionWatch.lookNow();
+    const notes = new TimedNotes(clock, localTexts(this.#options), withinMs);
+    const found = await agenda.ownLinesIn(notes);
+    const all: InboxLines = { tasks: [], mentions: [], done: [] };
+    await runInSlices(clock, this.#sortInto(all, found, newSinceMs), sliceMs, {});
+    const firstOf = <Line>(lines: Line[]): PartialList<Line> => ({ lines: lines.slice(0, limit), total: lines.length });
+    return {
+      tasks: firstOf(all.tasks.sort(compareTasks)),
+      mentions: firstOf(all.mentions.sort(compareMentions)),
+      done: firstOf(all.done.sort(compareMentions)),
+      isComplete: notes.isComplete,
+    };
+  }
+
+  async see(): Promise<void> {
+    const { clock, marks } = this.#options;
+    await marks.load();
+    marks.see(clock.dateMs());
+    await marks.save();
+  }
+
+  /** `mention`: the ID of a mark, or the key of a line that had no mark when it was listed. */
+  async setDone(note: NoteId, mention: string, isDone: boolean): Promise<void> {
+    const { clock, agenda, marks, mentionWatch } = this.#options;
+    await mentionWatch.lookNow();
+    const [lines = []] = (
+      await agenda.ownLinesIn(localTexts(this.#options).filter((each) => each.note === note))
+    ).values();
+    const line = lines.find(({ key }) => key === mention || marks.get(note, key)?.id === mention);
+    if (line === undefined) throw unknownMentionError();
+    const mark = marks.get(note, line.key) ?? firstMark(note, line.key, clock.dateMs());
+    marks.set({ ...mark, isDone, seenAtMs: mark.seenAtMs ?? clock.dateMs() });
+    await marks.save();
+  }
+
+  *#sortInto(
+    all: InboxLines,
+    found: ReadonlyMap<SearchableNote, readonly OwnLine[]>,
+    newSinceMs: number,
+  ): Generator<void, void> {
+    const { clock, agenda, marks, versions } = this.#options;
+    const { group } = agenda.reader();
+    for (const [{ note }, lines] of found) {
+      const lastEdits = versions.lastEdits(note);
+      for (const { key, line } of lines.filter(({ isTicked }) => !isTicked)) {
+        const mark = marks.get(note, key);
+        const isNew = mark !== undefined && (mark.seenAtMs ?? Infinity) >= newSinceMs;
+        const { by, visitor, atMs } = mark?.origin ?? originInText(line, lastEdits);
+        const origin = {
+          by: by && group.presentName(by),
+          ...(visitor !== undefined && { visitor }),
+          atMs: atMs && Math.min(atMs, clock.dateMs()),
+        };
+        if ('task' in line) all.tasks.push({ ...line, isNew, origin });
+        else
+          (mark?.isDone === true ? all.done : all.mentions).push({ ...line, isNew, origin, mention: mark?.id ?? key });
+      }
+      yield;
+    }
+  }
+}
+
+function originInText(line: OwnLine['line'], lastEdits: LastEdits): LineOrigin {
+  if ('type' in line && line.type !== 'text') return { by: line.by, atMs: line.atMs };
+  const edit = lastEdits(line.place[1]);
+  return { by: edit?.name ?? null, visitor: edit?.visitor, atMs: edit?.atMs ?? null };
+}
+
+const unknownMentionError = (): ApiError =>
+  new ApiError(
+    'unknown-mention',
+    'This line was changed or removed meanwhile. Nothing was marked. List the inbox again.',
+  );

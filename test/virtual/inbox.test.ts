@@ -1,0 +1,159 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { Method, Params, Results } from '../../src/api/contract.ts';
+import { writeComment } from '../../src/notes/text/critic-marks.ts';
+import { imageOf } from './support/disk-image.ts';
+import type { Laptop } from './support/laptop.ts';
+import { Office } from './support/office.ts';
+
+/** Longer than the pause after which a member looks at a changed note. */
+const lookMs = 4_000;
+
+const comment = (name: string, text: string, minute = 30): string =>
+  writeComment({ name, time: `2026-03-14T08:${minute}:00Z`, thread: 'k3f9x2' }, text);
+
+/** Ana has written a note, in which Bo and Chen go on. */
+async function minutes(firstText = 'Monday\n\n') {
+  const office = await Office.open({ laptops: 3 });
+  onTestFinished(() => office.close());
+  const { time } = office;
+  const [ana, bo, chen] = office.laptops as [Laptop, Laptop, Laptop];
+  const note = await office.createNote(firstText, 'Minutes');
+  const call = <M extends Method>(laptop: Laptop, method: M, params: Params<M>): Promise<Results[M]> =>
+    time.finish(laptop.call(method, params));
+  const inbox = (params: Params<'inbox.list'> = {}) => call(ana, 'inbox.list', params);
+  return {
+    ...{ office, time, ana, bo, chen, note, call, inbox },
+    /** Replaces words, or adds text at the end, and waits until Ana's member has looked. */
+    write: async (laptop: Laptop, insert: string, replaced = ''): Promise<void> => {
+      const { text } = await call(laptop, 'notes.read', { note, local: true });
+      const from = text.lastIndexOf(replaced);
+      await call(laptop, 'notes.edit', { note, splices: [{ from, to: from + replaced.length, insert }] });
+      await time.pass(lookMs);
+    },
+    count: (): number => ana.member.lifecycle.requireNotes().parts.inbox.newCount,
+    finishFirst: async (): Promise<string> => {
+      const { mention } = (await inbox()).mentions.lines[0]!;
+      await call(ana, 'inbox.setDone', { note, mention });
+      return mention;
+    },
+    /** Returns the words of the open mentions, and of those that are done. */
+    words: async (): Promise<string[][]> => {
+      const { mentions, done } = await inbox();
+      return [mentions, done].map(({ lines }) => lines.map(({ text }) => text));
+    },
+  };
+}
+
+describe('the inbox', () => {
+  it('counts the mentions, tasks and replies of others until the person has seen them', async () => {
+    const { ana, bo, chen, call, inbox, write, count } = await minutes(`{==Nine==}${comment('Ana', 'Early?')} @Ana`);
+    await write(bo, `${comment('Bo', 'No', 45)}\n`, ' @Ana');
+    await write(chen, '\n- [ ] @ana books\n- [x] @Ana has paid\n- [ ] @Bo cooks\n\nAsk @Ana\n');
+    await write(ana, '\n@Ana, think of it');
+    expect(count()).toBe(3);
+    const { tasks, mentions } = await inbox();
+    expect(tasks.lines).toMatchObject([{ text: '@ana books', isNew: true, origin: { by: 'Chen' } }]);
+    expect(mentions.lines).toMatchObject([
+      { text: 'Ask @Ana', title: 'Minutes', isNew: true, origin: { by: 'Chen' } },
+      { type: 'reply', isNew: true, origin: { by: 'Bo', atMs: Date.UTC(2026, 2, 14, 8, 45) } },
+      { text: '@Ana, think of it', isNew: false, origin: { by: 'Ana' } },
+    ]);
+    const newSinceMs = mentions.lines[0]!.origin.atMs!;
+    expect(newSinceMs).toBeGreaterThan(Date.UTC(2026, 2, 14, 9));
+
+    await call(ana, 'inbox.see', {});
+    expect(count()).toBe(0);
+    expect((await inbox()).tasks.lines).toMatchObject([{ isNew: false }]);
+    expect((await inbox({ newSinceMs })).tasks.lines).toMatchObject([{ isNew: true }]);
+    expect((await inbox({ limit: 1 })).mentions).toMatchObject({ lines: [{ text: 'Ask @Ana' }], total: 3 });
+  });
+
+  it('does not count a comment that the person has copied', async () => {
+    const { ana, write, count, words } = await minutes();
+    await write(ana, `{==Nine==}${comment('Bo', 'Right, @Ana?')}`);
+    expect([count(), await words()]).toEqual([0, [['Right, @Ana?'], []]]);
+  });
+
+  it('stops counting a line that is deleted or ticked, or whose note is', async () => {
+    const { time, bo, note, call, write, count } = await minutes();
+    await write(bo, 'Ask @Ana\n\n- [ ] @Ana books\n\n@Ana pays');
+    await write(bo, '', 'Ask @Ana');
+    expect(count()).toBe(2);
+    await write(bo, '[x]', '[ ]');
+    expect(count()).toBe(1);
+    await call(bo, 'notes.delete', { note });
+    await time.pass(lookMs);
+    expect(count()).toBe(0);
+  });
+
+  it('keeps a mention done, and its writer, when the line is edited or moved', async () => {
+    const { ana, bo, chen, note, call, inbox, write, count, finishFirst, words } = await minutes();
+    await write(bo, '@Ana plese call');
+    const mention = await finishFirst();
+    await write(chen, 'please call the printer', 'plese call');
+    await write(chen, '', '@Ana please call the printer');
+    await write(chen, '@Ana please call the printer\n\nMonday', 'Monday');
+    expect([count(), await words()]).toEqual([0, [[], ['@Ana please call the printer']]]);
+    await call(ana, 'inbox.setDone', { note, mention, done: false });
+    expect((await inbox()).mentions.lines).toMatchObject([{ mention, isNew: false, origin: { by: 'Bo' } }]);
+    await expect(call(ana, 'inbox.setDone', { note, mention: 'gone' })).rejects.toMatchObject({
+      code: 'unknown-mention',
+    });
+  });
+
+  it('takes the same words as new if someone writes them again', async () => {
+    const { time, bo, write, count, finishFirst, words } = await minutes();
+    await write(bo, '@Ana please check');
+    await finishFirst();
+    await write(bo, '\n\n@Ana please check');
+    expect([count(), await words()]).toEqual([1, [['@Ana please check'], ['@Ana please check']]]);
+    await write(bo, 'Monday', 'Monday\n\n@Ana please check');
+    expect(await words()).toEqual([['@Ana please check'], []]);
+    await finishFirst();
+    await write(bo, '', '@Ana please check');
+    await time.pass(11 * 60_000);
+    await write(bo, '@Ana please check');
+    expect([count(), await words()]).toEqual([1, [['@Ana please check'], []]]);
+  });
+
+  it('outlasts a restart, counts what came meanwhile, and stores no words', async () => {
+    const { time, ana, bo, write, count, finishFirst, words } = await minutes();
+    await write(bo, '@Ana calls\n\n');
+    await finishFirst();
+    await write(bo, '@Ana books\n\n');
+    ana.crash();
+    await write(bo, '@Ana pays');
+    await time.finish(ana.start());
+    await time.pass(2 * lookMs);
+    expect([count(), await words()]).toEqual([2, [['@Ana pays', '@Ana books'], ['@Ana calls']]]);
+    const [, file] = [...imageOf(ana.disk)].find(([path]) => path.endsWith('inbox.json'))!;
+    expect(Buffer.from(file).toString()).not.toMatch(/calls|books|pays|Minutes/);
+  });
+
+  it('counts the mention in a draft once', async () => {
+    const { office, time, bo, inbox, write, count } = await minutes();
+    office.arrange('A', 'B', 'C');
+    await time.pass(10_000);
+    await write(bo, '@Ana from the train');
+    await office.gather();
+    await time.pass(lookMs);
+    expect(count()).toBe(1);
+    expect((await inbox()).mentions.lines).toMatchObject([{ origin: { by: 'Bo' } }]);
+  });
+});
+
+it('after new names, all laptops agree whom a task means, and nothing is new or open again', async () => {
+  const { time, ana, bo, chen, call, inbox, write, count, finishFirst } = await minutes();
+  await call(ana, 'setName', { name: 'Ána Berg' });
+  await write(bo, '- [ ] @Ana Berg books\n- [ ] @ANA orders\n\nAsk @Ana');
+  await finishFirst();
+  await call(ana, 'inbox.see', {});
+  await call(ana, 'setName', { name: 'Annie' });
+  await call(bo, 'setName', { name: 'Bob' });
+  await time.pass(lookMs);
+  const { tasks, done } = await inbox();
+  expect([count(), done.total, tasks.lines.map(({ origin }) => origin.by)]).toEqual([0, 1, ['Bob', 'Bob']]);
+  expect((await call(chen, 'tasks.list', {})).tasks.map(({ people }) => people)).toEqual([['Annie'], ['Annie']]);
+  const { cluster } = await call(chen, 'status', {});
+  expect(cluster!.members.find(({ name }) => name === 'Annie')!.formerNames).toEqual(['Ana', 'Ána Berg']);
+});
