@@ -1,29 +1,39 @@
 /** Marks the text that a search has found, until the person writes or moves the cursor. */
 import { StateEffect, StateField } from '@codemirror/state';
-import type { Extension, StateEffectType } from '@codemirror/state';
+import type { EditorState, Extension, StateEffectType } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
+import type { SourceRange } from '../../src/notes/markdown/parsed-note.ts';
 
-export const showFoundText: StateEffectType<{ readonly from: number; readonly to: number }> = StateEffect.define();
+export const showFoundText: StateEffectType<SourceRange> = StateEffect.define();
 
-const mark = StateField.define<DecorationSet>({
-  create: () => Decoration.none,
+const mark = Decoration.mark({ class: 'cm-found-text' });
+
+const foundField = StateField.define<SourceRange | null>({
+  create: () => null,
   update(shown, transaction) {
     const found = transaction.effects.find((effect) => effect.is(showFoundText))?.value;
-    if (found !== undefined) {
-      const { from, to } = found;
-      return from < to ? Decoration.set(Decoration.mark({ class: 'cm-found-text' }).range(from, to)) : Decoration.none;
-    }
+    if (found !== undefined) return found;
     // Changes of other people have no user event.
-    return transaction.isUserEvent('select') || transaction.isUserEvent('input') || transaction.isUserEvent('delete')
-      ? Decoration.none
-      : shown.map(transaction.changes);
+    if (shown === null || ['select', 'input', 'delete'].some((event) => transaction.isUserEvent(event))) return null;
+    const { changes, docChanged } = transaction;
+    return docChanged ? { from: changes.mapPos(shown.from, 1), to: changes.mapPos(shown.to, -1) } : shown;
   },
-  provide: (field) => EditorView.decorations.from(field),
+  provide: (field) => EditorView.decorations.from(field, marksOf),
 });
 
+function marksOf(found: SourceRange | null): DecorationSet {
+  return found !== null && found.from < found.to ? Decoration.set(mark.range(found.from, found.to)) : Decoration.none;
+}
+
+/** Returns the position to which the person was led, if it is a point without text. */
+export function foundPoint(state: EditorState): number | null {
+  const found = state.field(foundField);
+  return found !== null && found.from === found.to ? found.to : null;
+}
+
 export const foundText: Extension = [
-  mark,
+  foundField,
   EditorView.theme({
     '.cm-found-text': { borderRadius: '3px', background: 'color-mix(in srgb, var(--gold) 34%, transparent)' },
   }),

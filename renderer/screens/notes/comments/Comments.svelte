@@ -18,7 +18,7 @@
     mayHaveCards,
     type MarginCard,
   } from '../../../editor/comments/threads.ts';
-  import { showFoundText } from '../../../editor/found-text.ts';
+  import { foundPoint, showFoundText } from '../../../editor/found-text.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Bubble from './Bubble.svelte';
@@ -57,8 +57,7 @@
   let mayMoveText = $state(untrack(() => awaitsDoubts || mayHaveCards(view.state)));
   const hasMargin = $derived(width >= (mayMoveText ? leastWidthForMargin : widthWithFreeMargin));
   const inSheet = $derived(hasMargin ? undefined : cards.find(({ key }) => key === opened));
-  /** The end of the passage whose card opens as soon as it exists. */
-  let wantedEnd: number | null = null;
+  let hasOpenedFound = false;
   let layer: HTMLElement;
   let sheet: HTMLElement;
 
@@ -116,14 +115,11 @@
     // “Show the place” also shows what each side had written.
     const foundDoubt = found && state.field(doubtsField).find(({ from, to }) => from <= found.to && found.from <= to);
     if (foundDoubt) return turnTo(foundDoubt.key, false);
-    // “For me” leads to the end of a passage. In a long note, the parser gets there later.
-    if (found !== undefined) wantedEnd = found.from === found.to ? found.to : null;
-    else if (update?.selectionSet === true) wantedEnd = null;
-    const wanted = all.find(({ to }) => to === wantedEnd);
-    if (wanted !== undefined) {
-      wantedEnd = null;
-      return turnTo(wanted.key, false);
-    }
+    // “For me” leads to the end of a passage. Its card may come later than the cursor, for example in a long note.
+    if (found !== undefined) hasOpenedFound = false;
+    const foundCard = hasOpenedFound ? undefined : all.find(({ to }) => to === foundPoint(state));
+    hasOpenedFound ||= foundCard !== undefined;
+    if (foundCard !== undefined) return turnTo(foundCard.key, false);
     count = cardsOf(state).filter(
       ({ status, draft, edit }) => status === 'open' || draft !== '' || edit !== null,
     ).length;
