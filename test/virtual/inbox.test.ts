@@ -65,7 +65,7 @@ describe('the inbox', () => {
     expect(count()).toBe(0);
     expect((await inbox()).tasks.lines).toMatchObject([{ isNew: false }]);
     expect((await inbox({ newSinceMs })).tasks.lines).toMatchObject([{ isNew: true }]);
-    expect((await inbox({ limit: 1 })).mentions).toMatchObject({ lines: [{ text: 'Ask @Ana' }], total: 3 });
+    expect((await inbox({ limit: 1 })).mentions).toMatchObject({ lines: [{ text: '@Ana, think of it' }], total: 3 });
   });
 
   it('does not count a comment that the person has copied', async () => {

@@ -45,7 +45,8 @@ export function unfoldRange(text: string, [from, to]: TextRange): TextRange {
     const { length } = foldCharacter(character);
     const foldedTo = foldedFrom + length;
     if (foldedFrom > from) start ??= from + shift;
-    if (foldedFrom >= to && length > 0) break;
+    // An accent directly behind the range belongs to its last letter.
+    if (foldedFrom > to || (foldedFrom === to && length > 0)) break;
     if (foldedTo > from) start ??= index;
     if (foldedTo > to) return [start ?? index, index + character.length];
     shift += character.length - length;
