@@ -187,9 +187,9 @@ async function useTasks(examples: ExampleRunner, ana: MemberProcess): Promise<vo
   const { name } = (await ana.now()).self;
   const note = await writeNote(ana, 'Minutes', `Ask @${name}.\n\n- [ ] @${name} books the room`);
   const { tasks } = await examples.run(ana, 'tasks.list');
+  const { mentions } = await examples.run(ana, 'inbox.list');
   await examples.run(ana, 'tasks.tick', { note, task: tasks[0]!.task });
   await examples.run(ana, 'mentions.list');
-  const { mentions } = await examples.run(ana, 'inbox.list');
   await examples.run(ana, 'inbox.see');
   await examples.run(ana, 'inbox.setDone', { note, mention: mentions.lines[0]!.mention });
 }
