@@ -42,7 +42,8 @@
   async function finish(line: FinishableLine): Promise<void> {
     await page.setDone(line, true);
     const undo = { label: t.window.undo, run: () => reopen(line) };
-    if (!app.projector.isOn) app.toast.show(t.forMe.ticked(wordsOf(line).slice(0, 60)), undo);
+    const start = wordsOf(line).replace(/(?<=^.{60}).+/su, '…');
+    if (!app.projector.isOn) app.toast.show(t.forMe.ticked(start), undo);
   }
 
   function reopen(line: FinishableLine): void {
@@ -68,7 +69,6 @@
 {/snippet}
 
 {#snippet mentionRows(mentions: readonly InGroup<InboxMention>[], isDone: boolean)}
-  {@const label = isDone ? t.forMe.reopen : t.forMe.markDone}
   {#each mentions as line (`${line.folder} ${line.note} ${line.mention}`)}
     <AgendaRow
       line={isDone ? { ...line, isNew: false } : line}
@@ -80,12 +80,10 @@
       {#snippet action()}
         <button
           type="button"
-          class="button quiet square"
-          aria-label={label}
-          title={label}
+          class="button quiet"
           data-testid="mark-done"
           onclick={() => (isDone ? reopen(line) : void app.toasting(() => finish(line)))}
-          ><Icon name={isDone ? 'again' : 'check'} /></button
+          >{isDone ? t.forMe.reopen : t.forMe.markDone}</button
         >
       {/snippet}
     </AgendaRow>
@@ -163,8 +161,8 @@
     height: 36px;
     color: var(--ink-3);
   }
-  .square {
-    margin-top: 2px;
+  .quiet {
+    align-self: center;
   }
   input {
     width: 16px;
