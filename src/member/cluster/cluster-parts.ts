@@ -16,7 +16,7 @@ import { Documents } from './editing/documents.ts';
 import { MendWatch } from './editing/mend-watch.ts';
 import { NoteListChanges } from './editing/note-list-changes.ts';
 import { Agenda } from './catalog/agenda.ts';
-import { Arrivals } from './catalog/arrivals.ts';
+import { InboxArrivals } from './catalog/arrivals.ts';
 import { GuestDeletions } from './catalog/guest-deletions.ts';
 import { InboxMarks, type InboxFile } from './catalog/inbox-marks.ts';
 import { Inbox } from './catalog/inbox.ts';
@@ -171,7 +171,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const noteList = new NoteList({ ...shared, documents });
   const versions = new NoteVersions({ ...shared, documents, mends });
   const marks = new InboxMarks(options.inboxFile, events);
-  const arrivals = new Arrivals({ ...shared, marks, noteList, versions });
+  const arrivals = new InboxArrivals({ ...shared, marks, noteList, versions });
   const mentionWatch = new MentionWatch({ ...shared, documents, agenda, marks, arrivals });
   const presence = new Presence({ ...shared, documents });
   const forSharing = { ...shared, documents, presence, disk, noteIndex, noteList, noteListChanges, versions };

@@ -13,7 +13,7 @@ import { firstMark, type InboxMark, type InboxMarks } from './inbox-marks.ts';
 import type { NoteList } from './note-list.ts';
 import type { LastEdits, NoteVersions } from './note-versions.ts';
 
-export interface ArrivalsOptions {
+export interface InboxArrivalsOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
   readonly identity: Pick<ClusterIdentity, 'introduction'>;
@@ -30,14 +30,14 @@ const mostLostLines = 1_000;
 const mostNewLines = 100;
 
 /** Decides which lines are new for this laptop's person. A line keeps its mark when it is edited, moved, ticked or merged. */
-export class Arrivals {
+export class InboxArrivals {
   /** The last new mention, for a notification. Null: nobody has mentioned this person since the start. */
   latest: NewMention | null = null;
-  readonly #options: ArrivalsOptions;
+  readonly #options: InboxArrivalsOptions;
   /** The marks of lines that have just left their note, oldest first. */
   #lost: { readonly mark: InboxMark; readonly atMs: number }[] = [];
 
-  constructor(options: ArrivalsOptions) {
+  constructor(options: InboxArrivalsOptions) {
     this.#options = options;
   }
 

@@ -8,7 +8,7 @@ export interface ComparedLine {
   readonly signature: string;
 }
 
-interface ChangedLines<Line> {
+interface OwnLineChanges<Line> {
   readonly added: readonly Line[];
   readonly reworded: readonly (readonly [before: Line, after: Line])[];
   readonly lost: readonly Line[];
@@ -31,7 +31,7 @@ export function changedLines<Line extends ComparedLine>(
   before: readonly Line[],
   after: readonly Line[],
   mentionsIn: (words: string) => number,
-): ChangedLines<Line> {
+): OwnLineChanges<Line> {
   const isRewording = (old: Line, { signature, words }: Line): boolean =>
     old.signature === signature && mentionsIn(words) <= mentionsIn(old.words) && !isReplaced(old.words, words);
   const lost = without(before, after);

@@ -11,7 +11,7 @@ import type { NoteListChange } from '../../shared/member-events.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Agenda } from './agenda.ts';
-import type { Arrivals } from './arrivals.ts';
+import type { InboxArrivals } from './arrivals.ts';
 import type { InboxMarks } from './inbox-marks.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
@@ -20,7 +20,7 @@ export interface MentionWatchOptions extends TextSources {
   readonly notes: Pick<NotesState, 'texts' | 'document'>;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly marks: Pick<InboxMarks, 'load' | 'save'>;
-  readonly arrivals: Pick<Arrivals, 'edited' | 'deleted'>;
+  readonly arrivals: Pick<InboxArrivals, 'edited' | 'deleted'>;
   readonly events: Pick<ClusterEvents, 'isOver'>;
 }
 
