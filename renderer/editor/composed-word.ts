@@ -13,6 +13,8 @@ interface PageReader {
   readonly delayedAndroidKey: object | null;
   /** Not negative while typed letters wait for the next frame. */
   readonly delayedFlush: number;
+  clearDelayedAndroidKey(): void;
+  forceFlush(): void;
   readSelectionRange(): void;
 }
 
@@ -44,6 +46,12 @@ export const composedWord: Extension = watcher;
 export function isReadingInput(view: EditorView): boolean {
   const { delayedAndroidKey, delayedFlush } = readerOf(view);
   return !document.hidden && (delayedAndroidKey !== null || delayedFlush >= 0);
+}
+
+/** Reads the changes of the page without waiting for the next frame. A waiting key counts only if it has changed the page. */
+export function readInputNow(view: EditorView): void {
+  readerOf(view).clearDelayedAndroidKey();
+  readerOf(view).forceFlush();
 }
 
 /** Like `view.update`. If the changes reach into the composed word, it ends with the letters that it has. */
@@ -85,7 +93,7 @@ function hasCursor(word: Range): boolean {
 }
 
 /** Only a change of the focus makes an input method forget its word. */
-function finishWord(view: EditorView): void {
+export function finishWord(view: EditorView): void {
   if (!view.hasFocus) return;
   view.contentDOM.blur();
   view.focus();

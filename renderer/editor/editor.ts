@@ -5,6 +5,7 @@ import { Compartment, EditorState, Prec, Text, Transaction } from '@codemirror/s
 import type { Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView, placeholder } from '@codemirror/view';
 import type { FailureCode } from '../client/rpc.ts';
+import { androidInput } from './android-input.ts';
 import { comments } from './comments/comments.ts';
 import { keptDrafts, type DraftKeeper } from './comments/kept-drafts.ts';
 import { commentLook } from './comments/look.ts';
@@ -34,7 +35,7 @@ import { steadyText } from './steady-text.ts';
 import { tableClicks } from './tables/table-clicks.ts';
 import { tableControls, type TableWords } from './tables/table-controls.ts';
 import { tagStyle } from './preview/html-tags.ts';
-import { tableStyle } from './preview/tables.ts';
+import { tableScrolling, tableStyle } from './preview/tables.ts';
 import { textLimit } from './text-limit.ts';
 import { theme } from './theme.ts';
 
@@ -100,6 +101,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       directTyping,
       compositionCursor,
       composedWord,
+      androidInput,
       currentVisit.of(extensionsOf(options)),
     ],
   });
@@ -153,6 +155,7 @@ export function formattedText(openLink: (address: string) => void): Extension {
   const nonce = document.querySelector('meta[name="csp-nonce"]')?.getAttribute('content') ?? '';
   return [
     tableStyle,
+    tableScrolling,
     tagStyle,
     noteLanguage(),
     // Other marks, such as found text, must be inside the cells of a table.

@@ -6,7 +6,7 @@ import { step, story } from '../story.ts';
 import { EditorOnPhone } from './support/phone-editor.ts';
 import { editorView, lanAddress, type Phone } from './support/phone.ts';
 import { setUpDesktop } from './support/set-up.ts';
-import { screenshot, setUpPhones, share } from './support/visits.ts';
+import { checkPhone, screenshot, setUpPhones, share } from './support/visits.ts';
 
 const table = '| What | Who |\n| --- | --- |\n| Tent | Ana ‸ |';
 
@@ -87,6 +87,13 @@ describe('the keyboard of a phone', { tags: ['browser', 'linux'] }, () => {
       await editor.untilText(table.replace('Tent', 'Tents').replace('‸', 'a\\|b'));
     });
 
+    await step('a word fills the empty passage of a comment', async () => {
+      const comment = '{>>Bo · 2026-03-20T09:20:00Z · 20a001: Which?<<}';
+      await open(`Bring {====}${comment}‸ along`);
+      await editor.compose('soup');
+      await editor.untilText(`Bring {==soup==}${comment} along`);
+    });
+
     await step('a change within the word ends it, and so does a button', async () => {
       const isComposing = (): Promise<boolean> => mia.page.evaluate(`${editorView}.compositionStarted`);
       await open('On ‸');
@@ -103,11 +110,63 @@ describe('the keyboard of a phone', { tags: ['browser', 'linux'] }, () => {
     expect(mia.errors).toEqual([]);
   });
 
+  it('loses no letter and no key while a colleague types without a pause', async () => {
+    const { mia, editor, open } = await visit();
+    await open('Start ‸');
+    let isTyping = true;
+    let letters = 0;
+    const colleague = (async () => {
+      for (; isTyping; letters += 1) await editor.sendAsColleague(0, 0, 'x');
+    })();
+    for (let line = 0; line < 8; line += 1) {
+      for (const letter of ['s', 'so', 'sou']) await editor.setWord(letter);
+      await editor.commit('soups');
+      await editor.press('Backspace');
+      await editor.press('Enter');
+    }
+    isTyping = false;
+    await colleague;
+    await editor.untilText(`${'x'.repeat(letters)}Start ${'soup\n'.repeat(8)}`);
+    expect(mia.errors).toEqual([]);
+  });
+
+  it('loses and doubles no key if the editor is updated before the next frame', story, async () => {
+    const { mia, editor, open } = await visit();
+    // The parser and the suggestions update the editor from timers.
+    await mia.page.evaluate(`addEventListener('input', () => ${editorView}.dispatch({}))`);
+
+    await step('Enter', async () => {
+      await open('Tent‸');
+      await editor.press('Enter');
+      await editor.commit('1');
+      await editor.untilText('Tent\n1');
+    });
+
+    await step('Enter in a list, while a word is composed', async () => {
+      await open('- hot ‸');
+      await editor.setWord('tea');
+      await editor.press('Enter');
+      await editor.setWord('m');
+      await editor.commit('map');
+      await editor.untilText('- hot tea\n- map');
+    });
+
+    await step('a space and Backspace that come with the end of a word', async () => {
+      await open('Hot ‸');
+      await editor.setWord('te');
+      await Promise.all([editor.commit('tea'), editor.commit(' ')]);
+      await editor.setWord('no');
+      await Promise.all([editor.commit('nows'), editor.press('Backspace')]);
+      await editor.untilText('Hot tea now');
+    });
+    expect(mia.errors).toEqual([]);
+  });
+
   it('leaves the typed line in sight when the phone lies sideways', story, async () => {
     const { mia, editor, open } = await visit();
     const wide = `| ${'Kilograms | '.repeat(7)}\n|${' --- |'.repeat(7)}\n|${' 12 |'.repeat(7)}`;
     await open(`${wide}\n\n${'A point\n\n'.repeat(6)}Budget‸\n\nLast point`);
-    await screenshot(mia, 'wide-table');
+    await checkPhone(mia, 'wide-table');
 
     for (const height of [130, 100])
       await step(`the keyboard leaves ${height} px`, async () => {
@@ -116,8 +175,7 @@ describe('the keyboard of a phone', { tags: ['browser', 'linux'] }, () => {
         await expect.poll(() => isInSight(mia, 'Budgets')).toBe(true);
       });
     await mia.page.setViewportSize({ width: 740, height: 130 });
-    await screenshot(mia, 'sideways');
-    expect(await mia.smallTargets()).toEqual([]);
+    await checkPhone(mia, 'sideways');
 
     await step('the field of a comment is in sight too', async () => {
       await mia.get('bar-comment').tap();
@@ -130,8 +188,7 @@ describe('the keyboard of a phone', { tags: ['browser', 'linux'] }, () => {
     });
   });
 
-  // Runs only on request, because seed 1 finds a known fault: see docs/visitors.md.
-  const seeds = Array.from({ length: Number(process.env['RAFTPAD_NOTES'] ?? 0) }, (_, index) => fixedSeed(1) + index);
+  const seeds = Array.from({ length: Number(process.env['RAFTPAD_NOTES'] ?? 1) }, (_, index) => fixedSeed(1) + index);
 
   it.each(seeds)('changes hidden text in random editing only if it is chosen (seed %i)', async (seed) => {
     const { mia, editor } = await visit();

@@ -8,7 +8,7 @@ import { hasMadeRoom } from './composition.ts';
 
 const wordStarts = new WeakMap<EditorView, number>();
 
-/** The `input` event comes before CodeMirror reads the page. */
+/** CodeMirror reads the page as soon as the first listener for `input` returns. So no part of a page may capture that event. */
 export const compositionCursor = EditorView.domEventObservers({
   beforeinput({ inputType }, view) {
     const isFirstAfterRoom = inputType === 'insertCompositionText' && !view.composing && hasMadeRoom(view);

@@ -1,7 +1,7 @@
 import { RangeSet, StateEffect } from '@codemirror/state';
 import type { Line, Range, RangeValue, SelectionRange, Text } from '@codemirror/state';
-import { Decoration } from '@codemirror/view';
-import type { BlockWrapper, DecorationSet, EditorView } from '@codemirror/view';
+import { Decoration, EditorView } from '@codemirror/view';
+import type { BlockWrapper, DecorationSet } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import { hasRightToLeft } from '../../../src/notes/markdown/direction.ts';
 import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
@@ -26,6 +26,8 @@ export interface BlockLook {
 export class Preview {
   readonly doc: Text;
   readonly note: ParsedNote;
+  /** False if the text has no cursor. */
+  readonly isEditable: boolean;
   readonly #view: EditorView;
   readonly #touching: readonly SelectionRange[];
   readonly #decorations: Range<Decoration>[] = [];
@@ -41,6 +43,7 @@ export class Preview {
     this.#touching = touching;
     this.doc = view.state.doc;
     this.note = parsedNoteOf(view.state);
+    this.isEditable = view.state.facet(EditorView.editable);
   }
 
   /** True if the cursor or a selection touches this part of the text. */

@@ -2,6 +2,7 @@
  * Tables stay lines of text: a wrapper is the table, its lines are the rows, and marks are the cells. So arrow keys, undo, input
  * methods and other people's changes work in cells as everywhere else.
  */
+import { Prec, type Extension } from '@codemirror/state';
 import { BlockWrapper, Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { directionOf, type Direction } from '../../../src/notes/markdown/direction.ts';
@@ -9,9 +10,16 @@ import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { columnsOf, type Alignment } from '../../../src/notes/markdown/table-columns.ts';
 import type { Preview } from './preview.ts';
 
-const wrapperFor = (dir: Direction): BlockWrapper =>
-  BlockWrapper.create({ tagName: 'div', attributes: { class: 'cm-table', role: 'table', dir } });
-const wrappers = { ltr: wrapperFor('ltr'), rtl: wrapperFor('rtl') };
+function wrappersWith(attributes: Readonly<Record<string, string>>): Record<Direction, BlockWrapper> {
+  const wrapperFor = (dir: Direction): BlockWrapper =>
+    BlockWrapper.create({ tagName: 'div', attributes: { class: 'cm-table', role: 'table', dir, ...attributes } });
+  return { ltr: wrapperFor('ltr'), rtl: wrapperFor('rtl') };
+}
+
+/** The cursor scrolls a wide table, and the attribute tells that to checkers. A `tabindex` would take the focus from the text. */
+const editableWrappers = wrappersWith({ contenteditable: 'inherit' });
+/** A text without a cursor has tables that take the focus: see `tableScrolling`. */
+const focusableWrappers = wrappersWith({ tabindex: '0' });
 const alignmentRow = Decoration.line({ class: 'cm-row-alignment', attributes: { 'aria-hidden': 'true' } });
 
 /** In em, with the space to the next column. */
@@ -25,6 +33,7 @@ export function decorateTable(table: SyntaxNode, preview: Preview): undefined {
   const row = Decoration.line({ class: 'cm-row', attributes });
   const headRow = Decoration.line({ class: 'cm-row cm-row-head', attributes });
   const direction = directionOf(new ShownText(preview.note, table.firstChild ?? table).text) ?? 'ltr';
+  const wrappers = preview.isEditable ? editableWrappers : focusableWrappers;
   preview.wrap(wrappers[direction], preview.doc.lineAt(table.from).from, table.to);
   preview.eachLine(table.from, table.to, (line) => {
     const part = table.childBefore(line.to);
@@ -78,6 +87,20 @@ function cell(column: number, alignment: Alignment, kind: 'cell' | 'head' | 'emp
   cells.set(key, known);
   return known;
 }
+
+const scrollStepsPx: Readonly<Record<string, number>> = { ArrowLeft: -40, ArrowRight: 40 };
+
+/** The arrow keys scroll a table that has the focus. The editor would move its hidden cursor instead. */
+export const tableScrolling: Extension = Prec.highest(
+  EditorView.domEventHandlers({
+    keydown({ target, key }) {
+      const left = scrollStepsPx[key];
+      if (left === undefined || !(target instanceof Element) || !target.matches('.cm-table')) return false;
+      target.scrollBy({ left });
+      return true;
+    },
+  }),
+);
 
 export const tableStyle = EditorView.theme({
   // The head decides on which side the first column is, whatever the letters of a row are.

@@ -3,7 +3,8 @@ import type { MemberConnection } from '../../client/rpc.ts';
 /** The page reloads only after this time without a key or a touch. */
 const quietMs = 3_000;
 const checkMs = 250;
-const activities = ['input', 'keydown', 'pointerdown'] as const;
+/** Not `input`: see `compositionCursor`. */
+const activities = ['beforeinput', 'keydown', 'pointerdown'] as const;
 
 /**
  * Reloads the page after an update of its host. The browser keeps the page for a week, but the host has only the files of its own
