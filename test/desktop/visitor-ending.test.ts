@@ -63,10 +63,11 @@ describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
       await mia.tapBehind('Costs');
       await mia.get('bar-comment').tap();
       await mia.type('Too much');
+      expect(await mia.get('toast').count()).toBe(0);
       await mia.get('close-comments').tap();
       await mia.tapBehind('Agreed');
       await whileOffline(mia, ' Monday', () => ana.call('notes.delete', { note }));
-      await expect.poll(unsentText).toMatch(/Agreed: Monday[^]*Too much/);
+      await expect.poll(unsentText).toMatch(/^Agreed: Monday[^#]*Too much$/);
       await photograph(mia, 'closed');
       await ana.call('bin.restore', { note });
       await expect.poll(() => textOf(ana, note)).toMatch(/^Agreed: Monday\n/);

@@ -5,14 +5,19 @@
 
   let { texts, hint }: { texts: readonly TextToCopy[]; hint: string } = $props();
   const t = $derived(i18n.messages);
-  const joined = $derived(
-    texts
-      .filter(({ lines }) => lines !== '')
-      .map(({ title, lines }) => (texts.length > 1 ? `# ${title}\n\n${lines}` : lines))
-      .join('\n\n'),
-  );
+  const joined = $derived(join(texts.filter(({ lines }) => lines !== '')));
   let field = $state<HTMLTextAreaElement>();
   let copied = $state<string | null>(null);
+
+  /** The texts of a note stand together. Only several notes need their titles. */
+  function join(all: readonly TextToCopy[]): string {
+    const titles = [...new Set(all.map(({ title }) => title))];
+    const paragraphs = titles.flatMap((title) => [
+      ...(titles.length > 1 ? [`# ${title}`] : []),
+      ...all.filter((text) => text.title === title).map(({ lines }) => lines),
+    ]);
+    return paragraphs.join('\n\n');
+  }
 
   function copy(): void {
     field?.focus();

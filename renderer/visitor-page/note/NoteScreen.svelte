@@ -84,6 +84,11 @@
     if (textHeight * textWidth > 0 && view?.hasFocus === true)
       untrack(() => view?.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) }));
   });
+
+  /** A message would cover the field of a comment. */
+  function uncoverField({ target }: Event): void {
+    if (target instanceof HTMLTextAreaElement) visit.toast.close();
+  }
 </script>
 
 <TopBar {visit} onsave={view === null ? undefined : () => (isSavingCopy = true)}>
@@ -114,6 +119,7 @@
   bind:this={parent}
   bind:offsetHeight={textHeight}
   bind:offsetWidth={textWidth}
+  onbeforeinput={uncoverField}
 >
   <div class="heading" bind:this={heading} bind:offsetHeight={headingHeight}>
     <h1 class="title" dir="auto" data-testid="note-title">{line?.title || t.notes.untitled}</h1>

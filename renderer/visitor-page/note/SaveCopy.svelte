@@ -1,5 +1,6 @@
 <!-- The dialog that saves the open note on the visitor's device. Markdown needs no connection. -->
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { proposedFileName } from '../../../src/api/files/file-names.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
@@ -13,6 +14,8 @@
   type CopyFormat = 'html' | 'md';
 
   let { visit, note, onclose }: { visit: VisitState; note: string; onclose: () => void } = $props();
+  /** Below each other, the choices would push the buttons out of sight. */
+  const isSideways = new MediaQuery('max-height: 400px');
   const t = $derived(i18n.messages);
   const words = $derived(t.visitorPage.copy);
   const saving = new Action();
@@ -35,7 +38,7 @@
   }
 </script>
 
-<Dialog title={words.title} {onclose}>
+<Dialog title={words.title} style={isSideways.current ? 'width: 680px' : undefined} {onclose}>
   <div class="contents">
     <Choices
       label={t.files.format}
@@ -44,7 +47,7 @@
         { value: 'md', ...words.markdown },
       ]}
       current={format}
-      columns={1}
+      columns={isSideways.current ? 2 : 1}
       testId="copy-format"
       onchoose={(chosen: CopyFormat) => (format = chosen)}
     />
