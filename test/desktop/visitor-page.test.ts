@@ -3,11 +3,13 @@ import { createConnection } from 'node:net';
 import { describe, expect, it } from 'vitest';
 import { attachmentMarkdown, fileMarkdown } from '../../src/api/attachments/attachments.ts';
 import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
+import { transports } from '../member/support/visitor-client.ts';
 import { step, story } from '../story.ts';
 import { lanAddress, type Phone } from './support/phone.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import { addNote, checkPhone, setUpPhones, share, textOf, whileOffline } from './support/visits.ts';
 
+// The stories share the two transports. Only an outage, in which the transports differ most, is played over both.
 describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, () => {
   const desktop = setUpDesktop();
   const startPhone = setUpPhones();
@@ -124,7 +126,7 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
     const picture = await ana.call('images.add', { path: `${process.cwd()}/build/icons/icon.png` });
     const text = [
       `- [ ] 帐篷 and [the map](http://${lanAddress}:1/map)`,
-      '| What | Who | Costs |\n| --- | --- | ---: |\n| Tent | Ana | 120 |',
+      '| What | Who | Costs | Kilograms | Whereabouts |\n| --- | --- | ---: | --- | --- |\n| Tent | Ana | 120 | 4 | Cellar |',
       '$$\nE = mc^2\n$$',
       fileMarkdown(file.name, 'Tickets.txt'),
       attachmentMarkdown(picture.name, 'Logo').replace(']', '|96]'),
@@ -133,6 +135,7 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
     const note = await addNote(ana, '湖边旅行', text);
     const { url } = await share(ana, { scope: { type: 'note', note } });
     const chen = await startPhone('zh-CN');
+    await chen.blockWebSockets();
     const requests: string[] = [];
     chen.context.on('request', (request) => requests.push(request.url()));
     await chen.scan(url, '小陈');
@@ -148,6 +151,11 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
       const usual = /^\/(assets\/[\w.-]+|visit\/1\/[0-9a-f]{32}(\/[a-z]+)?)?$/;
       expect(sent.filter(({ pathname, search }) => !usual.test(pathname + search))).toEqual([]);
       expect(sent.filter(({ pathname }) => pathname.startsWith('/assets/en-'))).toEqual([]);
+    });
+
+    await step('the arrow keys scroll a wide table', async () => {
+      await chen.page.getByRole('table').press('ArrowRight');
+      expect(await chen.page.evaluate(`document.querySelector('.cm-table').scrollLeft`)).toBe(40);
     });
 
     await step('taps save a file, enlarge a picture, and open a link', async () => {
@@ -180,6 +188,7 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
     await addNote(ana, 'Salaries', 'The lake of money');
     const { url } = await share(ana, { scope: { type: 'tag', tag: 'trip' }, access: 'write' });
     const mia = await startPhone();
+    await mia.blockWebSockets();
     await mia.scan(url, 'Mia');
     const titles = (): Promise<string[]> => mia.get('note-item').locator('b').allInnerTexts();
 
@@ -243,11 +252,12 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
     expect(mia.errors).toEqual([]);
   });
 
-  it('loses no text and doubles none when the host is away', story, async () => {
+  it.each(transports)('loses no text and doubles none when the host is away, over %s', story, async (transport) => {
     let ana = await startHost();
     const note = await addNote(ana, 'Minutes', 'Agreed:');
     const { url, visit } = await share(ana, { scope: { type: 'note', note }, access: 'write' });
     const mia = await startPhone();
+    if (transport === 'plain requests') await mia.blockWebSockets();
     await mia.scan(url, 'Mia');
 
     await step('on a dead link, the page does not claim that the text is saved', async () => {
