@@ -200,10 +200,10 @@ function plainHandlers(member: Member): Handlers {
     'notes.pin': async ({ note, pinned, timeoutMs }) => ({
       index: await soundParts().documents.pin(note, pinned, limitOf(timeoutMs)),
     }),
-    'notes.delete': async ({ note, timeoutMs }) => {
+    'notes.delete': async ({ note, moved, timeoutMs }) => {
       const { notes, documents } = soundParts();
       if (lifecycle.requireCluster().isObserver() && !notes.fitsInBin(note)) throw noEffectError('bin-full');
-      return { index: await documents.delete(note, limitOf(timeoutMs)) };
+      return { index: await documents.delete(note, limitOf(timeoutMs), moved) };
     },
     'notes.read': async ({ note, linearizable, local = false, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);

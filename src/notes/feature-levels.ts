@@ -25,8 +25,10 @@ export interface LevelRules {
   readonly guardsEditsAfterBreak: boolean;
   /** A note stores the places where a merge has guessed (text/doubts.ts), and `settle-doubt` exists. */
   readonly storesDoubts: boolean;
-  /** A draft with only mechanical edits prevents no deletion, and leaves its note in the bin. */
+  /** A draft with only mechanical edits prevents no deletion, leaves its note in the bin, and is not its last change. */
   readonly knowsMechanicalEdits: boolean;
+  /** The bin remembers that a note was deleted because it has moved to another group. */
+  readonly knowsMoves: boolean;
   /** Lines, revisions and the last change of a note keep the name of a visitor (text/edit-authors.ts). */
   readonly namesVisitors: boolean;
   /** The roster keeps the earlier names of each member, so that all laptops read old mentions alike. */
@@ -55,6 +57,7 @@ const level1: LevelRules = {
   storesDoubts: false,
   keepsDates: false,
   knowsMechanicalEdits: false,
+  knowsMoves: false,
   namesVisitors: false,
   keepsFormerNames: false,
   separatesDeletions: false,
@@ -75,6 +78,7 @@ const level2: LevelRules = {
   storesDoubts: false,
   keepsDates: true,
   knowsMechanicalEdits: false,
+  knowsMoves: false,
   namesVisitors: false,
   keepsFormerNames: false,
   separatesDeletions: true,
@@ -97,6 +101,7 @@ const level4: LevelRules = {
   storesDoubts: true,
   guardsBin: true,
   knowsMechanicalEdits: true,
+  knowsMoves: true,
   namesVisitors: true,
   keepsFormerNames: true,
 };

@@ -113,6 +113,8 @@ export type Command =
       readonly note: NoteId;
       readonly base: number;
       readonly sequence: number;
+      /** From feature level 4 on: the note goes on in another group. The name of that group stays secret. */
+      readonly moved?: true;
     } & Timed)
   /** Takes a note out of the bin. An edit or a new title does the same: its author did not know of the deletion. */
   | ({ readonly type: 'restore-note'; readonly note: NoteId; readonly sequence: number } & Timed)
@@ -320,6 +322,7 @@ export interface HeldTitle {
 export interface DeletedNote extends Pick<NoteSummary, 'note' | 'title' | 'preview'> {
   readonly deletedBy: string;
   readonly deletedAtMs: number;
+  readonly moved?: true;
   /** The size that counts for the limit of the bin. */
   readonly bytes: number;
 }

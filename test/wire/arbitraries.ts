@@ -377,13 +377,17 @@ export const command: fc.Arbitrary<LogCommand> = fc.oneof(
     sequence: wholeNumber,
     atMs: wholeNumber,
   }),
-  fc.record({
-    type: fc.constant('delete-note'),
-    note,
-    base: wholeNumber,
-    sequence: wholeNumber,
-    atMs: wholeNumber,
-  }),
+  fc.record(
+    {
+      type: fc.constant('delete-note'),
+      note,
+      base: wholeNumber,
+      sequence: wholeNumber,
+      atMs: wholeNumber,
+      moved: fc.constant(true),
+    },
+    { requiredKeys: ['type', 'note', 'base', 'sequence', 'atMs'] },
+  ),
   fc.record({
     type: fc.constantFrom('restore-note', 'begin-revision'),
     note,

@@ -49,7 +49,8 @@ export class UnreadNotes {
     if (index === unseen[0]) return true;
     if (this.#key === null || line.dated === true || isOwnChange(line, this.#place.self)) return false;
     if (line.changedAtMs === atMs) return false;
-    return line.draftHolders !== null || line.changedIndex > Math.max(index, this.#readIndex);
+    const hasNewDraft = line.draftHolders !== null && line.onlyRetagged !== true;
+    return hasNewDraft || line.changedIndex > Math.max(index, this.#readIndex);
   }
 
   see(line: NoteLine): void {

@@ -23,7 +23,8 @@ export const noteMethods = {
   'notes.rename': z.object({ note: noteId, title, ...wait }).strict(),
   /** Pins or unpins a note for the whole group. The time and author of its last change stay. */
   'notes.pin': z.object({ note: noteId, pinned: z.boolean(), ...wait }).strict(),
-  'notes.delete': z.object({ note: noteId, ...wait }).strict(),
+  /** `moved`: the note goes on in another group. The bin says so from feature level 4 on. */
+  'notes.delete': z.object({ note: noteId, moved: z.boolean().optional(), ...wait }).strict(),
   /** Returns the other notes with a `[[link]]` that opens this note, last changed first. */
   'notes.backlinks': z.object({ note: noteId }).strict(),
   /** Returns the note that a `[[link]]` opens: for `title`, or without it for all present and former titles. */
@@ -138,6 +139,8 @@ export interface NoteLine {
   readonly waiting: boolean;
   /** The members that are known to have the present draft of the note on disk, this one first. Null: there is no draft. */
   readonly draftHolders: readonly string[] | null;
+  /** Present if the draft only renames or removes tags, which does not count as a change. */
+  readonly onlyRetagged?: true;
 }
 
 /** A deleted note. */
@@ -151,6 +154,8 @@ export interface BinLine {
   readonly deletedByMember: string;
   /** The time of the deletion, see `NoteLine.changedAtMs`. */
   readonly deletedAtMs: number;
+  /** Present if the note was deleted because it has moved to another group. */
+  readonly moved?: true;
   /** The space that the note takes in the bin, which holds 32 MiB. */
   readonly bytes: number;
 }

@@ -7,6 +7,7 @@
  */
 import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
 import { longestWithheld, type WithheldLines } from '../../notes/laptop/host.ts';
+import { moveMark } from '../../notes/state/bin.ts';
 import { validAuthors, type WithAuthors } from '../../notes/text/edit-authors.ts';
 import { limits, type ChangeJson, type Command } from '../../notes/types.ts';
 import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/checks.ts';
@@ -73,7 +74,13 @@ function commandToWire(command: Exclude<LogCommand, { type: 'set-register' }>): 
       };
     case 'delete-note':
       return {
-        deleteNote: { note: command.note, base: command.base, sequence: command.sequence, ...timeToWire(command) },
+        deleteNote: {
+          note: command.note,
+          base: command.base,
+          sequence: command.sequence,
+          ...timeToWire(command),
+          ...moveMark(command),
+        },
       };
     case 'restore-note':
       return { restoreNote: { note: command.note, sequence: command.sequence, ...timeToWire(command) } };
@@ -173,6 +180,7 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
       base: wholeNumber(base, 'delete.base'),
       sequence: wholeNumber(sequence, 'delete.sequence'),
       ...timeFromWire(wire.deleteNote),
+      ...moveMark(wire.deleteNote),
     };
   }
   if (wire.restoreNote)

@@ -2,6 +2,7 @@
 import type { ChangeSet } from '@codemirror/state';
 import { isLargeDeletion, sizeOfChange } from '../revisions/deletions.ts';
 import { isWithinPause } from '../revisions/grouping.ts';
+import { moveMark } from '../state/bin.ts';
 import { changesToJson, insertedLength, parseChangesOfAnyLength } from '../text/change-json.ts';
 import { authorsIn, isVisitorName, validAuthors } from '../text/edit-authors.ts';
 import { joinEdits } from '../text/own-text.ts';
@@ -26,7 +27,7 @@ export type WaitingCommand =
   | { readonly type: 'create-note'; readonly title: string }
   | { readonly type: 'rename-note'; readonly title: string }
   /** `base`: the version that the person knew. Null: the version at the time of sending. */
-  | { readonly type: 'delete-note'; readonly base: number | null }
+  | { readonly type: 'delete-note'; readonly base: number | null; readonly moved?: true }
   | { readonly type: 'restore-note' }
   | { readonly type: 'begin-revision'; readonly visitor?: string }
   | { readonly type: 'pin-note'; readonly pinned: boolean }
@@ -125,7 +126,8 @@ export function numberedCommand(
   version: number,
 ): NoteCommand {
   const { type, atMs } = command;
-  if (type === 'delete-note') return { type, note, base: command.base ?? version, sequence, atMs };
+  if (type === 'delete-note')
+    return { type, note, base: command.base ?? version, sequence, atMs, ...moveMark(command) };
   if (type === 'pin-note') return { type, note, pinned: command.pinned, sequence };
   if (type === 'settle-doubt') return { type, note, doubt: command.doubt, sequence };
   if (type === 'rename-note') return { type, note, title: command.title, sequence, atMs };
@@ -135,7 +137,7 @@ export function numberedCommand(
 
 export function commandToJson(command: Listed): WaitingCommandsJson['commands'][number] {
   const { type, atMs } = command;
-  if (type === 'delete-note') return { type, base: command.base, atMs };
+  if (type === 'delete-note') return { type, base: command.base, atMs, ...moveMark(command) };
   if (type === 'restore-note') return { type, atMs };
   if (type === 'begin-revision') return { type, atMs, ...visitorIn(command) };
   if (type === 'pin-note') return { type, pinned: command.pinned, atMs };
@@ -164,7 +166,8 @@ function restoreCommand(json: unknown): Listed | null {
   const { type, title, pinned, doubt, continues, isRest, base, sinceMs, atMs } = json;
   if (!isCount(atMs)) return null;
   const listed = { upTo: 0, atMs };
-  if (type === 'delete-note') return base === null || isCount(base) ? { type, base, ...listed } : null;
+  if (type === 'delete-note')
+    return base === null || isCount(base) ? { type, base, ...listed, ...moveMark(json) } : null;
   if (type === 'restore-note') return { type, ...listed };
   if (type === 'begin-revision') return { type, ...listed, ...visitorIn(json) };
   if (type === 'pin-note') return typeof pinned === 'boolean' ? { type, pinned, ...listed } : null;
@@ -189,7 +192,7 @@ function restoreInFlight(json: unknown, note: NoteId, lastSequence: number): Not
   if (type === 'begin-revision') return { type, note, sequence, atMs, ...visitorIn(json) };
   if (type === 'pin-note' && typeof pinned === 'boolean') return { type, note, pinned, sequence };
   if (type === 'settle-doubt' && isCount(doubt)) return { type, note, doubt, sequence };
-  if (type === 'delete-note' && isCount(base)) return { type, note, base, sequence, atMs };
+  if (type === 'delete-note' && isCount(base)) return { type, note, base, sequence, atMs, ...moveMark(json) };
   if (type === 'rename-note' && typeof title === 'string') return { type, note, title, sequence, atMs };
   const changes = parseChangesOfAnyLength(json['changes']);
   if (type !== 'edit-note' || !isCount(base) || changes === null || typeof continues !== 'boolean') return null;

@@ -20,6 +20,7 @@ import type { VersionId } from '../drafts/messages.ts';
 import type { OwnWriter } from '../drafts/own-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { fitByPosition, type Closeness } from '../merging/fit-by-position.ts';
+import { moveMark } from '../state/bin.ts';
 import { isFromBreak } from '../state/rebase-edit.ts';
 import type { NoteDocument } from '../state/notebook.ts';
 import type { NotesState } from '../state/state-machine.ts';
@@ -143,8 +144,12 @@ export class NoteSession {
 
   /** True if this laptop has an uncommitted change that should outlast a deletion by someone else. */
   get hasOwnChanges(): boolean {
-    const isOnlyMechanical = this.draft !== null && !this.hasWaitingText && hasOnlyMechanicalEdits(this.draft.version);
-    return this.changedAtMs !== null && this.waitingCount > 0 && !this.isDeleted && !isOnlyMechanical;
+    return this.changedAtMs !== null && this.waitingCount > 0 && !this.isDeleted && !this.isOnlyRetagged;
+  }
+
+  /** True if all uncommitted edits rename or remove tags. */
+  get isOnlyRetagged(): boolean {
+    return this.draft !== null && !this.hasWaitingText && hasOnlyMechanicalEdits(this.draft.version);
   }
 
   /** True if a change of the text or the title waits for the log or a stand-in. */
@@ -217,6 +222,11 @@ export class NoteSession {
   /** The uncommitted state of the pin, if any. */
   get pinned(): boolean | null {
     return this.#waiting.pinned;
+  }
+
+  /** True if the waiting deletion ends a move to another group. */
+  get isMoved(): boolean {
+    return this.#waiting.moves;
   }
 
   /** The doubts that a person has settled on this laptop, and that the log still has. */
@@ -363,8 +373,8 @@ export class NoteSession {
     if (this.draft === null) this.#waiting.add({ type: 'begin-revision', ...(visitor !== null && { visitor }) }, atMs);
   }
 
-  delete(atMs: number): void {
-    this.#waiting.add({ type: 'delete-note', base: null }, atMs);
+  delete(atMs: number, moved = false): void {
+    this.#waiting.add({ type: 'delete-note', base: null, ...moveMark({ moved }) }, atMs);
   }
 
   /** Requires `isDeleted`. */

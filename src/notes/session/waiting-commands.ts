@@ -232,6 +232,11 @@ export class WaitingCommands {
     return this.#commands.some((command) => command.type === type);
   }
 
+  /** True if a waiting deletion ends a move to another group. */
+  get moves(): boolean {
+    return this.#commands.some((command) => command.type === 'delete-note' && command.moved === true);
+  }
+
   /** True if the last waiting deletion or restoration is a deletion. */
   get deletes(): boolean {
     return (

@@ -16,6 +16,13 @@ export interface Deletion {
   readonly atMs: number;
   /** The size of the note in a snapshot, which counts for the limit of the bin. */
   readonly bytes: number;
+  /** See `Command`. */
+  readonly moved?: true;
+}
+
+/** Returns `moved` if it is set, and else no property. */
+export function moveMark({ moved }: { readonly moved?: unknown }): Pick<Deletion, 'moved'> {
+  return moved === true ? { moved } : {};
 }
 
 interface BinnedNote {
@@ -56,8 +63,8 @@ export class Bin {
    * Adds a deleted note. Above the limits, the notes that were deleted first leave. The new note stays in any case, so that
    * its deletion can be undone. Returns the notes that left.
    */
-  add(note: Note, { index, member }: ApplyContext, atMs: number): Note[] {
-    this.restore(note, { index, by: member, atMs, bytes: bytesOf(note.capture()) });
+  add(note: Note, { index, member }: ApplyContext, deletion: Pick<Deletion, 'atMs' | 'moved'>): Note[] {
+    this.restore(note, { index, by: member, ...deletion, bytes: bytesOf(note.capture()) });
     const left: Note[] = [];
     for (const { note: oldest } of this.#notes.values()) {
       const fits = this.#bytes <= limits.binBytes && this.size <= limits.notes;
@@ -92,8 +99,10 @@ export class Bin {
 
   #hashOfDeletions(): Hash128 {
     const hasher = new Hasher().number(this.size);
-    for (const { index, by, atMs, bytes } of Array.from(this.#notes.values(), ({ deletion }) => deletion))
+    for (const { index, by, atMs, bytes, moved } of Array.from(this.#notes.values(), ({ deletion }) => deletion)) {
       hasher.number(index).text(by).number(atMs).number(bytes);
+      if (moved === true) hasher.text('moved');
+    }
     return hasher.finish();
   }
 }

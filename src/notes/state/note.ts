@@ -302,7 +302,8 @@ export class Note {
   ): AcceptedEdit {
     const numberOf = (author: Author): number =>
       this.hasRoomFor(author.editor) ? this.#numberOfAuthor(author) : this.#numberOf(bringer);
-    const mark = isWriting || !rules.knowsMechanicalEdits ? { sequence: 0, continues: false } : mechanicalMark;
+    const isChange = isWriting || !rules.knowsMechanicalEdits;
+    const mark = isChange ? { sequence: 0, continues: false } : mechanicalMark;
     this.#history.push({ author: this.#numberOf(bringer), changes, ...mark });
     for (const { authors, ...version } of versions) {
       const numbered = new Map(authors.map(({ author, startMs }) => [numberOf(author), startMs]));
@@ -312,7 +313,7 @@ export class Note {
     [this.#text, this.#stamps] = [merged.text, merged];
     this.#doubts = joinDoubts(followDoubts(this.#doubts, changes, merged.text), doubts);
     this.#retitle(merged.title.text, index);
-    if (lastChange !== null) this.#touch(lastChange, lastChange.atMs, lastChange.visitor);
+    if (lastChange !== null && isChange) this.#touch(lastChange, lastChange.atMs, lastChange.visitor);
     this.#changed();
     const { sequence, continues } = mark;
     return { version: this.version, editor: bringer, sequence, changes: changesToJson(changes), continues };

@@ -4,7 +4,7 @@ import type { Hash128 } from '../encoding/hash128.ts';
 import type { LevelRules } from '../feature-levels.ts';
 import { applied, noEffect } from './applied.ts';
 import type { Applied } from './applied.ts';
-import { Bin } from './bin.ts';
+import { Bin, moveMark } from './bin.ts';
 import type { BinnedCapture } from './bin.ts';
 import { HistoryBudget } from './history-budget.ts';
 import type { LinksCommand } from './link-update.ts';
@@ -191,7 +191,7 @@ export class Notebook {
     return applied();
   }
 
-  delete(command: DeleteCommand, context: ApplyContext, { mayOverflow }: { readonly mayOverflow: boolean }): Applied {
+  delete(command: DeleteCommand, context: ApplyContext, rules: LevelRules, isObserver: boolean): Applied {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const { id } = note;
@@ -201,9 +201,10 @@ export class Notebook {
     const deletedBy = context.member;
     const changedBy = note.changedSince(command.base, deletedBy);
     if (changedBy !== null) return noEffect('note-changed', { type: 'note-returned', note: id, changedBy, deletedBy });
-    if (!mayOverflow && !this.#bin.hasRoomFor(note)) return noEffect('bin-full');
+    if (isObserver && rules.guardsBin && !this.#bin.hasRoomFor(note)) return noEffect('bin-full');
     this.#notes.delete(id);
-    const left = this.#bin.add(note, context, validTime(command.atMs));
+    const mark = rules.knowsMoves ? moveMark(command) : {};
+    const left = this.#bin.add(note, context, { atMs: validTime(command.atMs), ...mark });
     return applied({ type: 'note-deleted', note: id }, ...this.#purged(left));
   }
 
@@ -269,9 +270,17 @@ export class Notebook {
 
   /** Returns the notes in the bin, last deleted first. */
   deletedNotes(): DeletedNote[] {
-    return this.#bin.notes().map(({ note, deletion: { by, atMs, bytes } }) => {
+    return this.#bin.notes().map(({ note, deletion: { by, atMs, bytes, moved } }) => {
       const { id, title, text } = note;
-      return { note: id, title, preview: previewOf(text), deletedBy: by, deletedAtMs: atMs, bytes };
+      return {
+        note: id,
+        title,
+        preview: previewOf(text),
+        deletedBy: by,
+        deletedAtMs: atMs,
+        bytes,
+        ...moveMark({ moved }),
+      };
     });
   }
 

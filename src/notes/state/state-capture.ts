@@ -103,6 +103,7 @@ export class StateCapture {
       block.text(deletion.by);
       block.number(deletion.atMs);
       block.number(deletion.bytes);
+      if (deletion.moved === true) block.number(1);
       yield block.view();
       yield* noteBlocks(block, note);
     }

@@ -18,7 +18,7 @@
  *       past     = record* (revision-record.ts): the revisions of the note, oldest first
  *       stamps*  = in format 2: see stamps/encoding.ts
  *       doubts   = if the flags say so: doubt* (stamps/doubt-encoding.ts), oldest first
- *     then for each note in the bin: index, member, time and size of its deletion; then its blocks, as above
+ *     then for each note in the bin: index, member, time and size of its deletion, and in format 4 a 1 for a moved note; then its blocks, as above
  *     deleted* = id*, up to `deletedPerBlock` in a block
  *     for each register: name, value to the end of the block
  *     for each member:   id, name, feature level, in format 4: former names, former name*; then address*

@@ -119,7 +119,7 @@ export class NotesState {
       case 'begin-revision':
         return this.#notebook.beginRevision(command, context, this.rules);
       case 'delete-note':
-        return this.#notebook.delete(command, context, { mayOverflow: !(isObserver && this.rules.guardsBin) });
+        return this.#notebook.delete(command, context, this.rules, isObserver);
       case 'restore-note':
         return this.#notebook.restore(command, context);
       case 'empty-bin':

@@ -5,7 +5,7 @@ import { ByteWriter } from '../encoding/byte-writer.ts';
 import { rulesOf, supportedFeatureLevel, type LevelRules } from '../feature-levels.ts';
 import { maximumRecordBytes } from '../recent-edits/edit-record.ts';
 import { Revisions } from '../revisions/revisions.ts';
-import type { BinnedCapture } from './bin.ts';
+import { moveMark, type BinnedCapture } from './bin.ts';
 import { HistoryReader } from './history-reader.ts';
 import { InviteTable, inviteKeyBytes } from './invite-table.ts';
 import type { InviteState } from './invite-table.ts';
@@ -213,9 +213,11 @@ function readInviteState(reader: ByteReader): InviteState {
 function* parseBinned(rules: LevelRules, origin: SnapshotOrigin): BlockParser<BinnedCapture> {
   const reader = new ByteReader(yield);
   const deletion = { index: reader.number(), by: reader.text(), atMs: reader.number(), bytes: reader.number() };
+  const moved = rules.knowsMoves && !reader.atEnd;
+  if (moved && reader.number() !== 1) throw damaged('a deletion has an unknown mark');
   reader.end();
   if (!isId(deletion.by)) throw damaged('the member that deleted a note has no valid ID');
-  return { note: yield* parseNote(rules, origin), deletion };
+  return { note: yield* parseNote(rules, origin), deletion: { ...deletion, ...moveMark({ moved }) } };
 }
 
 function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<NoteCapture> {

@@ -1441,6 +1441,7 @@ export declare namespace raftpad {
         base?: number;
         sequence?: number;
         atMs?: number;
+        moved?: boolean;
     }
     namespace DeleteNote {
         const codec: () => Codec<DeleteNote>;

@@ -9234,6 +9234,10 @@ export var raftpad;
                         w.uint32(32);
                         w.uint64Number(obj.atMs);
                     }
+                    if (obj.moved != null) {
+                        w.uint32(40);
+                        w.bool(obj.moved);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -9257,6 +9261,10 @@ export var raftpad;
                             }
                             case 4: {
                                 obj.atMs = reader.uint64Number();
+                                break;
+                            }
+                            case 5: {
+                                obj.moved = reader.bool();
                                 break;
                             }
                             default: {

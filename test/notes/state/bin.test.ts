@@ -1,7 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
-import { restoreState } from '../../../src/notes/state/state-restorer.ts';
+import { restoreState, StateRestorer } from '../../../src/notes/state/state-restorer.ts';
 import { limits } from '../../../src/notes/types.ts';
 import { Machine, machineWithNote, note, noEffect, otherNote } from '../support/commands.ts';
+import { snapshotOf } from '../support/snapshots.ts';
 
 const usualLimits = { ...limits };
 afterEach(() => void Object.assign(limits, usualLimits));
@@ -89,4 +90,24 @@ it('emptying the bin keeps notes that were deleted later', () => {
   expect(machine.run({ type: 'empty-bin', upTo: 3 }).events).toEqual([{ type: 'note-purged', note }]);
   expect(machine.deletedNotes()).toMatchObject([{ title: 'Late' }]);
   expect(machine.edit('ben', 1, 0, [[0, 'x']])).toEqual(noEffect('note-deleted'));
+});
+
+function afterDeletion(level: number, mark: { readonly moved?: true }): Machine {
+  const machine = machineWithNote('Plan', level);
+  machine.run({ type: 'delete-note', note, base: 0, sequence: 1, ...mark });
+  return machine;
+}
+
+it('the bin and its snapshot tell a moved note from a deleted one', () => {
+  const [moved, deleted] = [afterDeletion(4, { moved: true }), afterDeletion(4, {})];
+  expect(moved.digest()).not.toBe(deleted.digest());
+  const restorer = new StateRestorer();
+  restorer.push(snapshotOf(moved));
+  expect(restorer.finish().deletedNotes()).toMatchObject([{ note, moved: true }]);
+  expect(deleted.deletedNotes()[0]).not.toHaveProperty('moved');
+});
+
+it('a move is an ordinary deletion at feature level 3, as for members that do not know the mark', () => {
+  const [moved, deleted] = [afterDeletion(3, { moved: true }), afterDeletion(3, {})];
+  expect([moved.digest(), snapshotOf(moved)]).toEqual([deleted.digest(), snapshotOf(deleted)]);
 });

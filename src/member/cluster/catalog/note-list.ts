@@ -49,8 +49,9 @@ export class NoteList {
     const local = documents.local(note);
     const known = summary ?? (local !== null && documents.isArriving(note) ? this.#newSummary(note, local.text) : null);
     if (known === null || local?.isDeleted === true) return null;
+    const isOnlyRetagged = local?.isOnlyRetagged === true;
     const shown = {
-      ...withLastChange(known, local),
+      ...(isOnlyRetagged ? known : withLastChange(known, local)),
       title: local?.title ?? known.title,
       pinned: local?.pinned ?? known.pinned,
     };
@@ -59,6 +60,7 @@ export class NoteList {
     const line = {
       ...noteLine(shown, (member) => directory.nameOf(member), documents.isWaiting(note)),
       ...(comments.length > 0 && { comments }),
+      ...(isOnlyRetagged && { onlyRetagged: true as const }),
     };
     if (local?.hasDraft !== true) return line;
     return { ...line, preview: previewOf(local.text), draftHolders: [self, ...local.holders] };

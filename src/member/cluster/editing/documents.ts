@@ -28,6 +28,8 @@ export type LocalNote = Pick<
   | 'settledDoubts'
   | 'isNew'
   | 'isDeleted'
+  | 'isMoved'
+  | 'isOnlyRetagged'
   | 'changedAtMs'
   | 'changedBy'
   | 'hasDraft'
@@ -193,10 +195,10 @@ export class Documents {
     return this.#changed(session, limit);
   }
 
-  delete(note: NoteId, limit: TimeLimit): Promise<number | null> {
+  delete(note: NoteId, limit: TimeLimit, moved = false): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
-    session.delete(this.#options.clock.dateMs());
+    session.delete(this.#options.clock.dateMs(), moved);
     this.#driver.report({ type: 'gone', note });
     return this.#changed(session, limit);
   }
