@@ -179,8 +179,13 @@
         <Settings {status} />
       {/await}
     {/if}
+    <div class="end-of-page"><Toast toast={app.toast} /></div>
     <Notices />
-    <Toast toast={app.toast} />
+    {#if app.files.task !== null}
+      {#await import('./screens/files/RunningTask.svelte') then { default: RunningTask }}
+        {#key app.files.task}<RunningTask task={app.files.task} />{/key}
+      {/await}
+    {/if}
     {#if status !== null && app.invitations.opened !== null}
       {#key app.invitations.opened}<Invitation opened={app.invitations.opened} {status} />{/key}
     {:else if status !== null && app.openedFiles.backup !== null}
@@ -190,11 +195,6 @@
   <SearchPalette />
   {#if app.help !== null}
     {#await import('./screens/frame/help/Help.svelte') then { default: Help }}<Help />{/await}
-  {/if}
-  {#if app.files.task !== null}
-    {#await import('./screens/files/RunningTask.svelte') then { default: RunningTask }}
-      {#key app.files.task}<RunningTask task={app.files.task} />{/key}
-    {/await}
   {/if}
   {#if app.tags.question !== null}
     {@const question = app.tags.question}
@@ -285,6 +285,9 @@
   .content > :global(main) {
     flex: 1;
     min-height: 0;
+  }
+  .end-of-page {
+    position: relative;
   }
   .away {
     position: absolute;

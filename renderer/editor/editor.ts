@@ -14,10 +14,11 @@ import { directTyping } from './direct-typing.ts';
 import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
 import { foundText } from './found-text.ts';
 import { editing } from './editing.ts';
-import { formatsOf, pictureBar, textBar, type Format, type FormatWords } from './formats.ts';
+import { formatChoice, formatsOf, pictureBar, textBar, type Format, type FormatWords } from './formats.ts';
 import { formatCompletion, insertMenu } from './insert-menu.ts';
 import { compositionCursor } from './marks/composition-cursor.ts';
 import { onRefusedFormat } from './marks/refusal.ts';
+import { propertyStyle, startOfBody } from './preview/folded-properties.ts';
 import { openLinks } from './preview/links.ts';
 import { livePreview } from './preview/live-preview.ts';
 import { mentionMarks } from './preview/mentions.ts';
@@ -81,7 +82,7 @@ export function makeEditor(options: EditorOptions): EditorView {
   const { selection, scrollTo } = rememberedPlace(options.note, doc);
   const state = EditorState.create({
     doc,
-    ...(selection === undefined ? {} : { selection }),
+    selection: selection ?? { anchor: startOfBody(doc) },
     extensions: [
       options.extensions,
       // Only local changes enter the history, so undo never takes back the text of other people.
@@ -118,7 +119,11 @@ function extensionsOf(visit: EditorVisit): Extension {
   const { words, targets, comment } = visit;
   const { formatting } = words;
   const formats = visit.formats ?? formatsOf(formatting);
-  const bars = comment && { text: textBar(formatting, formats, comment), picture: pictureBar(formatting, comment) };
+  const bars = comment && {
+    text: textBar(formatting, formats, comment),
+    picture: pictureBar(formatting, comment),
+    formats: formatChoice(formatting, formats),
+  };
   return [
     // Filters with a higher precedence run later, so this one sees the final change.
     Prec.high(textLimit(() => visit.onTooLong())),
@@ -135,8 +140,9 @@ function extensionsOf(visit: EditorVisit): Extension {
     keptDrafts(visit.drafts),
     menuStyle,
     propertyHint(formatting.brokenProperty),
+    propertyStyle,
     tableControls(words.table),
-    EditorState.phrases.of(words.search),
+    EditorState.phrases.of({ ...words.search, Properties: formatting.names.properties }),
     placeholder(words.placeholder),
     EditorView.contentAttributes.of({
       'aria-label': words.label,

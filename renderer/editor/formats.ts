@@ -1,4 +1,4 @@
-/** The one list of all that a person can insert or format. The menu of the slash and the bar at a selection both show it. */
+/** The one list of all that a person can insert or format. The menu of the slash and the bar at a selection show the common ones, and find the rest. */
 import type { Command } from '@codemirror/view';
 import type { CalloutTone } from '../../src/notes/markdown/callouts.ts';
 import type { Messages } from '../i18n/en/index.ts';
@@ -11,9 +11,10 @@ import {
   toggleFences,
 } from './commands/blocks.ts';
 import type { BarButton, BarContents, BarEntry } from './commands/format-bar.ts';
+import type { FormatChoice, FormatSection } from './commands/format-picker.ts';
 import { bulletList, heading, insertBlock, numberedList, quote, task, toggleBlock } from './commands/formatting.ts';
 import { beginNoteLink, beginTagAtCursor } from './commands/note-completion.ts';
-import { askForAddress } from './commands/selection-toolbar.ts';
+import { askForAddress, chooseFormat } from './commands/selection-toolbar.ts';
 import * as styles from './commands/styles.ts';
 import { editorKeys } from './marks/editor-keys.ts';
 import { dropSelection } from './marks/refusal.ts';
@@ -110,7 +111,39 @@ const behindSelection =
     return insert(view);
   };
 
-/** The formats with a button of their own. The menu of the bar has the others. */
+/** The menu of the slash shows these before the person types a name. */
+const atSlash: readonly FormatId[] = [
+  'task',
+  'list',
+  'numberedList',
+  'heading',
+  'quote',
+  'callout',
+  'image',
+  'file',
+  'table',
+  'diagram',
+  'codeBlock',
+  'noteLink',
+];
+
+export const isCommonFormat = ({ id }: Format): boolean => atSlash.includes(id);
+
+/** Whole words come first, then the beginnings of words, then parts of a name. Input methods put `'` between syllables. */
+export function formatsFor(typed: string, formats: readonly Format[]): Format[] {
+  const simplified = (text: string): string => text.toLowerCase().replace(/[' ]/g, '');
+  const query = simplified(typed);
+  const wordsOf = ({ label, keywords }: Format): string[] => [simplified(label), ...keywords];
+  return [
+    ...new Set([
+      ...formats.filter((format) => wordsOf(format).includes(query)),
+      ...formats.filter((format) => wordsOf(format).some((word) => word.startsWith(query))),
+      ...formats.filter(({ label }) => simplified(label).includes(query)),
+    ]),
+  ];
+}
+
+/** The formats with a button of their own in the bar. */
 const withButton = [
   'heading',
   'bold',
@@ -129,12 +162,24 @@ export function textBar(words: FormatWords, formats: readonly Format[], comment:
   const buttons = withButton.flatMap((icon) =>
     formats.filter(({ id }) => id === icon).map((format) => ({ ...format, icon })),
   );
-  const others = formats.filter(({ id }) => buttons.every((button) => button.id !== id));
-  const columns = Object.entries(words.groups).map(([name, title]) => ({
-    title,
-    entries: others.filter(({ group }) => group === name),
-  }));
-  return { label: words.toolbar, buttons, menu: { label: words.more, columns }, last: comment };
+  const more: BarButton = { icon: 'more', label: words.more, run: chooseFormat };
+  return { label: words.toolbar, buttons: [...buttons, more], last: comment };
+}
+
+/** Selected text is mostly formatted, and has the bar for the common formats. At a cursor, people mostly insert something. */
+export function formatChoice(words: FormatWords, formats: readonly Format[]): FormatChoice {
+  const grouped = (groups: readonly FormatGroup[], listed: readonly Format[]): FormatSection[] =>
+    groups.map((name) => ({ title: words.groups[name], entries: listed.filter(({ group }) => group === name) }));
+  const lacksButton = ({ id }: Format): boolean => withButton.every((button) => button !== id);
+  return {
+    words: words.picker,
+    sectionsFor(typed, hasSelection) {
+      if (typed.trim() !== '') return [{ title: '', entries: formatsFor(typed, formats) }];
+      return hasSelection
+        ? grouped(['text', 'lines', 'boxes', 'insert'], formats.filter(lacksButton))
+        : grouped(['insert', 'boxes', 'lines', 'text'], formats);
+    },
+  };
 }
 
 export function pictureBar({ picture }: FormatWords, comment: BarButton): BarContents {

@@ -14,7 +14,7 @@ import type { Extension } from '@codemirror/state';
 import { keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { shortcutName } from '../ui/input/shortcuts.ts';
 import { asTyped, completionKeys, isOffered } from './commands/note-completion.ts';
-import type { Format, FormatWords } from './formats.ts';
+import { formatsFor, isCommonFormat, type Format, type FormatWords } from './formats.ts';
 import { editorKeys } from './marks/editor-keys.ts';
 import { lineMarksAt } from './marks/line-marks.ts';
 
@@ -66,30 +66,31 @@ export function formatCompletion(words: FormatWords, formats: readonly Format[])
       run(view);
     },
   });
+  let showsRest = false;
+  const more: Completion = {
+    label: `${words.more}…`,
+    detail: words.orType,
+    apply(view) {
+      showsRest = true;
+      startCompletion(view);
+    },
+  };
   return (context) => {
     const { state, pos } = context;
+    // A slash that is typed anew begins with the common formats.
+    showsRest &&= context.explicit;
     const line = state.doc.lineAt(pos);
     const typed = /(?<=^|\s)[/、／][^\s/、／]*$/.exec(line.text.slice(0, pos - line.from))?.[0];
     if (typed === undefined || !isOffered(context, 'formats')) return null;
     const from = pos - typed.length;
-    const found = formatsFor(typed.slice(1), formats).map(optionOf);
+    const name = typed.slice(1);
+    if (name === '' && showsRest)
+      return { from, options: formats.filter((format) => !isCommonFormat(format)).map(optionOf), filter: false };
+    const found =
+      name === '' ? [...formats.filter(isCommonFormat).map(optionOf), more] : formatsFor(name, formats).map(optionOf);
     // Behind other words, a slash is often text: `cd /`, `yes / no`, `cd /code`.
     const isBehindText = state.sliceDoc(lineMarksAt(state, pos).textFrom, from).trim() !== '';
     const first = isBehindText && found.length > 0 ? [{ ...asTyped(typed), displayLabel: words.keepText }] : [];
     return { from, options: [...first, ...found], filter: false };
   };
-}
-
-/** Whole words come first, then the beginnings of words, then parts of a name. Input methods put `'` between syllables. */
-function formatsFor(typed: string, formats: readonly Format[]): Format[] {
-  const query = typed.toLowerCase().replaceAll("'", '');
-  const nameOf = ({ label }: Format): string => label.toLowerCase().replaceAll(' ', '');
-  const wordsOf = (format: Format): string[] => [nameOf(format), ...format.keywords];
-  return [
-    ...new Set([
-      ...formats.filter((format) => wordsOf(format).includes(query)),
-      ...formats.filter((format) => wordsOf(format).some((word) => word.startsWith(query))),
-      ...formats.filter((format) => nameOf(format).includes(query)),
-    ]),
-  ];
 }

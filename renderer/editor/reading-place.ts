@@ -71,7 +71,10 @@ export function returnToPlace(view: EditorView, place: ReadingPlace): void {
 /** The part of an editor's configuration that shows a note where it was left. */
 export function rememberedPlace(note: string, doc: Text): Pick<EditorViewConfig, 'selection' | 'scrollTo'> {
   const place = places()[note];
-  return place === undefined ? {} : showing(place, doc);
+  if (place === undefined) return {};
+  const { selection, scrollTo } = showing(place, doc);
+  // A cursor at the very start would unfold the properties.
+  return place.cursor.line === 1 && place.cursor.column === 0 ? { scrollTo } : { selection, scrollTo };
 }
 
 function showing(

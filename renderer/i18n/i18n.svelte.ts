@@ -26,11 +26,15 @@ class I18n {
   });
   /** Moves on every half minute, so that “just now” does not stay. */
   #nowMs = $state(Date.now());
+  readonly #today = $derived(dayNumber(this.#nowMs));
   /** The language with the user's region, which decides between 14:30 and 2:30 PM. */
   readonly #region = $derived(navigator.languages.find((each) => each.startsWith(this.#language)) ?? this.#language);
   readonly #time = $derived(new Intl.DateTimeFormat(this.#region, { dateStyle: 'medium', timeStyle: 'short' }));
   readonly #timeOfDay = $derived(new Intl.DateTimeFormat(this.#region, { timeStyle: 'short' }));
   readonly #date = $derived(new Intl.DateTimeFormat(this.#region, { dateStyle: 'long' }));
+  readonly #weekday = $derived(new Intl.DateTimeFormat(this.#region, { weekday: 'short' }));
+  readonly #dayOfYear = $derived(new Intl.DateTimeFormat(this.#region, { day: 'numeric', month: 'short' }));
+  readonly #shortDate = $derived(new Intl.DateTimeFormat(this.#region, { dateStyle: 'medium' }));
   readonly #relative = $derived(new Intl.RelativeTimeFormat(this.#language, { numeric: 'auto' }));
   readonly #exactTime = $derived(
     new Intl.DateTimeFormat(this.#language, {
@@ -51,6 +55,11 @@ class I18n {
 
   get language(): Language {
     return this.#language;
+  }
+
+  /** The number of the present day since 1970. */
+  get today(): number {
+    return this.#today;
   }
 
   constructor() {
@@ -113,7 +122,7 @@ class I18n {
 
   /** Returns “today”, “yesterday” or the date. */
   day(atMs: number): string {
-    const days = dayNumber(atMs) - dayNumber(this.#nowMs);
+    const days = dayNumber(atMs) - this.#today;
     return days < -1 ? this.#date.format(atMs) : this.#relative.format(Math.min(0, days), 'day');
   }
 
@@ -124,15 +133,11 @@ class I18n {
 
   /** A short form for lists: the time of today, the weekday of the last week, else the date. */
   shortTime(atMs: number): string {
-    const at = new Date(atMs);
-    const isToday = at.toDateString() === new Date(this.#nowMs).toDateString();
-    const isThisYear = at.getFullYear() === new Date(this.#nowMs).getFullYear();
-    const format: Intl.DateTimeFormatOptions = isToday
-      ? { hour: 'numeric', minute: '2-digit' }
-      : this.#nowMs - atMs < 6 * dayMs
-        ? { weekday: 'short' }
-        : { day: 'numeric', month: 'short', ...(isThisYear ? {} : { year: 'numeric' }) };
-    return new Intl.DateTimeFormat(this.#region, format).format(at);
+    const days = this.#today - dayNumber(atMs);
+    if (days <= 0) return this.#timeOfDay.format(atMs);
+    if (days < 7) return this.#weekday.format(atMs);
+    const isThisYear = new Date(atMs).getFullYear() === new Date().getFullYear();
+    return (isThisYear ? this.#dayOfYear : this.#shortDate).format(atMs);
   }
 
   /** True for the last minute, which people call “just now”. */

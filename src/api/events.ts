@@ -130,6 +130,8 @@ export type Notice =
       readonly title: string;
       readonly deletedBy: string;
       readonly deletedByMember: string;
+      /** See `BinLine.moved`. */
+      readonly moved?: true;
     }
   /** A laptop from before a recovery is a member again. */
   | { readonly type: 'came-back'; readonly member: string; readonly memberName: string }

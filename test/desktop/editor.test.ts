@@ -137,16 +137,15 @@ describe('the editor', () => {
     }
   });
 
-  it('keeps a cell whole while its text is marked, and changes rows and columns with the menu and the buttons', async () => {
+  it('keeps a cell whole while its text is marked, and changes rows and columns with the buttons', async () => {
     await write('Marked', '| A | B | C |\n| - | - | - |\n|x|y|z|\n\nEnd');
     await press('ControlOrMeta+Home');
     await press('ControlOrMeta+f');
     await app.page.keyboard.type('y');
     await app.page.locator('.cm-row > .cm-cell > .cm-searchMatch').waitFor();
     await press('Enter', 'Escape');
-    await app.get('menu-button').click();
-    await app.screenshot('editor-table-menu');
-    await app.page.getByRole('menuitem', { name: 'Add a column' }).click();
+    await press('ArrowRight');
+    await app.page.getByRole('button', { name: 'Add a column' }).click();
     await app.page.keyboard.type('New');
     await app.untilText('| A | B | New | C |\n| - | - | --- | - |\n|x|y|  |z|\n\nEnd');
     await app.page.getByRole('button', { name: 'Add a row below' }).click();

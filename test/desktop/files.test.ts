@@ -117,7 +117,8 @@ describe('notes as files', () => {
     await step('show their front matter in the editor, but not in the list', async () => {
       await ana.openNote('Offsite');
       await ana.untilText(offsite);
-      expect(await ana.shownText()).toMatch(/^\ncreated: 2026-05-01 16:54\ntags:\n {2}- travel\n\n/);
+      await ana.page.getByRole('button', { name: 'Properties created, tags' }).click();
+      await expect.poll(() => ana.shownText()).toMatch(/^\ncreated: 2026-05-01 16:54\ntags:\n {2}- travel\n\n/);
       expect(await ana.get('note-item').filter({ hasText: 'Offsite' }).textContent()).not.toContain('created');
       await ana.get('menu-button').click();
       await captureScreen(ana, 'front-matter');

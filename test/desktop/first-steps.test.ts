@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { writeFolder } from '../member/support/folders.ts';
 import type { ControlClient, MemberProcess } from '../member/support/harness.ts';
 import { step, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
@@ -18,7 +19,7 @@ describe('a new group', () => {
     return () => client.close();
   });
 
-  it('offers an invite and a prepared note as its first steps', story, async () => {
+  it('offers an invite, an import and a prepared note as its first steps', story, async () => {
     await step('has no invite until the person copies a link, which lets one laptop in', async () => {
       await app.get('first-steps').waitFor();
       await checkScreen(app, 'first-steps');
@@ -29,6 +30,12 @@ describe('a new group', () => {
       await bo.call('joinByInvite', { link });
       expect((await client.call('status', {})).cluster?.members).toHaveLength(2);
       await client.call('remove', { members: [bo.status.self.member] });
+    });
+
+    await step('leads to the import of a folder', async () => {
+      await app.chooseInDialogs(await writeFolder(await desktop.members.folder(), { 'Plan.md': 'Boats' }));
+      await app.get('import-offer').getByRole('button', { name: 'Import a Markdown folder…' }).click();
+      await app.get('import-preview').getByRole('button', { name: 'Cancel' }).click();
     });
 
     await step('can begin with a prepared note', async () => {

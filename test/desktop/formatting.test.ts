@@ -43,9 +43,9 @@ it('the bar formats a selection, with the mouse and with keys, and shows what is
   await button('Highlight').click();
   await app.page.locator('[aria-label=Highlight][aria-pressed=true]').waitFor();
   await button('More formats').click();
-  await app.page.locator('.cm-format-menu.cm-placed').waitFor();
+  await app.page.locator('.cm-format-picker input:focus').waitFor();
   await expectAccessible(app, 'more formats');
-  await app.page.getByRole('menuitem', { name: 'Warning' }).click();
+  await app.page.getByRole('option', { name: 'Warning' }).click();
   await app.untilText('> [!warning] Warning\n> ==boats==');
   await press('Alt+F10');
   await app.page.locator('.cm-toolbar button:focus').waitFor();

@@ -205,13 +205,12 @@ describe('a laptop in two groups', () => {
     await app.openNote('Plan: week 3/4?');
     await app.page.locator('[data-testid=editor] img[src^=attachments]').waitFor();
 
-    await app.get('menu-button').click();
-    await app.get('copy-to').click();
+    await app.chooseInMenu('transfer-note');
     await app.get('transfer').waitFor();
     await app.get('confirm-button').click();
     await app.page.getByText('Copied to Private.').waitFor();
-    await app.get('menu-button').click();
-    await app.get('move-to').click();
+    await app.chooseInMenu('transfer-note');
+    await app.get('transfer-move').click();
     await app.get('target-member').check();
     await checkScreen(app, 'groups-move');
     await app.get('confirm-button').click();
@@ -219,7 +218,9 @@ describe('a laptop in two groups', () => {
       .poll(() => notesOf(team), patiently)
       .toContainEqual(['Plan: week 3/4?', `Harbour\n\n${image.markdown}\n`]);
     await expect.poll(() => team.call('images.check', { name: image.name }), patiently).toEqual({ intact: true });
-    await expect.poll(async () => (await lecture.call('bin.list', {})).notes, patiently).toMatchObject([{ note }]);
+    await expect
+      .poll(async () => (await lecture.call('bin.list', {})).notes, patiently)
+      .toMatchObject([{ note, moved: true }]);
 
     await app.get('open-search').click();
     await app.get('search-input').fill('harbour');
@@ -290,8 +291,7 @@ describe('a switch', () => {
 
     await app.untilText('Our plan');
     const continueCopy = await app.holdCall('notes.read');
-    await app.get('menu-button').click();
-    await app.get('copy-to').click();
+    await app.chooseInMenu('transfer-note');
     await app.get('confirm-button').click();
     await app.get('cancel-button').click();
     await app.get('group-menu').click();

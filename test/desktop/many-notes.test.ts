@@ -84,6 +84,7 @@ describe('a person who keeps many notes in order', () => {
     await count('money', 2);
     await tag('money').click();
     await row('Poster').click();
+    await app.page.locator('.cm-properties').click();
     await app.page.locator('.cm-broken-property', { hasText: 'Q1' }).waitFor();
     expect(await tag('1a1a1a').count()).toBe(0);
 

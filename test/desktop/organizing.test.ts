@@ -146,17 +146,15 @@ describe('two people who organize their notes', () => {
     await ana.untilText(await bo.text());
     await ana.get('notices-waiting').waitFor();
     await checkScreen(ana, 'two-versions');
-    // The notices of the two notes take turns, in either order.
-    const twoVersions = ana.page.locator('[data-testid=notice][data-type=two-versions]');
-    const isFirst = await twoVersions.isVisible();
-    if (isFirst) await ana.get('notice-close').click();
     await ana.get('keep-both').click();
     await bo.untilText(`${base}ten\nWe meet at six`);
     await press('ControlOrMeta+z', 'ControlOrMeta+End', 'Tab', 'Tab', 'Enter');
     await bo.untilText(`${base}six`);
+    // The notice of the two versions has gone with them.
+    await ana.get('notices-waiting').waitFor({ state: 'detached' });
     await ana.get('notice-show-place').click();
     await ana.page.locator('.cm-found-text', { hasText: 'The Porto hotel costs 95' }).waitFor();
-    expect(await twoVersions.isVisible()).toBe(!isFirst);
+    expect(await ana.get('notice').count()).toBe(0);
   });
 
   it('reach the end of a long list', async () => {

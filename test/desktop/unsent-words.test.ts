@@ -41,7 +41,7 @@ describe('words that were typed and not sent', () => {
       await app.untilText(`${meeting}\n${hall}`);
       expect(await focused()).toEqual(['With tax?', 9, 9]);
 
-      await app.chooseInMenu('rename-note');
+      await app.page.keyboard.press('F2');
       await expect.poll(focused, patience).toEqual(['Trip', 0, 4]);
       await client.call('notes.rename', { note, title: 'Outing' });
       await app.get('note-item').filter({ hasText: 'Outing' }).waitFor();

@@ -39,7 +39,7 @@ describe('a diagram', () => {
   const untilDrawn = (word: string): Promise<void> =>
     picture(word).evaluate((image: { decode(): Promise<void> }) => image.decode());
 
-  it('shows its source at the cursor, and follows each change', async () => {
+  it('is enlarged like a picture, shows its source at the cursor, and follows each change', async () => {
     await open('Route', `Our plan:\n\n${fenced(route)}\n${fenced('pie\n  Boats')}\nEnd`);
     await untilDrawn('Sail');
     await app.page.getByText('Line 2 of this diagram has a mistake').waitFor();
@@ -47,11 +47,17 @@ describe('a diagram', () => {
     await checkScreen(app, 'diagram');
 
     await picture('Sail').click();
+    await app.get('enlarged-picture').locator('img').waitFor();
+    await app.page.keyboard.press('Escape');
+    await app.page.getByRole('button', { name: 'Edit the diagram' }).click();
     await app.page.keyboard.type('\nZ[Start] --> A');
     await untilDrawn('Start');
     expect(await app.text()).toContain('flowchart LR\nZ[Start] --> A\n');
     expect(await app.shownText()).toContain('flowchart');
     await app.screenshot('diagram-source');
+    await app.page.keyboard.press('ControlOrMeta+Shift+Enter');
+    await app.get('enlarged-picture').locator('img').waitFor();
+    await app.page.keyboard.press('Escape');
   });
 
   it('is in the web page and in the PDF, and requests nothing', { tags: 'electron' }, async () => {

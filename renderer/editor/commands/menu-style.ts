@@ -12,7 +12,7 @@ export const menuStyle = EditorView.theme({
     cursor: 'pointer',
   },
   '.cm-toolbar > button': { display: 'grid', placeItems: 'center', width: '32px', height: '32px' },
-  '.cm-toolbar button:is(:hover, :focus-visible, [aria-expanded=true])': {
+  '.cm-toolbar button:is(:hover, :focus-visible)': {
     background: 'var(--paper-3)',
     outlineOffset: '-2px',
   },
@@ -37,20 +37,23 @@ export const menuStyle = EditorView.theme({
     font: '14px var(--sans)',
   },
 
-  '.cm-format-menu:popover-open': { display: 'flex', width: 'max-content', maxWidth: 'calc(100vw - 24px)' },
-  // The menu has its place only after the event that follows its opening.
-  '.cm-format-menu:not(.cm-placed)': { opacity: '0' },
-  '.cm-format-menu > *': { display: 'grid', alignContent: 'start', minWidth: '96px' },
-  '.cm-format-menu > *::before': {
+  '.cm-toolbar.cm-format-picker': { flexDirection: 'column', font: '13.5px var(--sans)' },
+  '.cm-format-picker input': { flex: 'none', outlineOffset: '-2px' },
+  '.cm-format-picker [role=listbox]': { maxHeight: '328px', overflowY: 'auto', scrollPaddingTop: '28px' },
+  '.cm-format-picker [role=group]::before': {
     content: 'attr(aria-label)',
-    padding: '6px 10px',
+    display: 'block',
+    padding: '8px 10px 4px',
     color: 'var(--ink-3)',
     fontSize: '12px',
     fontWeight: '600',
   },
-  '.cm-toolbar .cm-format-menu button': { minHeight: '32px', padding: '0 10px', font: 'inherit', textAlign: 'start' },
+  '.cm-format-picker [role=option]': { padding: '0 10px', borderRadius: '6px', lineHeight: '32px', cursor: 'pointer' },
+  '.cm-format-picker [role=option]:hover': { background: 'var(--hover)' },
+  '.cm-format-picker [role=option][aria-selected=true]': { background: 'var(--accent-soft)' },
+  '.cm-format-picker p:not(:empty)': { padding: '8px 10px', color: 'var(--ink-2)' },
 
-  '.cm-tooltip.cm-insert-menu > ul': { maxHeight: '320px', padding: '4px', fontFamily: 'var(--sans)' },
+  '.cm-tooltip.cm-insert-menu > ul': { maxHeight: '440px', padding: '4px', fontFamily: 'var(--sans)' },
   '.cm-tooltip.cm-insert-menu > ul > li': { padding: '6px 10px', borderRadius: '6px', fontSize: '13.5px' },
   '.cm-tooltip.cm-insert-menu > ul > li:hover': { background: 'var(--hover)' },
   '.cm-tooltip.cm-insert-menu > ul > li[aria-selected]': { background: 'var(--accent-soft)', color: 'var(--ink)' },

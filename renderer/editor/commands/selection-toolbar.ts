@@ -1,4 +1,4 @@
-/** The buttons above selected text, and the field for the address of a link. */
+/** The buttons above selected text, the list of all formats, and the field for the address of a link. */
 import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension, Transaction } from '@codemirror/state';
 import { Decoration, EditorView, keymap, showTooltip } from '@codemirror/view';
@@ -8,16 +8,21 @@ import { editorKeys } from '../marks/editor-keys.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import { isPictureSelected } from '../preview/picture-size.ts';
 import { formatBar, type BarContents } from './format-bar.ts';
+import { FormatPicker, type FormatChoice } from './format-picker.ts';
 import { addressToEdit, canLink, linkTo } from './link-commands.ts';
 
 const show = StateEffect.define<Tooltip | null>();
+const showPicker = StateEffect.define();
 const linkTarget = Decoration.mark({ class: 'cm-link-target' });
 
+interface Bars {
+  readonly text: BarContents;
+  readonly picture: BarContents;
+  readonly formats: FormatChoice;
+}
+
 /** `bars`: null for the field alone. `addressLabel`: the name of that field. */
-export function selectionToolbar(
-  bars: Readonly<Record<'text' | 'picture', BarContents>> | null,
-  addressLabel: string,
-): Extension {
+export function selectionToolbar(bars: Bars | null, addressLabel: string): Extension {
   // CodeMirror keeps the elements of a tooltip as long as its function is the same.
   const textBar = bars && ((view: EditorView): TooltipView => formatBar(view, emptyBar(view), bars.text));
   const pictureBar = bars && ((view: EditorView): TooltipView => formatBar(view, emptyBar(view), bars.picture));
@@ -29,6 +34,14 @@ export function selectionToolbar(
     const create = isPictureSelected(state) ? pictureBar : textBar;
     return create && { pos: from, above: true, create };
   };
+  const picker =
+    bars &&
+    ((view: EditorView): TooltipView =>
+      new FormatPicker(view, emptyBar(view), bars.formats, (entry) => {
+        view.focus();
+        view.dispatch({ effects: show.of(buttonsFor(view.state)) });
+        entry?.run(view);
+      }));
   const focusBar: Command = (view) => {
     view.dispatch({ effects: show.of(buttonsFor(view.state)) });
     // A tooltip has its place after the next measurement.
@@ -44,6 +57,8 @@ export function selectionToolbar(
     const { changes, docChanged, effects, selection, state } = transaction;
     const effect = effects.find((each) => each.is(show));
     if (effect !== undefined) return effect.value;
+    if (effects.some((each) => each.is(showPicker)))
+      return picker && { pos: state.selection.main.head, create: picker };
     // The app also selects text, for example where a search found it.
     if (transaction.isUserEvent('select') && !transaction.isUserEvent('select.search')) return buttonsFor(state);
     if (shown === null || (!docChanged && selection === undefined)) return shown;
@@ -81,6 +96,12 @@ export const askForAddress =
     view.dispatch({ effects: show.of({ pos: selection.main.from, above: true, create }) });
     return true;
   };
+
+/** Opens the list of all formats at the cursor. */
+export const chooseFormat: Command = (view) => {
+  if (!view.state.readOnly) view.dispatch({ effects: showPicker.of(null), scrollIntoView: true });
+  return true;
+};
 
 export function hideToolbar(view: EditorView): void {
   view.dispatch({ effects: show.of(null) });

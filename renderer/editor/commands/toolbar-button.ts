@@ -32,13 +32,7 @@ export const toolbarPaths = {
 
 export type ToolbarIcon = keyof typeof toolbarPaths;
 
-/** `run`: null for a button that opens a menu. */
-export function toolbarButton(
-  view: EditorView,
-  icon: ToolbarIcon,
-  label: string,
-  run: Command | null,
-): HTMLButtonElement {
+export function toolbarButton(view: EditorView, icon: ToolbarIcon, label: string, run: Command): HTMLButtonElement {
   const button = document.createElement('button');
   button.type = 'button';
   button.title = label;
@@ -46,15 +40,11 @@ export function toolbarButton(
   button.append(drawIcon(icon));
   // The text keeps the focus and the selection.
   button.addEventListener('mousedown', (event) => event.preventDefault());
-  if (run !== null) runOnClick(button, view, run);
-  return button;
-}
-
-export function runOnClick(button: HTMLElement, view: EditorView, run: Command): void {
   button.addEventListener('click', () => {
     view.focus();
     run(view);
   });
+  return button;
 }
 
 function drawIcon(name: ToolbarIcon): SVGElement {

@@ -11,6 +11,8 @@ export interface DiagramHost {
   words(): DiagramWords;
   /** Returns the address of an image that shows the SVG of a `DiagramPicture`. */
   addressOf(encodedSvg: string): string;
+  /** Shows a diagram as large as the window. */
+  enlarge(picture: Omit<DiagramPicture, 'type' | 'encodedSvg'> & Readonly<Record<'address' | 'label', string>>): void;
 }
 
 /** The element of a diagram in the editor. It keeps its picture until the next one is ready, so that the text does not jump. */
@@ -18,15 +20,18 @@ export class DiagramBox {
   readonly dom = element('span', 'cm-diagram');
   readonly #host: DiagramHost;
   readonly #onResize: () => void;
+  readonly #isEditable: boolean;
   readonly #darkScheme = matchMedia('(prefers-color-scheme: dark)');
   readonly #repeat = (): void => this.#request(0);
   #source = '';
   #isBelowSource = false;
   #picture: HTMLElement | null = null;
+  #drawing: DiagramPicture | null = null;
   #pending = new AbortController();
 
-  constructor(host: DiagramHost, onResize: () => void) {
+  constructor(host: DiagramHost, isEditable: boolean, onResize: () => void) {
     this.#host = host;
+    this.#isEditable = isEditable;
     this.#onResize = onResize;
     this.#darkScheme.addEventListener('change', this.#repeat);
     this.dom.append(element('span', 'cm-diagram-wait', host.words().drawing));
@@ -37,6 +42,15 @@ export class DiagramBox {
     this.#source = source;
     this.#isBelowSource = isBelowSource;
     this.#request(delayMs);
+  }
+
+  /** Returns false if there is no picture yet. */
+  enlarge(): boolean {
+    if (this.#drawing === null) return false;
+    const { encodedSvg, width, height, background } = this.#drawing;
+    const address = this.#host.addressOf(encodedSvg);
+    this.#host.enlarge({ address, label: this.#host.words().title, width, height, background });
+    return true;
   }
 
   destroy(): void {
@@ -63,13 +77,20 @@ export class DiagramBox {
   #display(drawing: Drawing): void {
     this.dom.dataset['state'] = drawing.type;
     if (drawing.type === 'picture') {
+      this.#drawing = drawing;
       this.#picture = this.#imageOf(drawing);
-      return this.dom.replaceChildren(this.#picture);
+      const hasButton = this.#isEditable && !this.#isBelowSource;
+      return this.dom.replaceChildren(this.#picture, hasButton ? this.#editButton() : '');
     }
     const message = element('span', 'cm-diagram-problem', problemSentence(drawing, this.#host.words()));
     // Without a picture, readers get the source.
     const rest = this.#isBelowSource ? this.#picture : element('span', 'cm-diagram-source', this.#source);
     this.dom.replaceChildren(message, rest ?? '');
+  }
+
+  /** Any click beside the picture opens the source. The keyboard gets there with the arrow keys. */
+  #editButton(): HTMLElement {
+    return Object.assign(element('span', 'cm-diagram-edit', this.#host.words().edit), { role: 'button' });
   }
 
   #imageOf({ encodedSvg, width, height, background }: DiagramPicture): HTMLImageElement {

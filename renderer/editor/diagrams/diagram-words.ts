@@ -3,6 +3,8 @@ import type { DiagramProblem } from './drawing.ts';
 export interface DiagramWords {
   /** The description of the picture, for people who cannot see it. */
   readonly description: (source: string) => string;
+  readonly title: string;
+  readonly edit: string;
   readonly drawing: string;
   readonly mistake: (line: number, detail: string) => string;
   readonly problems: Readonly<Record<Exclude<DiagramProblem['type'], 'mistake'>, string>>;

@@ -1,5 +1,6 @@
 /** Turns the source of a diagram into a picture with Mermaid, or into the reason why there is none. */
 import type { InitializeConfig, Mermaid, MermaidError } from 'mermaid';
+import { appColours, themeVariablesOf } from './diagram-colours.ts';
 
 export interface DiagramRequest {
   readonly source: string;
@@ -12,7 +13,7 @@ export interface DiagramPicture {
   readonly encodedSvg: string;
   readonly width: number;
   readonly height: number;
-  /** A CSS colour. A diagram that chooses a light theme needs a light background, also on a dark page. */
+  /** A CSS colour. A diagram with light colours of its own needs a light background, also on a dark page. */
   readonly background: string;
 }
 
@@ -29,8 +30,10 @@ const maxLines = 500;
 const maxEncodedLength = 2_000_000;
 const maxDetailLength = 160;
 
-const themes = { light: 'default', dark: 'dark' } as const;
-const backgrounds = { light: '#ffffff', dark: '#15181b' };
+const backgrounds = { light: '#ffffff', dark: appColours.dark.paper };
+const ownTheme = /\btheme["']?\s*:\s*["']?([\w-]+)|\bthemeVariables\b/;
+/** As in `style A fill:#f9f`, `classDef hot color:black`, `rect rgb(200, 220, 255)` or `box Aqua`. */
+const ownColour = /\b(?:fill|color|stroke)\s*:|^\s*(?:rect|box)\s/m;
 
 export function isTooLarge(source: string): boolean {
   return source.length > limits.maxSourceLength || source.split('\n').length > maxLines;
@@ -39,22 +42,24 @@ export function isTooLarge(source: string): boolean {
 /** May take long, so the app calls this in a worker. */
 export async function drawWith(mermaid: Mermaid, { source, scheme }: DiagramRequest): Promise<Drawing> {
   if (isTooLarge(source)) return { type: 'too-large' };
+  const [hasOwnTheme, theme] = [ownTheme.test(source), ownTheme.exec(source)?.[1] ?? ''];
+  // People choose their colours for a white page, and mostly leave the text black.
+  const drawnFor = theme.includes('dark') ? 'dark' : hasOwnTheme || ownColour.test(source) ? 'light' : scheme;
   const config: InitializeConfig = {
-    theme: themes[scheme],
+    theme: 'base',
     // A PDF would store each shape with a shadow as pixels.
-    themeVariables: { dropShadow: 'none' },
+    themeVariables: { ...(hasOwnTheme ? {} : themeVariablesOf(drawnFor)), dropShadow: 'none' },
     // The variables need relative colours, which Chromium 114 lacks.
     output: { cssVariables: false, dataAst: false },
     linkSchemes: [],
     limits,
   };
   try {
-    const { theme } = (await mermaid.prepare(source, { config })).config;
+    await mermaid.prepare(source, { config });
     const { svg, width, height } = mermaid.renderSync(source, { config });
     const encodedSvg = encodeURIComponent(svg);
     if (encodedSvg.length > maxEncodedLength) return { type: 'too-large' };
-    const ownScheme = theme?.includes('dark') === true ? 'dark' : 'light';
-    const background = ownScheme === scheme ? 'transparent' : backgrounds[ownScheme];
+    const background = drawnFor === scheme ? 'transparent' : backgrounds[drawnFor];
     return { type: 'picture', encodedSvg, width: Math.ceil(width), height: Math.ceil(height), background };
   } catch (error) {
     return problemOf(error as Partial<MermaidError>);

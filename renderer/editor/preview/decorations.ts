@@ -5,6 +5,7 @@ import { nameOf, nodeTest, type NodeName } from '../../../src/notes/markdown/nod
 import { isFirstBlock } from '../../../src/notes/markdown/parsed-note.ts';
 import { highlightCode } from './code-highlighting.ts';
 import { decorateDiagram } from './diagrams.ts';
+import { foldProperties } from './folded-properties.ts';
 import { decorateFormula } from './formulas.ts';
 import { decorateDetailsTag, decorateTaggedText } from './html-tags.ts';
 import { decorateImage } from './images.ts';
@@ -70,6 +71,7 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
   const name = nameOf(node);
   if (name === 'Document' || name === 'Section' || !preview.isFirstVisit(name, from, to)) return undefined;
   if (name === 'FencedCode' && decorateDiagram(node, preview)) return false;
+  if (name === 'FrontMatter' && foldProperties(node, preview)) return false;
   const [lineStyle, textStyle] = [lineStyles[name], textStyles[name]];
   if (lineStyle !== undefined) preview.eachLine(from, to, (each) => preview.add(lineStyle, each.from));
   if (textStyle !== undefined) preview.add(textStyle, from, to);
@@ -83,7 +85,7 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
     case 'HorizontalRule':
       return void preview.hideMarks(node, preview.doc.lineAt(from));
     case 'FrontMatterMark':
-      // A note opens with the cursor at 0, which should not reveal the marks.
+      // Ctrl+Home puts the cursor at 0, where it cannot change the marks.
       return void preview.hideMarks(node, { from: Math.max(from, 1), to });
     case 'Image':
     case 'ImageReference':

@@ -1,20 +1,29 @@
-/** Shows a diagram instead of its source. At the cursor, the source appears, with the diagram below it. */
-import { Facet, type Extension } from '@codemirror/state';
-import { Decoration, EditorView, WidgetType } from '@codemirror/view';
+/** Shows a diagram instead of its source. At the cursor, the source appears, with the diagram below it. A click enlarges it. */
+import { Facet, Prec, type Extension } from '@codemirror/state';
+import { Decoration, EditorView, keymap, WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import { diagramAddress } from '../../../src/api/shell/diagram-address.ts';
 import { diagramSourceOf } from '../../../src/notes/markdown/diagrams.ts';
 import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { DiagramBox, type DiagramHost } from '../diagrams/diagram-box.ts';
-import type { DiagramWords } from '../diagrams/diagram-words.ts';
 import { isTooLarge } from '../diagrams/drawing.ts';
+import { editorKeys } from '../marks/editor-keys.ts';
+import { nodeAround } from '../marks/nodes.ts';
 import { drawInsteadOf } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 
 const diagramHost = Facet.define<DiagramHost>();
 
-export function diagrams(words: () => DiagramWords, addressOf = diagramAddress): Extension {
-  return [diagramHost.of({ words, addressOf }), look];
+export function diagrams(host: Omit<DiagramHost, 'addressOf'>, addressOf = diagramAddress): Extension {
+  const keys = keymap.of([{ key: editorKeys.enlarge, run: enlargeAtCursor }]);
+  return [diagramHost.of({ ...host, addressOf }), Prec.high(keys), look];
+}
+
+function enlargeAtCursor(view: EditorView): boolean {
+  const code = nodeAround(view.state, view.state.selection.main.head, -1, ['FencedCode']);
+  const drawn = [...view.contentDOM.querySelectorAll<HTMLElement>('.cm-diagram')];
+  const dom = drawn.find((each) => view.posAtDOM(each) === code?.to);
+  return dom !== undefined && boxes.get(dom)?.enlarge() === true;
 }
 
 /** Returns true if a diagram has taken the place of the block of code. */
@@ -51,14 +60,15 @@ class Diagram extends WidgetType {
   toDOM(view: EditorView): HTMLElement {
     const [host] = view.state.facet(diagramHost);
     if (host === undefined) throw new Error('The editor lacks the extension `diagrams`.');
-    const box = new DiagramBox(host, () => view.requestMeasure());
+    const box = new DiagramBox(host, !view.state.readOnly, () => view.requestMeasure());
     box.show(this.#source, this.#isBelowSource);
     box.dom.addEventListener('mousedown', (event) => {
       const isAtScrollbar = event.target === box.dom && event.offsetY >= box.dom.clientHeight;
       if (!isMainClick(event) || isAtScrollbar) return;
       event.preventDefault();
-      enterSource(view, view.posAtDOM(box.dom));
+      if (!(event.target instanceof HTMLImageElement)) enterSource(view, view.posAtDOM(box.dom));
     });
+    box.dom.addEventListener('click', ({ target }) => target instanceof HTMLImageElement && box.enlarge());
     boxes.set(box.dom, box);
     return box.dom;
   }
@@ -94,7 +104,26 @@ const look = EditorView.theme({
     cursor: 'default',
   },
   '.cm-diagram > *': { display: 'block' },
-  '.cm-diagram > img': { maxWidth: '100%', height: 'auto', marginInline: 'auto', borderRadius: '8px' },
+  '.cm-diagram > img': {
+    maxWidth: '100%',
+    height: 'auto',
+    marginInline: 'auto',
+    borderRadius: '8px',
+    cursor: 'zoom-in',
+  },
+  '.cm-diagram-edit': {
+    position: 'sticky',
+    insetInlineStart: '0',
+    width: 'fit-content',
+    marginInline: 'auto',
+    padding: '0 8px',
+    borderRadius: '8px',
+    color: 'var(--ink-3)',
+    fontSize: '12px',
+    lineHeight: '32px',
+    cursor: 'pointer',
+  },
+  '.cm-diagram:hover > .cm-diagram-edit': { background: 'var(--hover)', color: 'var(--ink)' },
   '.cm-diagram-wait': { color: 'var(--ink-3)' },
   '.cm-diagram-problem': { color: 'var(--warn)' },
   '.cm-diagram-problem + img': { opacity: '.35' },

@@ -46,6 +46,10 @@ export class Preview {
     this.isEditable = view.state.facet(EditorView.editable);
   }
 
+  get isReadOnly(): boolean {
+    return this.#view.state.readOnly;
+  }
+
   /** True if the cursor or a selection touches this part of the text. */
   isTouched(from: number, to: number): boolean {
     return this.#touching.some((range) => range.from <= to && range.to >= from);

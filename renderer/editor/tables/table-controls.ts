@@ -7,7 +7,7 @@ import { tableOf } from '../marks/table-cells.ts';
 import { runTableCommand, tableCommandsAt, type TableCommand } from './table-commands.ts';
 
 /** The context menu has more. */
-export const mainTableCommands = ['addRow', 'addColumn', 'removeRow', 'removeColumn'] as const;
+const mainTableCommands = ['addRow', 'addColumn', 'removeRow', 'removeColumn'] as const;
 
 export type TableWords = Readonly<Record<TableCommand | 'controls', string>>;
 

@@ -63,6 +63,8 @@ export const filesEn = {
     previewNotes: 'Notes',
     folderTags: 'Turn folders into tags',
     folderTagsHint: (tags: string): string => `Raftpad has no folders. Each note gets a tag instead: ${tags}`,
+    templatesHint: (tags: string): string => `The notes in ${tags} are offered as templates.`,
+    importOffer: 'Do you have notes in Obsidian, Notion, Joplin, Logseq or Bear?',
     badArchive: 'This is not a ZIP file, or it is damaged. Export or download it again.',
     largeArchive: 'This ZIP file contains too much, so nothing was imported. Unpack it, and import a part of it.',
     stop: 'Stop',

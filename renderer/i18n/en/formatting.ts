@@ -1,6 +1,8 @@
 export const formattingEn = {
   toolbar: 'Format the selected text',
   more: 'More formats',
+  orType: 'or type a name',
+  picker: { field: 'Find a format', list: 'Formats', none: 'No format has this name.' },
   address: 'Paste or type an address',
   keepText: 'Keep as typed',
   ticks: (key: string) => `${key} ticks it`,

@@ -43,6 +43,7 @@ export const groupsEn = {
 
   oneNote: (title: string): string => `“${title}”`,
   severalNotes: (notes: number): string => count(notes, 'note', 'notes'),
+  copyOrMove: 'Copy or move',
   copy: {
     title: (subject: string): string => `Copy ${subject} to`,
     action: 'Copy',
@@ -59,6 +60,15 @@ export const groupsEn = {
     changed: (group: string): string =>
       `Copied to ${group}. The original stays here, because someone has just changed it.`,
     undeleted: (group: string): string => `Copied to ${group}. The original could not be deleted here.`,
+  },
+  movedAway: {
+    title: 'This note was moved',
+    text: (by: string | null): string =>
+      `${by ?? 'You'} moved it to another group or to private notes. Restoring it here makes a second copy.`,
+    inBin: (by: string | null, time: string | null): string =>
+      `${by ?? 'You'} moved it out of these notes ${time === null ? 'just now' : `on ${time}`}`,
+    link: (title: string): string => `“${title}” was moved out of these notes`,
+    byGuest: (guest: string, title: string): string => `${guest} moved “${title}” out of this group`,
   },
   notMoved: 'Nothing was moved. All notes are still here.',
   target: 'Where to',

@@ -27,7 +27,6 @@ export const notesEn = {
 
   editor: {
     table: {
-      insert: 'Insert a table',
       controls: 'Rows and columns',
       addRowAbove: 'Add a row above',
       addRow: 'Add a row below',
@@ -178,7 +177,7 @@ export const notesEn = {
   /** Pins, tags and links between notes. */
   organizing: {
     pinned: 'Pinned',
-    unknownDay: 'Earlier',
+    earlier: 'Earlier',
     showAll: 'Show all notes',
     noneTagged: (tag: string): string => `No note has this tag. Type #${tag} in a note to add it.`,
     backlinks: (count: number): string => (count === 1 ? '1 note links here' : `${count} notes link here`),

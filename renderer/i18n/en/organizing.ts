@@ -67,7 +67,7 @@ export const organizingEn = {
     title: 'New from a template',
     template: 'Template',
     create: 'Create',
-    hint: 'Each note with the tag #template is offered here. {{date}}, {{time}} and {{title}} are filled in.',
+    hint: 'Each note with the tag #template, or from an imported folder of templates, is offered here. {{date}}, {{time}} and {{title}} are filled in.',
     offer: 'There are no templates yet. This one is added to your notes, where you can change it.',
     minutes: {
       title: 'Minutes',

@@ -1,6 +1,8 @@
 export const writingAidsEn = {
   diagrams: {
     description: (source: string) => `Diagram: ${source}`,
+    title: 'Diagram',
+    edit: 'Edit the diagram',
     drawing: 'Drawing the diagram…',
     mistake: (line: number, detail: string) => `Line ${line} of this diagram has a mistake. ${detail}`,
     problems: {

@@ -56,6 +56,8 @@ export const filesZhCN: typeof filesEn = {
     previewNotes: '笔记',
     folderTags: '把文件夹转为标签',
     folderTagsHint: (tags) => `Raftpad 没有文件夹，每篇笔记会改用标签：${tags}`,
+    templatesHint: (tags) => `${tags} 中的笔记可以用作模板。`,
+    importOffer: '你在 Obsidian、Notion、Joplin、Logseq 或 Bear 中有笔记吗？',
     badArchive: '这不是 ZIP 文件，或文件已损坏。请重新导出或下载。',
     largeArchive: '这个 ZIP 文件内容太多，没有导入任何内容。请先解压，再分批导入。',
     stop: '停止',

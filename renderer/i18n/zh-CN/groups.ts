@@ -43,6 +43,7 @@ export const groupsZhCN: typeof groupsEn = {
 
   oneNote: (title) => `“${title}”`,
   severalNotes: (notes) => ` ${notes} 篇笔记`,
+  copyOrMove: '复制或移动',
   copy: {
     title: (subject) => `把${subject}复制到`,
     action: '复制',
@@ -58,6 +59,13 @@ export const groupsZhCN: typeof groupsEn = {
     moved: (group) => `已移动到${group}。`,
     changed: (group) => `已复制到${group}。有人刚刚修改了原笔记，所以它仍留在这里。`,
     undeleted: (group) => `已复制到${group}。这里的原笔记未能删除。`,
+  },
+  movedAway: {
+    title: '这篇笔记已被移走',
+    text: (by) => `${by ?? '你'}已把它移到其他小组或私人笔记。在这里恢复会多出一份副本。`,
+    inBin: (by, time) => `${by ?? '你'}移走于${time ?? '刚刚'}`,
+    link: (title) => `“${title}”已从这里移走`,
+    byGuest: (guest, title) => `${guest} 把“${title}”移出了这个小组`,
   },
   notMoved: '没有移动任何内容。所有笔记都还在这里。',
   target: '目标',

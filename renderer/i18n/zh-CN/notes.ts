@@ -26,7 +26,6 @@ export const notesZhCN: typeof notesEn = {
 
   editor: {
     table: {
-      insert: '插入表格',
       controls: '行和列',
       addRowAbove: '在上方添加一行',
       addRow: '在下方添加一行',
@@ -166,7 +165,7 @@ export const notesZhCN: typeof notesEn = {
 
   organizing: {
     pinned: '置顶',
-    unknownDay: '更早',
+    earlier: '更早',
     showAll: '显示全部笔记',
     noneTagged: (tag) => `没有笔记带有这个标签。在笔记中输入 #${tag} 即可添加。`,
     backlinks: (count) => `${count} 篇笔记链接到这里`,

@@ -62,7 +62,7 @@ export const organizingZhCN: typeof organizingEn = {
     title: '从模板新建',
     template: '模板',
     create: '新建',
-    hint: '带有 #template 标签的笔记都会列在这里。{{date}}、{{time}} 和 {{title}} 会被自动填写。',
+    hint: '带有 #template 标签的笔记，以及导入的模板文件夹中的笔记，都会列在这里。{{date}}、{{time}} 和 {{title}} 会被自动填写。',
     offer: '还没有模板。这个模板会加入你的笔记，之后可以随意修改。',
     minutes: {
       title: '会议纪要',

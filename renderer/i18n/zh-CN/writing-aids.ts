@@ -3,6 +3,8 @@ import type { writingAidsEn } from '../en/writing-aids.ts';
 export const writingAidsZhCN: typeof writingAidsEn = {
   diagrams: {
     description: (source) => `图表：${source}`,
+    title: '图表',
+    edit: '编辑图表',
     drawing: '正在绘制图表…',
     mistake: (line, detail) => `图表的第 ${line} 行有错误。${detail}`,
     problems: {

@@ -10,6 +10,7 @@ import {
 } from '../../../src/api/shell/app-commands.ts';
 import { privateFolder } from '../../../src/api/shell/groups.ts';
 import { beginTag } from '../../editor/commands/note-completion.ts';
+import { chooseFormat } from '../../editor/commands/selection-toolbar.ts';
 import { beginComment, nextComment } from '../../editor/comments/commands.ts';
 import { undoAtFocus } from '../../editor/menu-undo.ts';
 import { openFind } from '../../editor/find/find-commands.ts';
@@ -114,6 +115,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   },
   'next-comment': { icon: 'comment', run: inText(nextComment) },
   rename: { icon: 'pen', run: onNote((note, app) => app.editTitle(note)) },
+  insert: { icon: 'plus', run: inText(chooseFormat) },
   image: { icon: 'image', run: inText(chooseImages) },
   file: { icon: 'attachment', run: inText(chooseFiles) },
   pin: {
@@ -144,8 +146,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       app.toast.show(i18n.messages.app.copied);
     }),
   },
-  'copy-to': { icon: 'copy', run: onNotes((notes, { groups }) => (groups.transfer = { type: 'copy', notes })) },
-  'move-to': { icon: 'folder', run: onNotes((notes, { groups }) => (groups.transfer = { type: 'move', notes })) },
+  transfer: { icon: 'folder', run: onNotes((notes, { groups }) => (groups.transfer = { notes })) },
   share: { icon: 'phone', run: onNote((note, { shares }) => shares.share({ type: 'note', note })) },
   'share-all': { icon: 'phone', run: ({ shares }) => shares.share({ type: 'all' }) },
   shares: { icon: 'phone', run: ({ shares }) => (shares.page = { type: 'overview' }) },

@@ -1,4 +1,4 @@
-<!-- Messages that a person sees once. -->
+<!-- Messages that a person sees once. They have rows of their own below the page, so that they cover nothing. -->
 <script lang="ts">
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -54,15 +54,15 @@
         <h2>{t.notes.strandedWords(unsent.knownTitle || t.notes.untitled)}</h2>
         <p>{t.notes.strandedWordsText}</p>
         {@render quote(text)}
-        <div class="actions">
-          <CopyButton {text} label={t.notices.copyText} />
-          <button
-            type="button"
-            class="button quiet"
-            data-testid="discard-unsent"
-            onclick={() => app.unsent.discard(unsent.note)}>{t.notes.discardUnsent}</button
-          >
-        </div>
+      </div>
+      <div class="actions">
+        <CopyButton {text} label={t.notices.copyText} />
+        <button
+          type="button"
+          class="button quiet"
+          data-testid="discard-unsent"
+          onclick={() => app.unsent.discard(unsent.note)}>{t.notes.discardUnsent}</button
+        >
       </div>
     </section>
   {/each}
@@ -73,8 +73,10 @@
       <div class="words">
         <h2>{title}</h2>
         {#if text !== null}<p>{text}</p>{/if}
+        {#if notice.type === 'edit-lost'}{@render quote(notice.text)}{/if}
+      </div>
+      <div class="actions">
         {#if notice.type === 'edit-lost'}
-          {@render quote(notice.text)}
           <CopyButton text={notice.text} label={t.notices.copyText} />
         {:else if notice.type === 'deleted-by-guest'}
           <button type="button" class="button" data-testid="notice-restore" onclick={() => restore(id, notice.note)}>
@@ -101,63 +103,51 @@
             <button type="button" class="link" onclick={() => app.notices.dismissMerges()}>{t.notices.closeAll}</button>
           </p>
         {/if}
+        <button
+          type="button"
+          class="button quiet square"
+          aria-label={t.app.close}
+          data-testid="notice-close"
+          onclick={() => app.notices.dismiss(id)}
+        >
+          <Icon name="close" size={16} />
+        </button>
       </div>
-      <button
-        type="button"
-        class="button quiet square"
-        aria-label={t.app.close}
-        data-testid="notice-close"
-        onclick={() => app.notices.dismiss(id)}
-      >
-        <Icon name="close" size={16} />
-      </button>
     </section>
   {/each}
 </div>
 
 <style>
   .notices {
-    position: absolute;
-    z-index: 30;
-    right: 0;
-    bottom: 0;
-    width: 364px;
-    max-height: 100%;
-    /* Leaves room for the shadows. */
-    padding: 12px;
+    flex: none;
+    max-height: 40%;
     overflow-y: auto;
-    display: grid;
-    gap: 8px;
-  }
-  /* The empty region stays for screen readers, and must not take clicks. */
-  .notices:not(:has(.notice)) {
-    padding: 0;
   }
   .notice {
     display: flex;
-    align-items: flex-start;
-    gap: 6px;
-    padding: 8px 8px 10px 14px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 16px;
+    padding: 8px 10px 8px 24px;
+    border-top: 1px solid var(--line);
     background: var(--raised);
-    box-shadow: var(--float);
   }
   .serious {
-    border-color: var(--danger);
+    box-shadow: inset 3px 0 var(--danger);
   }
   .words {
-    flex: 1;
-    min-width: 0;
-    padding-top: 6px;
     display: grid;
-    gap: 6px;
-    justify-items: start;
+    flex: 1 1 280px;
+    gap: 2px;
+    min-width: 0;
     overflow-wrap: anywhere;
   }
   .actions {
     display: flex;
-    gap: 6px;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 12px;
+    margin-inline-start: auto;
   }
   h2 {
     font-size: 14px;
@@ -168,7 +158,7 @@
     font-size: 13px;
   }
   blockquote {
-    margin: 0;
+    margin: 4px 0;
     padding-left: 10px;
     border-left: 2px solid var(--line-strong);
     font-size: 13px;

@@ -38,7 +38,8 @@ export function sentences(t: Messages, notice: WindowNotice, nameOf: (member: st
       return { title, text: t.access.withheld.noticeText(notice.names), serious: false };
     }
     case 'deleted-by-guest': {
-      const title = t.observers.deleted(notice.deletedBy, notice.title || t.notes.untitled);
+      const sentence = notice.moved === true ? t.groups.movedAway.byGuest : t.observers.deleted;
+      const title = sentence(notice.deletedBy, notice.title || t.notes.untitled);
       return { title, text: t.observers.deletedText, serious: false };
     }
     case 'came-back':

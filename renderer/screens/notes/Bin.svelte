@@ -25,9 +25,10 @@
 
   $effect(() => void app.bin.load());
 
-  function deletion({ deletedBy, deletedByMember, deletedAtMs }: BinLine): string {
+  function deletion({ deletedBy, deletedByMember, deletedAtMs, moved }: BinLine): string {
     const by = deletedByMember === app.member.self ? null : deletedBy;
-    return t.window.bin.deletedBy(by, i18n.isJustNow(deletedAtMs) ? null : i18n.time(deletedAtMs));
+    const sentence = moved === true ? t.groups.movedAway.inBin : t.window.bin.deletedBy;
+    return sentence(by, i18n.isJustNow(deletedAtMs) ? null : i18n.time(deletedAtMs));
   }
 
   async function empty(): Promise<void> {

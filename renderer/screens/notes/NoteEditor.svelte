@@ -5,7 +5,6 @@
   import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
   import Menu from '../../ui/menus/Menu.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
-  import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -29,6 +28,7 @@
   import Comments from './comments/Comments.svelte';
   import DoubtSides from './doubts/DoubtSides.svelte';
   import { OpenDoubts } from './doubts/open-doubts.ts';
+  import { diagramHost } from './images/enlarge.ts';
   import { noteImages } from './images/note-images.ts';
   import Backlinks from './organizing/Backlinks.svelte';
   import { linkTargets } from './organizing/link-targets.ts';
@@ -40,13 +40,14 @@
   import { notePresence } from './presence/note-presence.ts';
   import PeopleHere from './presence/PeopleHere.svelte';
   import { noteSpelling } from './note-spelling.ts';
+  import NoteGone from './NoteGone.svelte';
   import NoteTitle from './NoteTitle.svelte';
   import Outline from './Outline.svelte';
   import { pendingRanges, showPending } from '../../state/sync/pending-ranges.ts';
   import SavedState from './SavedState.svelte';
   import SharedMark from './SharedMark.svelte';
   import WaitingShare from './WaitingShare.svelte';
-  import TableItems from './TableItems.svelte';
+  import { tableMenu } from './table-menu.ts';
 
   let { note: selected }: { note: string } = $props();
   /** Another note is another editor. The title is sent while this one is removed, when the prop already names the next note. */
@@ -75,7 +76,6 @@
   let isMenuOpen = $state(false);
   const tagsOf = (isShown: boolean): string =>
     isShown && view !== null ? tagsAndLinksOf(view.state.doc.toString()).tags.join(', ') : '';
-  const restoring = new Action();
   const doubts = new OpenDoubts(app.connection, note);
 
   $effect(() => {
@@ -127,7 +127,7 @@
           extensions: [
             synchronization,
             noteImages(app),
-            diagrams(() => i18n.messages.diagrams),
+            diagrams(diagramHost),
             noteSpelling(app),
             findBar,
             formattedCopy(async () => (await import('../files/export/clipboard-html.ts')).clipboardHtml),
@@ -221,6 +221,8 @@
     return () => (app.edited = null);
   });
 
+  $effect(() => (view === null || phase.type === 'deleted' ? undefined : tableMenu(app, view)));
+
   let showedHistory = false;
   $effect(() => {
     if (showedHistory && !app.notes.showsHistory) view?.focus();
@@ -279,23 +281,17 @@
     <CommandButton id="history" aria-expanded={app.notes.showsHistory} data-testid="history-button" />
     {#if phase.type !== 'deleted'}
       <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
-        <CommandItem id="rename" data-testid="rename-note" />
-        <CommandItem id="comment" data-testid="add-comment" />
-        <CommandItem id="image" data-testid="insert-image" />
-        <CommandItem id="file" data-testid="attach-file" />
-        {#if view !== null}<TableItems {view} isOpen={isMenuOpen} />{/if}
-        <CommandItem id="pin" data-testid="pin-note" />
+        <CommandItem id="insert" data-testid="insert" />
         <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tagsOf(isMenuOpen)}</small></CommandItem>
+        <CommandItem id="pin" data-testid="pin-note" />
         <CommandItem id="authors" data-testid="show-authors" />
         <hr />
-        <CommandItem id="duplicate" data-testid="duplicate-note" />
         <CommandItem id="copy" data-testid="copy-markdown" />
         <CommandItem id="export" data-testid="export-note" />
         <CommandItem id="print" data-testid="print-note" />
         <hr />
         <CommandItem id="share" data-testid="share-note" />
-        <CommandItem id="copy-to" data-testid="copy-to" />
-        <CommandItem id="move-to" data-testid="move-to" />
+        <CommandItem id="transfer" data-testid="transfer-note" />
         <CommandItem id="delete" class="danger" data-testid="delete-note" />
       </Menu>
     {/if}
@@ -339,22 +335,7 @@
         <button type="button" class="button" onclick={() => void session?.open()}>{t.app.tryAgain}</button>
       </div>
     {:else if phase.type === 'deleted'}
-      <div class="box" data-testid="note-gone">
-        <h2>{t.notes.gone}</h2>
-        <div class="actions">
-          <button
-            type="button"
-            class="button primary"
-            disabled={restoring.busy}
-            data-testid="restore-open"
-            onclick={() => void restoring.run(restore)}>{t.window.bin.restore}</button
-          >
-          <button type="button" class="button" data-testid="let-go" onclick={() => app.notes.select(null)}
-            >{t.app.close}</button
-          >
-        </div>
-        {#if restoring.failure !== null}<p class="error" role="alert">{t.failures[restoring.failure]}</p>{/if}
-      </div>
+      <div class="box" data-testid="note-gone"><NoteGone {note} {restore} /></div>
     {/if}
   </div>
 </article>
@@ -372,6 +353,9 @@
     color: var(--ink-3);
     font-size: 12.5px;
     white-space: nowrap;
+  }
+  .bar > :global(.menu:last-child) {
+    width: 272px;
   }
   .trail {
     display: flex;
@@ -444,13 +428,5 @@
     display: grid;
     gap: 8px;
     justify-items: start;
-  }
-  .box h2 {
-    font-size: 15px;
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
   }
 </style>

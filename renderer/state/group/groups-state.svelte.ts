@@ -24,7 +24,6 @@ export interface HostedGuests {
 
 /** The notes for which the person is choosing another group. */
 export interface NoteTransfer {
-  readonly type: 'copy' | 'move';
   readonly notes: readonly string[];
 }
 

@@ -134,8 +134,8 @@ export class NoteListState {
     await this.#connection.call('notes.pin', { note, pinned, timeoutMs: writeTimeoutMs });
   }
 
-  async delete(note: string): Promise<void> {
-    await this.#connection.call('notes.delete', { note, timeoutMs: writeTimeoutMs });
+  async delete(note: string, reason: { readonly moved?: true } = {}): Promise<void> {
+    await this.#connection.call('notes.delete', { note, ...reason, timeoutMs: writeTimeoutMs });
     if (this.#selected === note) this.#selected = null;
   }
 

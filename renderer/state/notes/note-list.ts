@@ -16,13 +16,12 @@ export function updateNoteList(lines: readonly NoteLine[], { notes, deleted }: L
 }
 
 export interface NoteGroup {
-  /** The start of the day in local time, in milliseconds since 1970. Lists in another order have one heading. */
-  readonly day: number | 'pinned' | 'unknown' | 'titles' | 'hits';
+  readonly heading: 'pinned' | 'today' | 'earlier' | 'titles' | 'hits';
   readonly rows: { readonly line: NoteLine; readonly atMs: number }[];
 }
 
 /**
- * Groups the first `count` notes: the pinned ones, and then the others by day. The log decides the order, and clocks may be
+ * Groups the first `count` notes: the pinned ones, those of today, and all earlier ones. The log decides the order, and clocks may be
  * wrong, so a note's time is never in the future and never before that of the note below. Imported notes keep their dates.
  */
 export function groupNotes(lines: readonly NoteLine[], nowMs: number, count: number): NoteGroup[] {
@@ -35,12 +34,13 @@ export function groupNotes(lines: readonly NoteLine[], nowMs: number, count: num
     return { line, atMs };
   });
   rows.reverse().sort((a, b) => Number(b.line.pinned) - Number(a.line.pinned) || b.atMs - a.atMs);
+  const todayMs = new Date(nowMs).setHours(0, 0, 0, 0);
   const groups: NoteGroup[] = [];
   for (const row of rows.slice(0, count)) {
-    const day = row.line.pinned ? 'pinned' : row.atMs === 0 ? 'unknown' : new Date(row.atMs).setHours(0, 0, 0, 0);
+    const heading = row.line.pinned ? 'pinned' : row.atMs >= todayMs ? 'today' : 'earlier';
     const last = groups.at(-1);
-    if (last?.day === day) last.rows.push(row);
-    else groups.push({ day, rows: [row] });
+    if (last?.heading === heading) last.rows.push(row);
+    else groups.push({ heading, rows: [row] });
   }
   return groups;
 }
@@ -50,7 +50,7 @@ export function groupSortedNotes(lines: readonly NoteLine[], kind: 'titles' | 'h
   const isFirst = ({ pinned }: NoteLine): boolean => pinned && kind === 'titles';
   const pinned = lines.filter(isFirst).slice(0, count);
   const others = lines.filter((line) => !isFirst(line)).slice(0, count - pinned.length);
-  const groupOf = (day: NoteGroup['day'], members: readonly NoteLine[]): NoteGroup[] =>
-    members.length === 0 ? [] : [{ day, rows: members.map((line) => ({ line, atMs: line.changedAtMs })) }];
+  const groupOf = (heading: NoteGroup['heading'], members: readonly NoteLine[]): NoteGroup[] =>
+    members.length === 0 ? [] : [{ heading, rows: members.map((line) => ({ line, atMs: line.changedAtMs })) }];
   return [...groupOf('pinned', pinned), ...groupOf(kind, others)];
 }

@@ -55,6 +55,8 @@ export class ShownList {
     const lines = this.#lines ?? [];
     if (this.#filter.active?.scope.type === 'search') return groupSortedNotes(lines, 'hits', count);
     if (this.#order === 'title') return groupSortedNotes(this.#titleOrder.sorted(lines), 'titles', count);
+    // The headings change at midnight.
+    void i18n.today;
     return groupNotes(lines, Date.now(), count);
   }
 

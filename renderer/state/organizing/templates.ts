@@ -1,9 +1,10 @@
 /** Makes the text of a new note from a template, with the variables of Obsidian's templates. */
 import { Text } from '@codemirror/state';
 import { filledText } from '../../../src/notes/markdown/filled-text.ts';
+import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
 import { isLineOfTags } from '../../../src/notes/markdown/tags/lines-of-tags.ts';
 import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
-import { isTemplate, isWritableTag, templateTag } from '../../../src/notes/markdown/tags/tag-names.ts';
+import { isWritableTag } from '../../../src/notes/markdown/tags/tag-names.ts';
 import { formatDate } from './date-format.ts';
 
 export interface TemplateValues {
@@ -14,6 +15,21 @@ export interface TemplateValues {
 
 const variable = /\{\{\s*(?:title|(date|time)\s*(?::([^{}\n]*))?)\s*\}\}/gi;
 
+const templateFolder = /(?:^|\P{L})(?:templates?|templater|vorlagen|plantillas|modèles)$|(?:模板|模版|テンプレート)$/iu;
+
+/**
+ * Returns the outermost tags whose notes are offered as templates. Besides `template`, these are the tags that an import makes of
+ * folders with templates: `Meta/01-Templates/Daily` gives `Meta/01-Templates`.
+ */
+export function templateTagsAmong(tags: readonly string[]): string[] {
+  const found = tags.flatMap((tag) => {
+    const levels = tag.split('/');
+    const depth = levels.findIndex((level) => templateFolder.test(level));
+    return depth === -1 ? [] : levels.slice(0, depth + 1).join('/');
+  });
+  return [...new Set(found)];
+}
+
 /** Returns the title to suggest: `Minutes` becomes `Minutes 2026-03-14`, and `Week {{date:W}}` becomes `Week 11`. */
 export function titleFromTemplate(title: string, values: Omit<TemplateValues, 'title'>): string {
   const withDate = /\{\{\s*(?:date|time)/i.test(title) ? title : `${title} {{date}}`;
@@ -22,8 +38,11 @@ export function titleFromTemplate(title: string, values: Omit<TemplateValues, 't
 
 /** The new note is no template itself. `tag`: the tag under which the person begins the note. */
 export function textFromTemplate(template: string, values: TemplateValues, tag: string | null): string {
-  const text = withVariables(edited(template, { type: 'remove', tag: templateTag }), values);
-  const tagged = tag === null || isTemplate([tag]) ? text : edited(text, { type: 'add', tag });
+  let untagged = template;
+  for (const own of templateTagsAmong(tagsAndLinksOf(template).tags))
+    untagged = edited(untagged, { type: 'remove', tag: own });
+  const text = withVariables(untagged, values);
+  const tagged = tag === null || templateTagsAmong([tag]).length > 0 ? text : edited(text, { type: 'add', tag });
   return isLineOfTags(tagged.slice(tagged.lastIndexOf('\n') + 1)) ? `${tagged}\n` : tagged;
 }
 

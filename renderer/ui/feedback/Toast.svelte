@@ -1,5 +1,7 @@
 <!-- The message disappears after some seconds, but not while the pointer or the focus is on it. -->
 <script lang="ts">
+  import { on } from 'svelte/events';
+  import { liftAboveFields } from './lift-above-fields.ts';
   import type { ToastState } from './toast-state.svelte.ts';
 
   const shownMs = 10_000;
@@ -12,6 +14,13 @@
     const timer = setTimeout(() => toast.close(), shownMs);
     return () => clearTimeout(timer);
   });
+
+  function keepOffFields(element: HTMLElement): () => void {
+    // Another text has another width.
+    void shown;
+    liftAboveFields(element);
+    return on(window, 'focusin', () => requestAnimationFrame(() => liftAboveFields(element)));
+  }
 </script>
 
 <div class="toasts" role="status">
@@ -21,6 +30,7 @@
     <div
       class="toast"
       data-popup
+      {@attach keepOffFields}
       data-testid="toast"
       onpointerenter={() => (isHeld = true)}
       onpointerleave={() => (isHeld = false)}
@@ -51,8 +61,10 @@
     left: 50%;
     max-width: calc(100% - 48px);
     translate: -50%;
+    pointer-events: none;
   }
   .toast {
+    position: relative;
     display: flex;
     align-items: center;
     gap: 14px;
@@ -62,6 +74,7 @@
     background: var(--ink);
     box-shadow: var(--float);
     color: var(--paper);
+    pointer-events: auto;
     animation: up 0.18s ease-out;
   }
   span {

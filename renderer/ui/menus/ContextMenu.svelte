@@ -45,3 +45,9 @@
 >
   {@render children()}
 </div>
+
+<style>
+  .menu {
+    width: 272px;
+  }
+</style>

@@ -9,6 +9,7 @@ import { diagrams } from '../../editor/preview/diagrams.ts';
 import { twoVersions } from '../../editor/preview/two-versions.ts';
 import { undoOnce } from '../../editor/undo-once.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
+import { diagramHost } from '../../screens/notes/images/enlarge.ts';
 import type { CommentHost } from '../../screens/notes/comments/comment-host.ts';
 import { batchSize, sizeInBatch } from '../../state/sync/batches.ts';
 import type { VisitState } from '../state/visit-state.svelte.ts';
@@ -62,10 +63,7 @@ export function makeVisitorEditor(
       visit.canWrite ? writing(visit) : reading,
       noteFiles(visit),
       // In an address of the member, the diagram would cross the network unencrypted.
-      diagrams(
-        () => i18n.messages.diagrams,
-        (encodedSvg) => `data:image/svg+xml,${encodedSvg}`,
-      ),
+      diagrams(diagramHost, (encodedSvg) => `data:image/svg+xml,${encodedSvg}`),
       folding,
       foldControls(() => i18n.messages.outline),
       twoVersions(() => i18n.messages.versions),

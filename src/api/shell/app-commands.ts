@@ -160,6 +160,11 @@ const declared = {
   },
   'next-comment': { name: { en: 'Next comment', 'zh-CN': '下一条评论' }, keys: ['F8'], needs: 'edited-note' },
   rename: { name: { en: 'Rename', 'zh-CN': '重命名' }, keys: ['F2'], needs: 'edited-note' },
+  insert: {
+    name: { en: 'Insert image, table, file…', 'zh-CN': '插入图片、表格、文件…' },
+    keywords: 'format diagram formula code footnote 格式 图表 公式 代码 脚注',
+    needs: 'edited-note',
+  },
   image: { name: { en: 'Insert an image…', 'zh-CN': '插入图片…' }, needs: 'edited-note' },
   file: {
     name: { en: 'Attach a file…', 'zh-CN': '添加附件…' },
@@ -181,14 +186,9 @@ const declared = {
   },
   duplicate: { name: { en: 'Duplicate', 'zh-CN': '创建副本' }, keywords: 'copy note 复制 笔记', needs: 'edited-note' },
   copy: { name: { en: 'Copy as Markdown', 'zh-CN': '复制为 Markdown' }, needs: 'edited-note' },
-  'copy-to': {
-    name: { en: 'Copy to…', 'zh-CN': '复制到…' },
-    keywords: 'group private 小组 私人',
-    needs: 'edited-note',
-  },
-  'move-to': {
-    name: { en: 'Move to…', 'zh-CN': '移动到…' },
-    keywords: 'group private 小组 私人',
+  transfer: {
+    name: { en: 'Copy or move to another group…', 'zh-CN': '复制或移动到其他小组…' },
+    keywords: 'private 私人',
     needs: 'edited-note',
   },
   share: {

@@ -284,6 +284,10 @@ export class Notebook {
     });
   }
 
+  isMoved(id: NoteId): boolean {
+    return this.#bin.get(id)?.deletion.moved === true;
+  }
+
   fitsInBin(id: NoteId): boolean {
     const note = this.#notes.get(id);
     return note === undefined || this.#bin.hasRoomFor(note);

@@ -184,6 +184,11 @@ export class NotesState {
     return this.#notebook.deletedNotes();
   }
 
+  /** True if the note is in the bin because it has moved to another group. */
+  isMoved(note: NoteId): boolean {
+    return this.#notebook.isMoved(note);
+  }
+
   /** True if the deletion of this note would push no other note out of the bin. */
   fitsInBin(id: NoteId): boolean {
     return this.#notebook.fitsInBin(id);

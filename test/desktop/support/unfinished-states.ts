@@ -119,10 +119,24 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   'the menu of [[': suggestions(' [[Bud', /^Budget$/, 'socks [[Budget]]'),
   'the menu of headings after [[': suggestions(' [[Budget#', /^Food$/, 'socks [[Budget#Food]]'),
   'the menu of #': suggestions(' #mon', /^#money$/, 'socks #money'),
-  'the menu of more formats': menu(async (scene) => {
-    await selectWord(scene);
-    await scene.app.page.getByRole('button', { name: 'More formats' }).press('Enter');
-  }),
+  'the rest of the menu of /': {
+    ...suggestions('\n/', /^More formats/, ''),
+    async finish(scene) {
+      await scene.press('Enter');
+      await scene.app.page.getByRole('option', { name: 'Subheading' }).click();
+      await untilNoteHas(scene, 'socks\n### ');
+    },
+  },
+  'the list of more formats': {
+    async begin(scene) {
+      await selectWord(scene);
+      await scene.app.page.getByRole('button', { name: 'More formats' }).click();
+      await untilFocused(scene, '.cm-format-picker input');
+      await scene.type('script');
+      await scene.press('ArrowDown');
+    },
+    finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '<sup>socks</sup>')),
+  },
   'the menu of the note': menuOf('menu-button'),
   'the menu of the list': menuOf('list-menu'),
   'the menu of the groups': menuOf('group-menu'),
@@ -170,14 +184,15 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       await untilFocused(scene, '[data-testid=export-report] button');
     },
   },
-  'the dialog that copies to another group': dialog(click('menu-button', 'copy-to')),
+  'the dialog that moves to another group': dialog(click('menu-button', 'transfer-note', 'transfer-move')),
   'the dialog that shares': dialog(click('menu-button', 'share-note', 'share-access-write'), 'select'),
   'the question before sharing more': {
     ...dialog(async (scene) => {
       const member = await scene.app.connectToMember();
       await member.call('visits.create', { scope: { type: 'tag', tag: 'clients' } });
       member.close();
-      await click('menu-button', 'duplicate-note')(scene);
+      await scene.row.click({ button: 'right' });
+      await click('duplicate-note')(scene);
     }),
     text: '#clients',
     async finish({ app }) {

@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import mermaid from 'mermaid';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { appColours } from '../../../renderer/editor/diagrams/diagram-colours.ts';
 import { drawWith, type DiagramRequest, type Drawing } from '../../../renderer/editor/diagrams/drawing.ts';
 import { DiagramPainter } from '../../../renderer/editor/diagrams/painter.ts';
 import { en } from '../../../renderer/i18n/en/index.ts';
@@ -43,6 +45,24 @@ describe('a diagram', () => {
     const themed = `---\nconfig:\n  theme: forest\n---\n${source}`;
     expect(await drawWith(mermaid, { source, scheme: 'dark' })).toMatchObject({ background: 'transparent' });
     expect(await drawWith(mermaid, { source: themed, scheme: 'dark' })).toMatchObject({ background: '#ffffff' });
+  });
+
+  it('with colours of its own keeps its dark text on a dark page', async () => {
+    const drawing = await drawWith(mermaid, { source: 'flowchart LR\n  A\n  style A fill:#fdd', scheme: 'dark' });
+    expect(drawing).toMatchObject({ background: '#ffffff' });
+    expect(drawing.type === 'picture' && decodeURIComponent(drawing.encodedSvg)).toContain(appColours.light.ink);
+  });
+
+  it.each(['light', 'dark'] as const)('has the %s colours of the app', async (scheme) => {
+    const drawing = await drawWith(mermaid, { source: 'flowchart LR\n  A --> B', scheme });
+    const svg = drawing.type === 'picture' ? decodeURIComponent(drawing.encodedSvg) : '';
+    const { people, ...named } = appColours[scheme];
+    for (const colour of [named.ink, named.accent, named['accent-soft']]) expect(svg).toContain(colour);
+
+    const sheet = readFileSync(new URL('../../../renderer/app.css', import.meta.url), 'utf8');
+    const tokens = sheet.split('@media (prefers-color-scheme: dark)')[scheme === 'light' ? 0 : 1];
+    for (const [name, colour] of Object.entries(named)) expect(tokens).toContain(`--${name}: ${colour};`);
+    for (const [index, colour] of people.entries()) expect(tokens).toContain(`--p${index + 1}: ${colour};`);
   });
 
   const names = (letter: string): string => Array.from({ length: 30 }, (_, at) => `${letter}${at}`).join(' & ');

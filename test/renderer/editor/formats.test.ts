@@ -8,7 +8,14 @@ import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
 import { formattingZhCN } from '../../../renderer/i18n/zh-CN/formatting.ts';
 import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
 import { cardTexts, time } from './support/commenting.ts';
-import { formatCompletion, formatsOf, linkCompletion, resetPictureSize, textBar } from './support/formats.ts';
+import {
+  formatChoice,
+  formatCompletion,
+  formatsOf,
+  linkCompletion,
+  resetPictureSize,
+  textBar,
+} from './support/formats.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
 stopTheClock();
@@ -85,10 +92,11 @@ describe('A format', () => {
     },
   );
 
-  it('is in the bar, as a button or in its menu', () => {
-    const { buttons, menu } = textBar(formattingEn, formats, { icon: 'comment', label: '', run: () => true });
-    const entries = [...buttons, ...menu.columns.flatMap((column) => column.entries)];
-    expect(entries.map(({ label }) => label).sort()).toEqual(Object.values(formattingEn.names).sort());
+  it('is in the bar, as a button or in its list', () => {
+    const { buttons } = textBar(formattingEn, formats, { icon: 'comment', label: '', run: () => true });
+    const listed = formatChoice(formattingEn, formats).sectionsFor('', true);
+    const labels = [...buttons, ...listed.flatMap(({ entries }) => entries)].map(({ label }) => label);
+    expect(labels.sort()).toEqual([...Object.values(formattingEn.names), formattingEn.more].sort());
   });
 });
 
@@ -173,6 +181,24 @@ describe.each([formattingEn, formattingZhCN])('The menu with the entry $names.ta
     ['- 、yy', '> - ‸'],
   ])('makes %j into %j', async (typed, after) => {
     expect(await chooseFirst(source, Keyboard.at('‸').press(`"${typed}"`))).toBe(after);
+  });
+
+  it('has twelve formats, and all others behind its last entry', async () => {
+    const keys = Keyboard.at('/‸');
+    const { options } = (await suggestions(source, keys))!;
+    const [common, more] = [options.slice(0, -1), options.at(-1)!];
+    expect(common).toHaveLength(12);
+    if (typeof more.apply === 'function') more.apply(keys.view, more, 0, 1);
+    const rest = (await source(new CompletionContext(keys.state, 1, true)))!.options;
+    expect([...common, ...rest].map(({ label }) => label).sort()).toEqual(Object.values(words.names).sort());
+    expect((await suggestions(source, keys))!.options).toHaveLength(13);
+  });
+
+  it('finds each format by its name', async () => {
+    for (const name of Object.values(words.names)) {
+      const { options } = (await suggestions(source, Keyboard.at(`/${name.replaceAll(' ', '')}‸`)))!;
+      expect(options.map(({ label }) => label)).toContain(name);
+    }
   });
 
   it.each(['苹果、', 'and/', '```\n/'])('stays closed behind %j', async (text) => {

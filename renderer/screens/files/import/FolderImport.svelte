@@ -1,4 +1,4 @@
-<!-- Imports a folder or a ZIP file: the preview, the progress beside the notes, and then the report. -->
+<!-- Imports a folder or a ZIP file: the preview, the progress below the notes, and then the report. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { ImportReport } from '../../../../src/api/contract.ts';
@@ -119,18 +119,13 @@
     width: min(540px, 100vw - 48px);
   }
   section {
-    position: fixed;
-    z-index: 20;
-    right: 24px;
-    bottom: 24px;
     display: flex;
+    flex: none;
     align-items: center;
     gap: 16px;
-    width: 380px;
-    padding: 12px 16px;
-    border-radius: 14px;
-    background: var(--paper);
-    box-shadow: var(--float);
+    padding: 8px 10px 8px 24px;
+    border-top: 1px solid var(--line);
+    background: var(--raised);
     /* A change of the progress must not lay out the window. */
     contain: layout;
   }

@@ -8,6 +8,7 @@
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { ImportKind } from '../../../state/files/files-state.svelte.ts';
+  import { templateTagsAmong } from '../../../state/organizing/templates.ts';
   import { Query } from '../../../state/query.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import ImportLists from './ImportLists.svelte';
@@ -24,6 +25,7 @@
   const query = new Query(() => app.connection.call('notes.previewImport', { path: source.ticket }));
   const preview = $derived(query.answer);
   const hasNotes = $derived((preview?.titles.length ?? 0) > 0);
+  const templateTags = $derived(templateTagsAmong(preview?.folderTags ?? []));
   const checking = new Action();
   const shownTags = 3;
   let folderTags = $state(true);
@@ -69,6 +71,7 @@
           <input type="checkbox" bind:checked={folderTags} data-testid="import-folder-tags" />
           <b>{t.files.folderTags}</b>
           <span class="hint">{t.files.folderTagsHint(examplesOf(preview.folderTags))}</span>
+          {#if templateTags.length > 0}<span class="hint">{t.files.templatesHint(examplesOf(templateTags))}</span>{/if}
         </label>
       {/if}
     {/if}

@@ -10,12 +10,17 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Segments from '../../../ui/Segments.svelte';
+
+  type TransferType = 'copy' | 'move';
+  type ChosenTransfer = NoteTransfer & { readonly type: TransferType };
 
   let { transfer }: { transfer: NoteTransfer } = $props();
   const app = useApp();
   const { groups } = app;
   const t = $derived(i18n.messages);
-  const words = $derived(t.groups[transfer.type]);
+  let type = $state<TransferType>('copy');
+  const words = $derived(t.groups[type]);
   const work = new Action();
   const settleLimitMs = 5_000;
 
@@ -39,18 +44,28 @@
     return t.groups.oneNote(app.notes.find(first)?.title || t.notes.untitled);
   });
 
+  function choose(wanted: TransferType): void {
+    if (work.busy) return;
+    type = wanted;
+    work.clear();
+  }
+
   function close(): void {
     if (groups.transfer === transfer) groups.transfer = null;
   }
 
   /** The work goes on if the person closes the dialog. */
-  async function carryOut({ type, notes }: NoteTransfer, folder: GroupFolder): Promise<void> {
+  async function carryOut({ type, notes }: ChosenTransfer, folder: GroupFolder): Promise<void> {
     const { groups: texts } = i18n.messages;
     await requireSaved(notes);
     const member = groups.memberOf(folder);
     if (folder === privateFolder) await preparePrivateNotes(member, texts.private);
     const pathOf = (name: string): Promise<string> => app.shell.shareAttachment({ name, folder });
-    const source = { member: app.connection, pathOf, remove: (original: string) => app.notes.delete(original) };
+    const source = {
+      member: app.connection,
+      pathOf,
+      remove: (original: string) => app.notes.delete(original, { moved: true }),
+    };
     const { copies, outcome } =
       type === 'move'
         ? await moveNotes(notes, source, member)
@@ -78,7 +93,7 @@
     return app.shares.allows({ type: 'new-notes', notes }, groups.memberOf(folder));
   }
 
-  async function askAndCarryOut(wanted: NoteTransfer, folder: GroupFolder): Promise<void> {
+  async function askAndCarryOut(wanted: ChosenTransfer, folder: GroupFolder): Promise<void> {
     if (!(await allowsVisitors(wanted, folder))) return;
     await carryOut(wanted, folder);
     close();
@@ -86,7 +101,7 @@
 
   async function confirm(): Promise<void> {
     if (target === undefined) close();
-    else await work.run(() => groups.holdSwitchFor(askAndCarryOut(transfer, target)));
+    else await work.run(() => groups.holdSwitchFor(askAndCarryOut({ ...transfer, type }, target)));
   }
 </script>
 
@@ -102,6 +117,16 @@
   {#if target === undefined}
     <p>{t.groups.noTarget}</p>
   {:else}
+    <Segments
+      label={t.groups.copyOrMove}
+      choices={[
+        { value: 'copy', name: t.groups.copy.action },
+        { value: 'move', name: t.groups.move.action },
+      ]}
+      current={type}
+      testId="transfer"
+      onchoose={choose}
+    />
     <div data-testid="transfer">
       <Choices
         label={t.groups.target}
@@ -114,9 +139,9 @@
       />
     </div>
     <p>{t.groups.historyStays}</p>
-    {#if transfer.type === 'move' && work.failure !== null}
+    {#if type === 'move' && work.failure !== null}
       <p><b>{t.groups.notMoved}</b></p>
-    {:else if transfer.type === 'move'}
+    {:else if type === 'move'}
       <p>{groups.isPrivate ? t.groups.originalInOwnBin : t.groups.originalInBin(groups.nameOf(groups.shown))}</p>
     {/if}
   {/if}

@@ -1,13 +1,13 @@
 <!-- Begins a note from a template. A group without templates is offered one for minutes. -->
 <script lang="ts">
   import { onDestroy, tick } from 'svelte';
-  import { templateTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
   import { TitleOrder } from '../../../state/notes/title-order.ts';
   import { futureNote } from '../../../state/notes/unsent-words.ts';
-  import { textFromTemplate, titleFromTemplate } from '../../../state/organizing/templates.ts';
+  import { allBranches } from '../../../state/organizing/tag-rows.ts';
+  import { templateTagsAmong, textFromTemplate, titleFromTemplate } from '../../../state/organizing/templates.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
@@ -18,7 +18,7 @@
   const t = $derived(i18n.messages);
   const id = $props.id();
   const creating = new Action();
-  const tagged = new NoteQuery(app.connection, () => app.connection.call('tags.notes', { tag: templateTag }));
+  const tagged = new NoteQuery(app.connection, findTemplates);
   onDestroy(() => tagged.stop());
   /** Stands for the template that the group does not have yet. */
   const offered = 'minutes';
@@ -28,9 +28,7 @@
   let form = $state.raw<HTMLElement | null>(null);
 
   const templates = $derived(
-    new TitleOrder(i18n.collator).sorted(
-      app.notes.notes?.filter(({ note }) => tagged.answer?.notes.includes(note)) ?? [],
-    ),
+    new TitleOrder(i18n.collator).sorted(app.notes.notes?.filter(({ note }) => tagged.answer?.includes(note)) ?? []),
   );
   const choices = $derived(
     templates.length === 0
@@ -45,6 +43,13 @@
   const title = $derived(typed ?? titleFromTemplate(current?.name ?? '', { now: new Date(), language: i18n.language }));
 
   $effect(() => form?.querySelector<HTMLElement>(':checked')?.focus());
+
+  async function findTemplates(): Promise<readonly string[]> {
+    const tree = await app.connection.call('tags.tree', {});
+    const tags = templateTagsAmong(allBranches(tree.tags).map(({ tag }) => tag));
+    const answers = await Promise.all(tags.map((tag) => app.connection.call('tags.notes', { tag })));
+    return answers.flatMap(({ notes }) => notes);
+  }
 
   async function create(template: string): Promise<void> {
     const values = { title: title.trim() || t.notes.untitled, now: new Date(), language: i18n.language };

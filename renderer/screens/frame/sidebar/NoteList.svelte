@@ -86,16 +86,15 @@
     else if (isNearEnd && rowCount < (notes?.length ?? 0)) rowCount += 3 * firstRows;
   }
 
-  function headingOf(day: NoteGroup['day']): string {
-    if (typeof day === 'number') return i18n.day(day);
-    if (day === 'hits') return t.search.found(notes?.length ?? 0);
-    return { pinned: t.organizing.pinned, unknown: t.organizing.unknownDay, titles: t.list.byTitle }[day];
+  function textOf(heading: NoteGroup['heading']): string {
+    if (heading === 'today') return i18n.day(Date.now());
+    if (heading === 'hits') return t.search.found(notes?.length ?? 0);
+    return { pinned: t.organizing.pinned, earlier: t.organizing.earlier, titles: t.list.byTitle }[heading];
   }
 
-  function timeOf(atMs: number, day: NoteGroup['day']): string | null {
+  function timeOf(atMs: number): string | null {
     if (atMs === 0) return null;
-    if (i18n.isJustNow(atMs)) return t.window.now;
-    return typeof day === 'number' ? i18n.timeOfDay(atMs) : i18n.shortTime(atMs);
+    return i18n.isJustNow(atMs) ? t.window.now : i18n.shortTime(atMs);
   }
 
   function emptyText(): string {
@@ -146,66 +145,74 @@
   }
 </script>
 
-<section
-  aria-label={t.notes.list}
-  bind:this={list}
-  onscroll={scrolled}
-  {@attach aiming((isAiming) => shown.hold(isAiming))}
->
-  {#if filter !== null || groups.length > 0}<ListBar />{/if}
-  {#if failure !== null}<p class="message error" role="alert">{t.failures[failure]}</p>{/if}
-  {#if notes === null && source.failure !== null}
-    <div class="message" role="alert">
-      <p class="error">{t.failures[source.failure]}</p>
-      <button type="button" class="button" onclick={() => void source.load()}>{t.app.tryAgain}</button>
-    </div>
-  {:else if notes === null}
-    <div class="message"><Spinner label={t.app.loadingShort} /></div>
-  {:else}
-    {#each groups as { day, rows } (day)}
-      <h2>{headingOf(day)}</h2>
-      <ul>
-        {#each rows as { line, atMs } (line.note)}
-          {@const { note } = line}
-          <li>
-            <NoteRow
-              {line}
-              time={timeOf(atMs, day)}
-              hit={filter?.query.answer?.get(note) ?? null}
-              hasMenu={menu?.notes[0] === note}
-              tabindex={note === tabStop ? 0 : -1}
-              aria-pressed={isChoosing ? shown.chosen.has(note) : undefined}
-              draggable="true"
-              ondragstart={(event: DragEvent) => beginDrag(event, 'notes', meant(note))}
-              onfocus={() => (focused = note)}
-              onblur={() => (focused = isChoosing ? note : null)}
-              onkeydown={(event: KeyboardEvent & { currentTarget: HTMLElement }) => keydown(event, note)}
-              onkeyup={keyup}
-              oncontextmenu={(event: MouseEvent & { currentTarget: HTMLElement }) => {
-                event.preventDefault();
-                menu = { notes: meant(note), x: event.clientX, y: event.clientY };
-              }}
-              onclick={(event: MouseEvent) => click(event, note)}
-            />
-          </li>
-        {/each}
-      </ul>
-    {:else}
-      <div class="message">
-        <p class="hint" data-testid="notes-empty">{emptyText()}</p>
-        {#if filter === null}
-          {@const { label, run } = command(app, 'from-template')}
-          <button type="button" class="link" data-testid="from-template" onclick={run}>{label}</button>
-        {/if}
+<div class="room">
+  <section
+    aria-label={t.notes.list}
+    bind:this={list}
+    onscroll={scrolled}
+    {@attach aiming((isAiming) => shown.hold(isAiming))}
+  >
+    {#if filter !== null || groups.length > 0}<ListBar />{/if}
+    {#if failure !== null}<p class="message error" role="alert">{t.failures[failure]}</p>{/if}
+    {#if notes === null && source.failure !== null}
+      <div class="message" role="alert">
+        <p class="error">{t.failures[source.failure]}</p>
+        <button type="button" class="button" onclick={() => void source.load()}>{t.app.tryAgain}</button>
       </div>
-    {/each}
-  {/if}
-</section>
-
-{#if isChoosing}<SelectionBar onclose={async () => (await reveal(tabStop ?? null))?.focus()} />{/if}
+    {:else if notes === null}
+      <div class="message"><Spinner label={t.app.loadingShort} /></div>
+    {:else}
+      {#each groups as { heading, rows } (heading)}
+        <h2>{textOf(heading)}</h2>
+        <ul>
+          {#each rows as { line, atMs } (line.note)}
+            {@const { note } = line}
+            <li>
+              <NoteRow
+                {line}
+                time={timeOf(atMs)}
+                hit={filter?.query.answer?.get(note) ?? null}
+                hasMenu={menu?.notes[0] === note}
+                tabindex={note === tabStop ? 0 : -1}
+                aria-pressed={isChoosing ? shown.chosen.has(note) : undefined}
+                draggable="true"
+                ondragstart={(event: DragEvent) => beginDrag(event, 'notes', meant(note))}
+                onfocus={() => (focused = note)}
+                onblur={() => (focused = isChoosing ? note : null)}
+                onkeydown={(event: KeyboardEvent & { currentTarget: HTMLElement }) => keydown(event, note)}
+                onkeyup={keyup}
+                oncontextmenu={(event: MouseEvent & { currentTarget: HTMLElement }) => {
+                  event.preventDefault();
+                  menu = { notes: meant(note), x: event.clientX, y: event.clientY };
+                }}
+                onclick={(event: MouseEvent) => click(event, note)}
+              />
+            </li>
+          {/each}
+        </ul>
+      {:else}
+        <div class="message">
+          <p class="hint" data-testid="notes-empty">{emptyText()}</p>
+          {#if filter === null}
+            {@const { label, run } = command(app, 'from-template')}
+            <button type="button" class="link" data-testid="from-template" onclick={run}>{label}</button>
+          {/if}
+        </div>
+      {/each}
+    {/if}
+  </section>
+  {#if isChoosing}<SelectionBar onclose={async () => (await reveal(tabStop ?? null))?.focus()} />{/if}
+</div>
 {#if menu !== null}{#key menu}<NoteMenu {...menu} onclose={() => (menu = null)} />{/key}{/if}
 
 <style>
+  /* The height decides the form of the rows. It includes the bar of a selection, so that selecting moves no row. */
+  .room {
+    container: note-list / size;
+    display: flex;
+    flex: 1 1 0;
+    flex-direction: column;
+  }
   section {
     flex: 1 1 0;
     overflow-y: auto;
@@ -213,7 +220,7 @@
     padding: 2px 8px 16px;
   }
   h2 {
-    padding: 12px 8px 4px;
+    padding: 9px 8px 3px;
     color: var(--ink-3);
     font-size: 11.5px;
     font-weight: 600;

@@ -37,16 +37,10 @@
     data-testid="take-tag"
     onclick={() => (app.tags.question = { type: 'remove', notes })}><Icon name="close" />{t.tags.take}</button
   >
-  {#if isOne}
-    <CommandItem id="duplicate" {notes} />
-    <hr />
-    <CommandItem id="copy" {notes} />
-  {/if}
-  <CommandItem id="export" {notes} />
-  <CommandItem id="print" {notes} />
   <hr />
-  {#if isOne}<CommandItem id="share" {notes} />{/if}
-  <CommandItem id="copy-to" {notes} />
-  <CommandItem id="move-to" {notes} />
+  {#if isOne}<CommandItem id="duplicate" {notes} data-testid="duplicate-note" />{/if}
+  <CommandItem id="export" {notes} />
+  {#if isOne}<CommandItem id="share" {notes} />{:else}<CommandItem id="print" {notes} />{/if}
+  <CommandItem id="transfer" {notes} />
   <CommandItem id="delete" class="danger" {notes} />
 </ContextMenu>

@@ -7,8 +7,8 @@
   import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
   import { sharedLabel, visitorCount } from '../../../state/notes/shares-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
+  import Faces from '../../../ui/people/Faces.svelte';
   import { previewBelowTitle } from '../../notes/plain-preview.ts';
-  import PeopleDots from '../../notes/presence/PeopleDots.svelte';
   import { nearFirstMatch } from '../search/highlighted.ts';
   import MarkedText from '../search/MarkedText.svelte';
 
@@ -35,6 +35,7 @@
   data-testid="note-item"
   data-note={line.note}
   class:has-menu={hasMenu}
+  class:is-hit={Boolean(hit?.match)}
   class:is-shared={links.length > 0 || waits}
   {...attributes}
 >
@@ -58,7 +59,9 @@
       ><Icon name="comment" /></b
     >
   {:else if people.length > 0}
-    <PeopleDots {people} />
+    {@const names = t.presence.inNote(people.map(({ name }) => name))}
+    <b role="img" aria-label={names} title={names} data-testid="people-in-note"><Faces {people} size={20} most={3} /></b
+    >
   {:else if time !== null}
     <time>{time}</time>
   {/if}
@@ -89,14 +92,14 @@
     grid-template-columns: minmax(0, 1fr) auto;
     column-gap: 8px;
     width: 100%;
-    padding: 7px 8px 8px;
+    padding: 6px 8px;
     border: 0;
     border-radius: var(--radius-small);
     background: none;
     text-align: start;
     /* The browser skips the layout of notes outside the visible part, so thousands of notes stay fast. */
     content-visibility: auto;
-    contain-intrinsic-size: auto 54px;
+    contain-intrinsic-size: auto 51px;
   }
   button:is(:hover, .has-menu) {
     --ink-3: var(--ink-2);
@@ -135,6 +138,8 @@
     background: var(--accent);
   }
   b {
+    display: flex;
+    align-items: center;
     color: var(--accent);
   }
   b:not(.unsent) :global(svg) {
@@ -163,5 +168,15 @@
   }
   small.waits {
     color: var(--warn);
+  }
+  /* Below a long tree of tags, or in a low window, a note takes one line. */
+  @container note-list (max-height: 400px) {
+    button:not(.is-hit) {
+      grid-auto-flow: column;
+      contain-intrinsic-size: auto 32px;
+    }
+    button:not(.is-hit) > span {
+      display: none;
+    }
   }
 </style>

@@ -265,7 +265,8 @@
 <style>
   .tree {
     flex: none;
-    max-height: 32vh;
+    /* Leaves room for eight notes in a window that is 800 pixels high. */
+    max-height: 30vh;
     padding: 0 8px 6px;
     overflow-y: auto;
     border-bottom: 1px solid var(--hair);

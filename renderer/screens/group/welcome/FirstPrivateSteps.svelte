@@ -4,6 +4,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { command } from '../../commands/commands.ts';
+  import ImportOffer from './ImportOffer.svelte';
 
   const app = useApp();
   const words = $derived(i18n.messages.groups);
@@ -15,6 +16,7 @@
   <button type="button" class="button primary large" onclick={command(app, 'new-note').run}>
     <Icon name="pen" />{words.writeFirst}
   </button>
+  <ImportOffer />
 </div>
 
 <style>

@@ -1,4 +1,4 @@
-<!-- The main area of a group without notes: invite the others, and write the first note. -->
+<!-- The main area of a group without notes: invite the others, and write or import the first notes. -->
 <script lang="ts">
   import type { ClusterStatus, Results } from '../../../../src/api/contract.ts';
   import QrCode from '../../shared/QrCode.svelte';
@@ -9,6 +9,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { nextColor } from '../../../ui/people/person.ts';
+  import ImportOffer from './ImportOffer.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
@@ -111,6 +112,7 @@
     {/each}
   </div>
   {#if writing.failure !== null}<p class="error" role="alert">{t.failures[writing.failure]}</p>{/if}
+  <ImportOffer />
 </div>
 
 <style>

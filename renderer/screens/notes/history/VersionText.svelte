@@ -5,6 +5,7 @@
   import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
   import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';
+  import { diagramHost } from '../images/enlarge.ts';
   import { noteImages } from '../images/note-images.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -30,7 +31,7 @@
       extensions: [
         formattedText((address) => void app.shell.openLink(address)),
         noteImages(app),
-        diagrams(() => i18n.messages.diagrams),
+        diagrams(diagramHost),
         marks,
         EditorState.readOnly.of(true),
         EditorView.contentAttributes.of({

@@ -13,9 +13,11 @@
     /** In pixels of the file. */
     width: number;
     height: number;
+    /** A CSS colour. */
+    background: string;
     onclose: () => void;
   }
-  let { address, label, width, height, onclose }: Props = $props();
+  let { address, label, width, height, background, onclose }: Props = $props();
 
   /** A small picture gets blurred beyond this factor. */
   const mostScale = 3;
@@ -77,6 +79,7 @@
       alt={title}
       draggable="false"
       style:width="{Math.floor(width * (isZoomed && canZoom ? 1 : fit))}px"
+      style:background
       style:cursor={canZoom && !isZoomed ? 'zoom-in' : 'zoom-out'}
     />
   </div>

@@ -1,4 +1,6 @@
 import { mount, unmount } from 'svelte';
+import type { DiagramHost } from '../../../editor/diagrams/diagram-box.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { PictureSource } from '../../../state/files/images-state.ts';
 import EnlargedPicture from './EnlargedPicture.svelte';
 
@@ -6,8 +8,17 @@ import EnlargedPicture from './EnlargedPicture.svelte';
 export function enlarge(images: PictureSource, name: string, label: string): boolean {
   const [line, address] = [images.find(name), images.addressOf(name)];
   if (line === null || address === null) return false;
-  const { width, height } = line;
-  const onclose = (): void => void unmount(dialog);
-  const dialog = mount(EnlargedPicture, { target: document.body, props: { address, label, width, height, onclose } });
+  showEnlarged({ address, label, width: line.width, height: line.height, background: 'transparent' });
   return true;
+}
+
+/** Lets an editor enlarge its diagrams like pictures. */
+export const diagramHost: Omit<DiagramHost, 'addressOf'> = {
+  words: () => i18n.messages.diagrams,
+  enlarge: showEnlarged,
+};
+
+function showEnlarged(picture: Parameters<DiagramHost['enlarge']>[0]): void {
+  const onclose = (): void => void unmount(dialog);
+  const dialog = mount(EnlargedPicture, { target: document.body, props: { ...picture, onclose } });
 }

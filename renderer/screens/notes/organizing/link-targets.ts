@@ -38,10 +38,17 @@ async function openLink(
 ): Promise<void> {
   const note =
     titleKey(title) === '' ? source : (await app.connection.call('links.targets', { title })).targets[0]?.note;
-  if (note === undefined) return offerNewNote(app, title.trim());
+  if (note === undefined) return explainMissingNote(app, title.trim());
   if (heading === null) return app.openNote(note);
   const { text } = await app.connection.call('notes.read', { note, local: true });
   app.openNote(note, placeOf(heading, text));
+}
+
+async function explainMissingNote(app: AppState, title: string): Promise<void> {
+  const { notes } = await app.connection.call('bin.list', {});
+  const deleted = notes.find((line) => titleKey(line.title) === titleKey(title));
+  if (deleted?.moved === true) app.toast.show(i18n.messages.groups.movedAway.link(deleted.title));
+  else offerNewNote(app, title);
 }
 
 function offerNewNote(app: AppState, title: string): void {

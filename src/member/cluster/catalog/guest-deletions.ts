@@ -1,3 +1,4 @@
+import { moveMark } from '../../../notes/state/bin.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
@@ -8,7 +9,7 @@ import type { TrustedPeers } from '../membership/peers/trusted-peers.ts';
 
 export interface GuestDeletionsOptions {
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'deletedDocument' | 'deletedNotes' | 'writersOf'>;
+  readonly notes: Pick<NotesState, 'deletedDocument' | 'deletedNotes' | 'isMoved' | 'writersOf'>;
   readonly guests: Pick<Guests, 'find'>;
   readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isFullMember'>;
   readonly directory: Pick<MemberDirectory, 'nameOf'>;
@@ -28,7 +29,12 @@ export class GuestDeletions {
     const { self, notes, guests, directory, events } = this.#options;
     if (by === self || guests.find(by) === undefined || !this.#isOwn(note, by)) return;
     const title = notes.deletedDocument(note)?.title ?? '';
-    events.notice({ type: 'deleted-by-guest', note, title, deletedBy: directory.nameOf(by), deletedByMember: by });
+    const deletion = {
+      deletedBy: directory.nameOf(by),
+      deletedByMember: by,
+      ...moveMark({ moved: notes.isMoved(note) }),
+    };
+    events.notice({ type: 'deleted-by-guest', note, title, ...deletion });
   }
 
   /** A snapshot has replaced the notes `before`. A laptop that was away for long learns of deletions only in this way. */

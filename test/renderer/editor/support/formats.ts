@@ -14,13 +14,13 @@ type Words = typeof formattingEn;
 
 const load = (file: string): Promise<unknown> => import(`${import.meta.dirname}/../../../../renderer/editor/${file}`);
 
-export const { formatsOf, textBar } = (await load('formats.ts')) as {
+export const { formatChoice, formatsOf, textBar } = (await load('formats.ts')) as {
   formatsOf: (words: Words) => Format[];
-  textBar: (
+  textBar: (words: Words, formats: Format[], comment: object) => { buttons: Format[] };
+  formatChoice: (
     words: Words,
     formats: Format[],
-    comment: object,
-  ) => { buttons: Format[]; menu: { columns: { entries: Format[] }[] } };
+  ) => { sectionsFor(typed: string, hasSelection: boolean): { entries: Format[] }[] };
 };
 export const { formatCompletion } = (await load('insert-menu.ts')) as {
   formatCompletion: (words: Words, formats: Format[]) => CompletionSource;

@@ -27,8 +27,11 @@ it('the list of notes shows the last changed note first', () => {
 const noon = (day: number): number => new Date(2026, 2, day, 12).getTime();
 const changedOn = (note: string, day: number): NoteLine => ({ ...line(note, 0), changedAtMs: noon(day) });
 const groupsOn14th = (...lines: NoteLine[]): string[] =>
-  groupNotes(lines, noon(14), 100).map(({ day, rows }) =>
-    [typeof day === 'number' ? new Date(day).getDate() : day, ...rows.map((row) => row.line.note)].join(' '),
+  groupNotes(lines, noon(14), 100).map(({ heading, rows }) =>
+    [
+      heading,
+      ...rows.map(({ line, atMs }) => (atMs === 0 ? line.note : `${line.note}:${new Date(atMs).getDate()}`)),
+    ].join(' '),
   );
 
 it('the day of a note is never later than today, and never before that of the note below', () => {
@@ -39,14 +42,14 @@ it('the day of a note is never later than today, and never before that of the no
     changedOn('b', 11),
     line('c', 0),
   );
-  expect(groups).toEqual(['14 ahead', '12 behind a', '11 b', 'unknown c']);
+  expect(groups).toEqual(['today ahead:14', 'earlier behind:12 a:12 b:11 c']);
 });
 
 it('an imported note stands at its own date, and changes the day of no other note', () => {
   const notes = [{ ...changedOn('old', 2), changedIndex: 3, dated: true as const }];
   const list = updateNoteList([changedOn('a', 12), changedOn('b', 1)], { type: 'changed', notes, deleted: [] });
   expect(list.map(({ note }) => note)).toEqual(['a', 'old', 'b']);
-  expect(groupsOn14th(...notes, changedOn('a', 12))).toEqual(['12 a', '2 old']);
+  expect(groupsOn14th(...notes, changedOn('a', 12))).toEqual(['earlier a:12 old:2']);
 });
 
 it('pinned notes come first, and a waiting change moves only its own note', () => {
@@ -55,5 +58,5 @@ it('pinned notes come first, and a waiting change moves only its own note', () =
     { ...changedOn('b', 14), waiting: true },
     { ...changedOn('c', 1), pinned: true },
   );
-  expect(groups).toEqual(['pinned c', '14 b', '12 a']);
+  expect(groups).toEqual(['pinned c:1', 'today b:14', 'earlier a:12']);
 });

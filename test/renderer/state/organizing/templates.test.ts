@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { formatDate } from '../../../../renderer/state/organizing/date-format.ts';
-import { textFromTemplate, textUnderTag, titleFromTemplate } from '../../../../renderer/state/organizing/templates.ts';
+import {
+  templateTagsAmong,
+  textFromTemplate,
+  textUnderTag,
+  titleFromTemplate,
+} from '../../../../renderer/state/organizing/templates.ts';
 import { tagsAndLinksOf } from '../../../../src/notes/markdown/note-contents.ts';
 
 const values = { title: 'Costs $& {{date}}', now: new Date(2027, 0, 2, 15, 4, 5), language: 'en' };
@@ -61,4 +66,17 @@ it.each([
   ['YYYY年M月Do dddd', 'zh-CN', '2027年1月2日 星期六'],
 ])('the format %s in %s gives %s', (format, language, text) => {
   expect(formatDate(values.now, format, language)).toBe(text);
+});
+
+it('the tags of imported folders with templates count like #template', () => {
+  const tags = [
+    'Meta/01-Templates/Daily',
+    'Meta/01-Templates',
+    '_templates',
+    '笔记模板',
+    'contemplate',
+    'templates-old',
+  ];
+  expect(templateTagsAmong(tags)).toEqual(['Meta/01-Templates', '_templates', '笔记模板']);
+  expect(textFromTemplate('Text\n\n#Meta/Templates/Daily #diary\n', values, 'Meta/Templates')).toBe('Text\n\n#diary\n');
 });

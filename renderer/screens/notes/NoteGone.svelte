@@ -1,0 +1,50 @@
+<!-- Says why an open note is not in the list any more, and offers to bring it back. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+
+  let { note, restore }: { note: string; restore: () => Promise<void> } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const restoring = new Action();
+  const deletion = $derived(app.bin.answer?.find((line) => line.note === note));
+  let isReasonKnown = $state(false);
+
+  onMount(async () => {
+    await app.bin.load();
+    isReasonKnown = true;
+  });
+</script>
+
+{#if deletion?.moved === true}
+  <h2>{t.groups.movedAway.title}</h2>
+  <p>{t.groups.movedAway.text(deletion.deletedByMember === app.member.self ? null : deletion.deletedBy)}</p>
+{:else if isReasonKnown}
+  <h2>{t.notes.gone}</h2>
+{/if}
+<div>
+  <button
+    type="button"
+    class="button"
+    class:primary={deletion?.moved !== true}
+    disabled={restoring.busy}
+    data-testid="restore-open"
+    onclick={() => void restoring.run(restore)}>{t.window.bin.restore}</button
+  >
+  <button type="button" class="button" data-testid="let-go" onclick={() => app.notes.select(null)}>{t.app.close}</button
+  >
+</div>
+{#if restoring.failure !== null}<p class="error" role="alert">{t.failures[restoring.failure]}</p>{/if}
+
+<style>
+  h2 {
+    font-size: 15px;
+  }
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+</style>

@@ -1,0 +1,17 @@
+import type { Notice } from '../../../src/api/contract.ts';
+import { isVersionHeading } from '../../../src/notes/text/second-version.ts';
+import type { Member } from '../../client/rpc.ts';
+
+type MergeNotice = Extract<Notice, { type: 'two-versions' | 'check-merge' }>;
+
+/** Returns true while the note of a notice has something to decide: two versions of some lines, or a doubt of this laptop. */
+export async function hasOpenPlace(
+  member: Member<'notes.read' | 'doubts.list'>,
+  notice: MergeNotice,
+): Promise<boolean> {
+  const { type, note, at } = notice;
+  if (at !== undefined && (await member.call('doubts.list', { note, mine: true, limit: 0 })).total > 0) return true;
+  if (type === 'check-merge') return false;
+  const { text } = await member.call('notes.read', { note, local: true });
+  return text.split('\n').some(isVersionHeading);
+}

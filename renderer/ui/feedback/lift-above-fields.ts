@@ -1,0 +1,16 @@
+/** In pixels. */
+const gap = 12;
+
+/** Moves an element with a relative position up, until it covers no field. The lowest field comes first. */
+export function liftAboveFields(element: HTMLElement): void {
+  element.style.bottom = '0';
+  const { left, right, top, bottom } = element.getBoundingClientRect();
+  const fields = Array.from(document.querySelectorAll('main :is(input:not([type=checkbox]), textarea, select)'))
+    .map((field) => field.getBoundingClientRect())
+    .filter((field) => field.left < right && field.right > left)
+    .sort((a, b) => b.top - a.top);
+  let lift = 0;
+  for (const field of fields)
+    if (field.top < bottom - lift && field.bottom > top - lift) lift = bottom - field.top + gap;
+  element.style.bottom = `${Math.min(lift, top)}px`;
+}
