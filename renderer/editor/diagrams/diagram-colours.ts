@@ -61,6 +61,9 @@ export function themeVariablesOf(scheme: keyof typeof appColours): Record<string
     ...all(colours.paper, 'pieSectionTextColor pieStrokeColor pieOuterStrokeColor sequenceNumberColor'),
     ...['cScaleLabel', 'gitBranchLabel'].map((name): [string, unknown] => [name, series.map(() => colours.paper)]),
     ...['cScale', 'git', 'plotColorArray', 'seriesColorArray'].map((name): [string, unknown] => [name, series]),
+    // A timeline draws its axis in the colour of the last label.
+    ...all(colours.ink, `cScaleLabel${seriesLength - 1}`),
+    ...all(colours.line, `cScale${seriesLength - 1}`),
     ...numbered('pie', 1),
     ['pieOpacity', '1'],
   ]);

@@ -32,8 +32,8 @@ const maxDetailLength = 160;
 
 const backgrounds = { light: '#ffffff', dark: appColours.dark.paper };
 const ownTheme = /\btheme["']?\s*:\s*["']?([\w-]+)|\bthemeVariables\b/;
-/** As in `style A fill:#f9f`, `classDef hot color:black`, `rect rgb(200, 220, 255)` or `box Aqua`. */
-const ownColour = /\b(?:fill|color|stroke)\s*:|^\s*(?:rect|box)\s/m;
+/** As in `style A color:black` or `rect rgb(200, 220, 255)`. For the `fill` of a shape, Mermaid finds a readable text colour itself. */
+const ownColour = /^\s*(?:rect|box)\s|^(?!.*\bfill\s*:).*\bcolor\s*:/m;
 
 export function isTooLarge(source: string): boolean {
   return source.length > limits.maxSourceLength || source.split('\n').length > maxLines;
@@ -43,7 +43,7 @@ export function isTooLarge(source: string): boolean {
 export async function drawWith(mermaid: Mermaid, { source, scheme }: DiagramRequest): Promise<Drawing> {
   if (isTooLarge(source)) return { type: 'too-large' };
   const [hasOwnTheme, theme] = [ownTheme.test(source), ownTheme.exec(source)?.[1] ?? ''];
-  // People choose their colours for a white page, and mostly leave the text black.
+  // People choose their colours for a white page.
   const drawnFor = theme.includes('dark') ? 'dark' : hasOwnTheme || ownColour.test(source) ? 'light' : scheme;
   const config: InitializeConfig = {
     theme: 'base',
@@ -51,6 +51,8 @@ export async function drawWith(mermaid: Mermaid, { source, scheme }: DiagramRequ
     themeVariables: { ...(hasOwnTheme ? {} : themeVariablesOf(drawnFor)), dropShadow: 'none' },
     // The variables need relative colours, which Chromium 114 lacks.
     output: { cssVariables: false, dataAst: false },
+    // Little more than the width of the text. A wider plan would shrink until nobody can read it.
+    gantt: { useWidth: 800 },
     linkSchemes: [],
     limits,
   };

@@ -62,7 +62,7 @@ export const groupsZhCN: typeof groupsEn = {
   },
   movedAway: {
     title: '这篇笔记已被移走',
-    text: (by) => `${by ?? '你'}已把它移到其他小组或私人笔记。在这里恢复会多出一份副本。`,
+    text: (by) => `${by === null ? '你' : `${by} `}已把它移到其他小组或私人笔记。在这里恢复会多出一份副本。`,
     inBin: (by, time) => `${by ?? '你'}移走于${time ?? '刚刚'}`,
     link: (title) => `“${title}”已从这里移走`,
     byGuest: (guest, title) => `${guest} 把“${title}”移出了这个小组`,

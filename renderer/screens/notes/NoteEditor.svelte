@@ -317,10 +317,10 @@
     <LineAuthors {note} {view} {session} />
   {/if}
 
-  <!-- Floats above the text, so that the text does not move. -->
+  <!-- Has a row below the text, so that it neither moves nor covers the text. -->
   <div class="says" aria-live="polite">
     {#if phase.type === 'opening'}
-      <Spinner label={t.notes.opening} />
+      <div class="opening"><Spinner label={t.notes.opening} /></div>
     {:else if phase.type === 'reopening'}
       <p class="warn">{t.notes.reopening}</p>
     {:else if phase.type === 'open' && phase.unkept !== null}
@@ -407,19 +407,18 @@
     clip-path: inset(0 var(--end) -1e7px var(--start));
   }
   .says {
+    grid-row: 3;
+  }
+  .opening {
     position: absolute;
-    z-index: 2;
-    top: 56px;
+    top: 64px;
     left: 50%;
-    width: max-content;
-    max-width: min(680px, 100% - 48px);
     translate: -50%;
   }
-  .says > :global(*) {
-    padding: 8px 14px;
-    border-radius: 10px;
-    background: var(--raised);
-    box-shadow: var(--float);
+  .warn,
+  .box {
+    padding: 10px 24px;
+    background: var(--warn-soft);
   }
   .warn {
     color: var(--warn);

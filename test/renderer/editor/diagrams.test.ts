@@ -47,8 +47,8 @@ describe('a diagram', () => {
     expect(await drawWith(mermaid, { source: themed, scheme: 'dark' })).toMatchObject({ background: '#ffffff' });
   });
 
-  it('with colours of its own keeps its dark text on a dark page', async () => {
-    const drawing = await drawWith(mermaid, { source: 'flowchart LR\n  A\n  style A fill:#fdd', scheme: 'dark' });
+  it('with dark text of its own is drawn for a light page', async () => {
+    const drawing = await drawWith(mermaid, { source: 'flowchart LR\n  A\n  style A color:#123', scheme: 'dark' });
     expect(drawing).toMatchObject({ background: '#ffffff' });
     expect(drawing.type === 'picture' && decodeURIComponent(drawing.encodedSvg)).toContain(appColours.light.ink);
   });

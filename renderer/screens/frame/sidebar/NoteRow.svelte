@@ -175,6 +175,9 @@
       grid-auto-flow: column;
       contain-intrinsic-size: auto 32px;
     }
+    button:not(.is-hit) > strong {
+      font-weight: 500;
+    }
     button:not(.is-hit) > span {
       display: none;
     }
