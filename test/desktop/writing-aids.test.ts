@@ -49,7 +49,7 @@ describe('a diagram', () => {
     await picture('Sail').click();
     await app.get('enlarged-picture').locator('img').waitFor();
     await app.page.keyboard.press('Escape');
-    await app.page.getByRole('button', { name: 'Edit the diagram' }).click();
+    await app.page.locator('.cm-diagram-edit').click();
     await app.page.keyboard.type('\nZ[Start] --> A');
     await untilDrawn('Start');
     expect(await app.text()).toContain('flowchart LR\nZ[Start] --> A\n');

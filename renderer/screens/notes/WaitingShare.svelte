@@ -43,14 +43,13 @@
 
 <style>
   .place {
-    position: absolute;
-    z-index: 2;
-    bottom: 12px;
-    left: 50%;
+    /* A row below the text, so that the card covers no field. */
+    grid-row: 4;
+    justify-self: center;
     width: min(720px, 100% - 32px);
-    translate: -50%;
   }
   .card {
+    margin-block: 12px;
     display: flex;
     flex-wrap: wrap;
     align-items: center;

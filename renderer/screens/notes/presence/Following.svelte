@@ -23,6 +23,7 @@
 <style>
   .place {
     position: absolute;
+    grid-row: 2 / 3;
     z-index: 4;
     right: 0;
     bottom: 16px;

@@ -109,6 +109,7 @@
 <style>
   .place {
     position: absolute;
+    grid-row: 2 / 3;
     z-index: 3;
     right: 24px;
     bottom: 16px;
