@@ -1,6 +1,6 @@
 import type { Events, MemberStatus, Notice } from '../../src/api/contract.ts';
 import type { FailureCode, MemberConnection } from '../client/rpc.ts';
-import { hasOpenPlace } from './notes/open-places.ts';
+import { hasOpenPlace } from './open-places.ts';
 
 /** Messages that a person sees once, from the member and from the window. */
 export type WindowNotice =

@@ -23,6 +23,8 @@ beforeAll(async () => {
 
 async function open(title: string, text: string): Promise<string> {
   const note = await writeNote(bo, title, text);
+  // The note must not open before its text has arrived.
+  await app.untilCommitted(text.trim().split('\n').at(-1)!);
   await app.openNote(title);
   await app.untilText(text);
   return note;
@@ -45,7 +47,7 @@ it('a tree of 60 tags leaves eight notes in view, and a renamed tag makes none u
 });
 
 it('the menus of a note have at most ten items, and one of them finds every format', async () => {
-  await open('Menus', '#first\n\n');
+  await open('Menus', '#first\n\nRope\n\n');
   await app.page.locator('[data-tag=first]').click();
   await app.get('note-item').filter({ hasText: 'Menus' }).click({ button: 'right' });
   await app.get('move-to-tag').waitFor();
@@ -59,7 +61,7 @@ it('the menus of a note have at most ten items, and one of them finds every form
   expect(await app.page.getByRole('menuitem').count()).toBeLessThanOrEqual(10);
   await app.get('insert').click();
   await app.page.locator('.cm-format-picker input:focus').pressSequentially('code block\n');
-  await app.untilText('#first\n\n```\n\n```');
+  await app.untilText('#first\n\nRope\n\n```\n\n```');
 });
 
 it('properties are folded until the cursor enters them', async () => {

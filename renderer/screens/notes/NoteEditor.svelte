@@ -282,8 +282,8 @@
     {#if phase.type !== 'deleted'}
       <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
         <CommandItem id="insert" data-testid="insert" />
-        <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tagsOf(isMenuOpen)}</small></CommandItem>
         <CommandItem id="pin" data-testid="pin-note" />
+        <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tagsOf(isMenuOpen)}</small></CommandItem>
         <CommandItem id="authors" data-testid="show-authors" />
         <hr />
         <CommandItem id="copy" data-testid="copy-markdown" />

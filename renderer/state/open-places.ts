@@ -1,6 +1,6 @@
-import type { Notice } from '../../../src/api/contract.ts';
-import { isVersionHeading } from '../../../src/notes/text/second-version.ts';
-import type { Member } from '../../client/rpc.ts';
+import type { Notice } from '../../src/api/contract.ts';
+import { isVersionHeading } from '../../src/notes/text/second-version.ts';
+import type { Member } from '../client/rpc.ts';
 
 type MergeNotice = Extract<Notice, { type: 'two-versions' | 'check-merge' }>;
 
