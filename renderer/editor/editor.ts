@@ -5,6 +5,7 @@ import { Compartment, EditorState, Prec, Text, Transaction } from '@codemirror/s
 import type { Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView, placeholder } from '@codemirror/view';
 import type { FailureCode } from '../client/rpc.ts';
+import { androidInput } from './android-input.ts';
 import { comments } from './comments/comments.ts';
 import { keptDrafts, type DraftKeeper } from './comments/kept-drafts.ts';
 import { commentLook } from './comments/look.ts';
@@ -13,12 +14,14 @@ import { directTyping } from './direct-typing.ts';
 import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
 import { foundText } from './found-text.ts';
 import { editing } from './editing.ts';
-import { formatsOf, pictureBar, textBar, type Format, type FormatWords } from './formats.ts';
+import { formatChoice, formatsOf, pictureBar, textBar, type Format, type FormatWords } from './formats.ts';
 import { formatCompletion, insertMenu } from './insert-menu.ts';
 import { compositionCursor } from './marks/composition-cursor.ts';
 import { onRefusedFormat } from './marks/refusal.ts';
+import { propertyStyle, startOfBody } from './preview/folded-properties.ts';
 import { openLinks } from './preview/links.ts';
 import { livePreview } from './preview/live-preview.ts';
+import { mentionMarks } from './preview/mentions.ts';
 import { propertyHint } from './preview/property-hint.ts';
 import { noteLanguage } from './syntax/markdown-language.ts';
 import { mentionCompletion } from './commands/mention-completion.ts';
@@ -33,7 +36,7 @@ import { steadyText } from './steady-text.ts';
 import { tableClicks } from './tables/table-clicks.ts';
 import { tableControls, type TableWords } from './tables/table-controls.ts';
 import { tagStyle } from './preview/html-tags.ts';
-import { tableStyle } from './preview/tables.ts';
+import { tableScrolling, tableStyle } from './preview/tables.ts';
 import { textLimit } from './text-limit.ts';
 import { theme } from './theme.ts';
 
@@ -79,13 +82,14 @@ export function makeEditor(options: EditorOptions): EditorView {
   const { selection, scrollTo } = rememberedPlace(options.note, doc);
   const state = EditorState.create({
     doc,
-    ...(selection === undefined ? {} : { selection }),
+    selection: selection ?? { anchor: startOfBody(doc) },
     extensions: [
       options.extensions,
       // Only local changes enter the history, so undo never takes back the text of other people.
       history({ minDepth: undoSteps }),
       writeProtection.of([]),
       openNoteLinks(options.targets),
+      mentionMarks(options.targets),
       tableClicks,
       rememberPlace(options.note),
       steadyText,
@@ -98,6 +102,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       directTyping,
       compositionCursor,
       composedWord,
+      androidInput,
       currentVisit.of(extensionsOf(options)),
     ],
   });
@@ -114,7 +119,11 @@ function extensionsOf(visit: EditorVisit): Extension {
   const { words, targets, comment } = visit;
   const { formatting } = words;
   const formats = visit.formats ?? formatsOf(formatting);
-  const bars = comment && { text: textBar(formatting, formats, comment), picture: pictureBar(formatting, comment) };
+  const bars = comment && {
+    text: textBar(formatting, formats, comment),
+    picture: pictureBar(formatting, comment),
+    formats: formatChoice(formatting, formats),
+  };
   return [
     // Filters with a higher precedence run later, so this one sees the final change.
     Prec.high(textLimit(() => visit.onTooLong())),
@@ -131,8 +140,9 @@ function extensionsOf(visit: EditorVisit): Extension {
     keptDrafts(visit.drafts),
     menuStyle,
     propertyHint(formatting.brokenProperty),
+    propertyStyle,
     tableControls(words.table),
-    EditorState.phrases.of(words.search),
+    EditorState.phrases.of({ ...words.search, Properties: formatting.names.properties }),
     placeholder(words.placeholder),
     EditorView.contentAttributes.of({
       'aria-label': words.label,
@@ -151,6 +161,7 @@ export function formattedText(openLink: (address: string) => void): Extension {
   const nonce = document.querySelector('meta[name="csp-nonce"]')?.getAttribute('content') ?? '';
   return [
     tableStyle,
+    tableScrolling,
     tagStyle,
     noteLanguage(),
     // Other marks, such as found text, must be inside the cells of a table.

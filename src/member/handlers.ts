@@ -200,10 +200,10 @@ function plainHandlers(member: Member): Handlers {
     'notes.pin': async ({ note, pinned, timeoutMs }) => ({
       index: await soundParts().documents.pin(note, pinned, limitOf(timeoutMs)),
     }),
-    'notes.delete': async ({ note, timeoutMs }) => {
+    'notes.delete': async ({ note, moved, timeoutMs }) => {
       const { notes, documents } = soundParts();
       if (lifecycle.requireCluster().isObserver() && !notes.fitsInBin(note)) throw noEffectError('bin-full');
-      return { index: await documents.delete(note, limitOf(timeoutMs)) };
+      return { index: await documents.delete(note, limitOf(timeoutMs), moved) };
     },
     'notes.read': async ({ note, linearizable, local = false, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
@@ -264,6 +264,16 @@ function plainHandlers(member: Member): Handlers {
     }),
     'mentions.list': ({ limit = defaultAgendaLines, withinMs = Infinity }) =>
       soundParts().agenda.mentions({ limit, withinMs }),
+    'inbox.list': ({ limit = defaultAgendaLines, withinMs = Infinity, newSinceMs = Infinity }) =>
+      soundParts().inbox.list({ limit, withinMs, newSinceMs }),
+    'inbox.see': async () => {
+      await soundParts().inbox.see();
+      return {};
+    },
+    'inbox.setDone': async ({ note, mention, done = true }) => {
+      await soundParts().inbox.setDone(note, mention, done);
+      return {};
+    },
 
     'doubts.list': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
       soundParts().doubts.list({ note, mine }, limit),

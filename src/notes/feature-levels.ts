@@ -25,10 +25,14 @@ export interface LevelRules {
   readonly guardsEditsAfterBreak: boolean;
   /** A note stores the places where a merge has guessed (text/doubts.ts), and `settle-doubt` exists. */
   readonly storesDoubts: boolean;
-  /** A draft with only mechanical edits prevents no deletion, and leaves its note in the bin. */
+  /** A draft with only mechanical edits prevents no deletion, leaves its note in the bin, and is not its last change. */
   readonly knowsMechanicalEdits: boolean;
+  /** The bin remembers that a note was deleted because it has moved to another group. */
+  readonly knowsMoves: boolean;
   /** Lines, revisions and the last change of a note keep the name of a visitor (text/edit-authors.ts). */
   readonly namesVisitors: boolean;
+  /** The roster keeps the earlier names of each member, so that all laptops read old mentions alike. */
+  readonly keepsFormerNames: boolean;
   /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
@@ -53,7 +57,9 @@ const level1: LevelRules = {
   storesDoubts: false,
   keepsDates: false,
   knowsMechanicalEdits: false,
+  knowsMoves: false,
   namesVisitors: false,
+  keepsFormerNames: false,
   separatesDeletions: false,
   guardsBin: false,
   noteRevisionBytes: 256 * 1024,
@@ -72,7 +78,9 @@ const level2: LevelRules = {
   storesDoubts: false,
   keepsDates: true,
   knowsMechanicalEdits: false,
+  knowsMoves: false,
   namesVisitors: false,
+  keepsFormerNames: false,
   separatesDeletions: true,
   guardsBin: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
@@ -93,7 +101,9 @@ const level4: LevelRules = {
   storesDoubts: true,
   guardsBin: true,
   knowsMechanicalEdits: true,
+  knowsMoves: true,
   namesVisitors: true,
+  keepsFormerNames: true,
 };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

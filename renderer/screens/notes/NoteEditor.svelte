@@ -5,7 +5,6 @@
   import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
   import Menu from '../../ui/menus/Menu.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
-  import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -20,6 +19,7 @@
   import { foldControls } from '../../editor/outline/fold-controls.ts';
   import { folding } from '../../editor/outline/folding.ts';
   import { diagrams } from '../../editor/preview/diagrams.ts';
+  import { namesChanged } from '../../editor/preview/mentions.ts';
   import { twoVersions } from '../../editor/preview/two-versions.ts';
   import CommandButton from '../commands/CommandButton.svelte';
   import CommandItem from '../commands/CommandItem.svelte';
@@ -28,6 +28,7 @@
   import Comments from './comments/Comments.svelte';
   import DoubtSides from './doubts/DoubtSides.svelte';
   import { OpenDoubts } from './doubts/open-doubts.ts';
+  import { diagramHost } from './images/enlarge.ts';
   import { noteImages } from './images/note-images.ts';
   import Backlinks from './organizing/Backlinks.svelte';
   import { linkTargets } from './organizing/link-targets.ts';
@@ -39,13 +40,14 @@
   import { notePresence } from './presence/note-presence.ts';
   import PeopleHere from './presence/PeopleHere.svelte';
   import { noteSpelling } from './note-spelling.ts';
+  import NoteGone from './NoteGone.svelte';
   import NoteTitle from './NoteTitle.svelte';
   import Outline from './Outline.svelte';
   import { pendingRanges, showPending } from '../../state/sync/pending-ranges.ts';
   import SavedState from './SavedState.svelte';
   import SharedMark from './SharedMark.svelte';
   import WaitingShare from './WaitingShare.svelte';
-  import TableItems from './TableItems.svelte';
+  import { tableMenu } from './table-menu.ts';
 
   let { note: selected }: { note: string } = $props();
   /** Another note is another editor. The title is sent while this one is removed, when the prop already names the next note. */
@@ -74,7 +76,6 @@
   let isMenuOpen = $state(false);
   const tagsOf = (isShown: boolean): string =>
     isShown && view !== null ? tagsAndLinksOf(view.state.doc.toString()).tags.join(', ') : '';
-  const restoring = new Action();
   const doubts = new OpenDoubts(app.connection, note);
 
   $effect(() => {
@@ -126,7 +127,7 @@
           extensions: [
             synchronization,
             noteImages(app),
-            diagrams(() => i18n.messages.diagrams),
+            diagrams(diagramHost),
             noteSpelling(app),
             findBar,
             formattedCopy(async () => (await import('../files/export/clipboard-html.ts')).clipboardHtml),
@@ -179,6 +180,13 @@
     untrack(() => view?.dispatch(showPending(ranges)));
   });
 
+  let markedNames = app.member.names;
+  $effect(() => {
+    const { names } = app.member;
+    if (names !== markedNames) untrack(() => view?.dispatch({ effects: namesChanged.of(null) }));
+    markedNames = names;
+  });
+
   function measureHeading(): void {
     parent.style.setProperty('--heading', `${heading.offsetHeight}px`);
     view?.requestMeasure();
@@ -212,6 +220,8 @@
     app.edited = { note, view, editTitle, toggleOutline: () => outline?.toggle() };
     return () => (app.edited = null);
   });
+
+  $effect(() => (view === null || phase.type === 'deleted' ? undefined : tableMenu(app, view)));
 
   let showedHistory = false;
   $effect(() => {
@@ -271,23 +281,17 @@
     <CommandButton id="history" aria-expanded={app.notes.showsHistory} data-testid="history-button" />
     {#if phase.type !== 'deleted'}
       <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
-        <CommandItem id="rename" data-testid="rename-note" />
-        <CommandItem id="comment" data-testid="add-comment" />
-        <CommandItem id="image" data-testid="insert-image" />
-        <CommandItem id="file" data-testid="attach-file" />
-        {#if view !== null}<TableItems {view} isOpen={isMenuOpen} />{/if}
+        <CommandItem id="insert" data-testid="insert" />
         <CommandItem id="pin" data-testid="pin-note" />
         <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tagsOf(isMenuOpen)}</small></CommandItem>
         <CommandItem id="authors" data-testid="show-authors" />
         <hr />
-        <CommandItem id="duplicate" data-testid="duplicate-note" />
         <CommandItem id="copy" data-testid="copy-markdown" />
         <CommandItem id="export" data-testid="export-note" />
         <CommandItem id="print" data-testid="print-note" />
         <hr />
         <CommandItem id="share" data-testid="share-note" />
-        <CommandItem id="copy-to" data-testid="copy-to" />
-        <CommandItem id="move-to" data-testid="move-to" />
+        <CommandItem id="transfer" data-testid="transfer-note" />
         <CommandItem id="delete" class="danger" data-testid="delete-note" />
       </Menu>
     {/if}
@@ -313,10 +317,10 @@
     <LineAuthors {note} {view} {session} />
   {/if}
 
-  <!-- Floats above the text, so that the text does not move. -->
+  <!-- Has a row below the text, so that it neither moves nor covers the text. -->
   <div class="says" aria-live="polite">
     {#if phase.type === 'opening'}
-      <Spinner label={t.notes.opening} />
+      <div class="opening"><Spinner label={t.notes.opening} /></div>
     {:else if phase.type === 'reopening'}
       <p class="warn">{t.notes.reopening}</p>
     {:else if phase.type === 'open' && phase.unkept !== null}
@@ -331,22 +335,7 @@
         <button type="button" class="button" onclick={() => void session?.open()}>{t.app.tryAgain}</button>
       </div>
     {:else if phase.type === 'deleted'}
-      <div class="box" data-testid="note-gone">
-        <h2>{t.notes.gone}</h2>
-        <div class="actions">
-          <button
-            type="button"
-            class="button primary"
-            disabled={restoring.busy}
-            data-testid="restore-open"
-            onclick={() => void restoring.run(restore)}>{t.window.bin.restore}</button
-          >
-          <button type="button" class="button" data-testid="let-go" onclick={() => app.notes.select(null)}
-            >{t.app.close}</button
-          >
-        </div>
-        {#if restoring.failure !== null}<p class="error" role="alert">{t.failures[restoring.failure]}</p>{/if}
-      </div>
+      <div class="box" data-testid="note-gone"><NoteGone {note} {restore} /></div>
     {/if}
   </div>
 </article>
@@ -364,6 +353,9 @@
     color: var(--ink-3);
     font-size: 12.5px;
     white-space: nowrap;
+  }
+  .bar > :global(.menu:last-child) {
+    width: 272px;
   }
   .trail {
     display: flex;
@@ -415,19 +407,18 @@
     clip-path: inset(0 var(--end) -1e7px var(--start));
   }
   .says {
+    grid-row: 3;
+  }
+  .opening {
     position: absolute;
-    z-index: 2;
-    top: 56px;
+    top: 64px;
     left: 50%;
-    width: max-content;
-    max-width: min(680px, 100% - 48px);
     translate: -50%;
   }
-  .says > :global(*) {
-    padding: 8px 14px;
-    border-radius: 10px;
-    background: var(--raised);
-    box-shadow: var(--float);
+  .warn,
+  .box {
+    padding: 10px 24px;
+    background: var(--warn-soft);
   }
   .warn {
     color: var(--warn);
@@ -436,13 +427,5 @@
     display: grid;
     gap: 8px;
     justify-items: start;
-  }
-  .box h2 {
-    font-size: 15px;
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
   }
 </style>

@@ -24,7 +24,6 @@ export interface HostedGuests {
 
 /** The notes for which the person is choosing another group. */
 export interface NoteTransfer {
-  readonly type: 'copy' | 'move';
   readonly notes: readonly string[];
 }
 
@@ -71,6 +70,11 @@ export class GroupsState {
   /** The other groups whose notes can be read and written. */
   get openOthers(): readonly GroupFolder[] {
     return this.others.filter(({ state }) => state === 'open').map(({ folder }) => folder);
+  }
+
+  /** The number of new lines for this person, in all groups. */
+  get newLines(): number {
+    return this.lines.reduce((sum, { newLines }) => sum + newLines, 0);
   }
 
   /** The folder for the next group. Null: all are in use. */

@@ -119,7 +119,7 @@ export class NotesState {
       case 'begin-revision':
         return this.#notebook.beginRevision(command, context, this.rules);
       case 'delete-note':
-        return this.#notebook.delete(command, context, { mayOverflow: !(isObserver && this.rules.guardsBin) });
+        return this.#notebook.delete(command, context, this.rules, isObserver);
       case 'restore-note':
         return this.#notebook.restore(command, context);
       case 'empty-bin':
@@ -182,6 +182,11 @@ export class NotesState {
   /** Returns the notes in the bin, last deleted first. */
   deletedNotes(): DeletedNote[] {
     return this.#notebook.deletedNotes();
+  }
+
+  /** True if the note is in the bin because it has moved to another group. */
+  isMoved(note: NoteId): boolean {
+    return this.#notebook.isMoved(note);
   }
 
   /** True if the deletion of this note would push no other note out of the bin. */

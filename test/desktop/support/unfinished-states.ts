@@ -1,4 +1,5 @@
 /** The table of all that a person can be in the middle of. `disturbances.test.ts` disturbs each row in every way. */
+import { join } from 'node:path';
 import type { CDPSession, Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { quoteVersion } from '../../../src/notes/text/second-version.ts';
@@ -118,10 +119,24 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   'the menu of [[': suggestions(' [[Bud', /^Budget$/, 'socks [[Budget]]'),
   'the menu of headings after [[': suggestions(' [[Budget#', /^Food$/, 'socks [[Budget#Food]]'),
   'the menu of #': suggestions(' #mon', /^#money$/, 'socks #money'),
-  'the menu of more formats': menu(async (scene) => {
-    await selectWord(scene);
-    await scene.app.page.getByRole('button', { name: 'More formats' }).press('Enter');
-  }),
+  'the rest of the menu of /': {
+    ...suggestions('\n/', /^More formats/, ''),
+    async finish(scene) {
+      await scene.press('Enter');
+      await scene.app.page.getByRole('option', { name: 'Subheading' }).click();
+      await untilNoteHas(scene, 'socks\n### ');
+    },
+  },
+  'the list of more formats': {
+    async begin(scene) {
+      await selectWord(scene);
+      await scene.app.page.getByRole('button', { name: 'More formats' }).click();
+      await untilFocused(scene, '.cm-format-picker input');
+      await scene.type('script');
+      await scene.press('ArrowDown');
+    },
+    finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '<sup>socks</sup>')),
+  },
   'the menu of the note': menuOf('menu-button'),
   'the menu of the list': menuOf('list-menu'),
   'the menu of the groups': menuOf('group-menu'),
@@ -161,14 +176,23 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   }),
   'the dialog of templates': field(click('list-menu', 'from-template', 'title-from-template')),
   'the dialog that exports': dialog(click('menu-button', 'export-note', 'format-html')),
-  'the dialog that copies to another group': dialog(click('menu-button', 'copy-to')),
+  'the report of an export': {
+    text: '%%Not for print%%',
+    async begin(scene) {
+      await scene.app.chooseInDialogs(join(scene.app.dataFolder, 'exported.docx'));
+      await click('menu-button', 'export-note', 'format-docx', 'confirm-button')(scene);
+      await untilFocused(scene, '[data-testid=export-report] button');
+    },
+  },
+  'the dialog that moves to another group': dialog(click('menu-button', 'transfer-note', 'transfer-move')),
   'the dialog that shares': dialog(click('menu-button', 'share-note', 'share-access-write'), 'select'),
   'the question before sharing more': {
     ...dialog(async (scene) => {
       const member = await scene.app.connectToMember();
       await member.call('visits.create', { scope: { type: 'tag', tag: 'clients' } });
       member.close();
-      await click('menu-button', 'duplicate-note')(scene);
+      await scene.row.click({ button: 'right' });
+      await click('duplicate-note')(scene);
     }),
     text: '#clients',
     async finish({ app }) {
@@ -330,9 +354,9 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   // Focused rows
   'a note in the list': { begin: ({ row }) => row.focus() },
   'a tag in the tree': focused(keys(), '[data-tag=money]'),
-  'a task in "For me"': focused(click('nav-for-me'), '[data-testid=task] input'),
+  'a task in "For me"': focused(({ app }) => app.showOtherTasks(), '[data-testid=task] input'),
   'a mention in "For me"': {
-    ...focused(click('nav-for-me'), '[data-testid=mention] button'),
+    ...focused(click('nav-for-me'), '[data-testid=mention] [data-testid=open-line]'),
     // The page asks for its lists after a pause.
     async finish({ app }) {
       await app.get('mention').filter({ hasText: 'please' }).first().waitFor();
