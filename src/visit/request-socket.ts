@@ -4,6 +4,8 @@ import { closedStatus, PieceSocket, type SocketRequest } from './piece-socket.ts
 
 /** The values of `WebSocket.readyState`. */
 const states = { connecting: 0, open: 1, closed: 3 } as const;
+/** The port closes with its last link. So after a failure to send, the waiting request may still bring the reason. */
+const lastAnswerMs = 1_000;
 
 /**
  * The visitor's end of a connection over plain HTTP requests. One request at a time carries bytes to the member, and another one waits
@@ -39,7 +41,7 @@ export class RequestSocket extends PieceSocket implements VisitSocket {
         this.#isSending = false;
         this.flush();
       },
-      () => this.#fail(),
+      () => setTimeout(() => this.#fail(), lastAnswerMs),
     );
   }
 

@@ -13,6 +13,7 @@ import { visitLimits, visitRefusals } from '../../../src/api/visits/visitor.ts';
 import { channelPath, maxPieceBytes } from '../../../src/visit/channel.ts';
 import { channelUrl, enterVisit } from '../../../src/visit/enter-visit.ts';
 import { linkKeys } from '../../../src/visit/link-keys.ts';
+import { closedStatus } from '../../../src/visit/piece-socket.ts';
 import { RequestSocket } from '../../../src/visit/request-socket.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
 import { readText, writeNote } from '../support/notes.ts';
@@ -258,6 +259,21 @@ it('a name stays one short line of text', async () => {
 it.each(transports)('the end of the last link reaches a visitor over %s before the port closes', async (transport) => {
   const mia = await VisitorClient.enter(link.url, { transport });
   await endLinks(ana);
+  expect(await mia.visit.ended).toBe('ended');
+});
+
+it('the end of the last link reaches a visitor whose last call finds the port closed', async () => {
+  const { host, origin, hash } = new URL(link.url);
+  const failedCall = Promise.withResolvers<void>();
+  const socket = new RequestSocket(host, await linkKeys(hash.slice(1)), async (url, options) => {
+    const request = fetch(url, { ...options, headers: { origin } });
+    request.catch(() => setImmediate(failedCall.resolve));
+    if ((await request).status === closedStatus) await failedCall.promise;
+    return request;
+  });
+  const mia = await VisitorClient.enter(link.url, { socket });
+  await endLinks(ana);
+  mia.request('status', {}).catch(ignore);
   expect(await mia.visit.ended).toBe('ended');
 });
 

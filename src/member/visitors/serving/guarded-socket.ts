@@ -8,6 +8,8 @@ const maxPiecesPerSecond = 500;
 const maxSilenceMs = 30_000;
 /** The other side has this time to read why its connection ends. */
 const closingMs = 1_000;
+/** After the end of a link, nobody may be left to ask. Over plain requests, a busy phone needs two round trips to learn of it. */
+const endingMs = 3_000;
 
 /** The member's end of a WebSocket, or of a connection over plain requests. */
 export interface HostSocket extends VisitSocket {
@@ -39,7 +41,9 @@ export class GuardedSocket {
     this.#heardAtMs = clock.awakeMs();
     this.channel = new Channel(socket, 'host');
     for (const event of ['message', 'ping', 'pong'] as const) socket.on(event, () => this.#heard());
-    void this.channel.ended.then(() => clock.after(closingMs, () => socket.terminate()).unref());
+    void this.channel.ended.then((end) =>
+      clock.after(end === 'ended' ? endingMs : closingMs, () => socket.terminate()).unref(),
+    );
   }
 
   send(message: unknown): void {
