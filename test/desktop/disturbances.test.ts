@@ -8,7 +8,14 @@ import { step } from '../story.ts';
 import { patienceMs, type DesktopApp } from './support/desktop.ts';
 import { otherNoteTitle } from './support/outside-edits.ts';
 import { setUpDesktop } from './support/set-up.ts';
-import { lastLine, picture, pictureName, unfinishedStates, type Scene } from './support/unfinished-states.ts';
+import {
+  lastLine,
+  picture,
+  pictureName,
+  unfinishedStates,
+  type Scene,
+  type UnfinishedState,
+} from './support/unfinished-states.ts';
 
 const desktop = setUpDesktop({ calm: 'each test makes real edits, and names the one that disturbs' });
 let app: DesktopApp;
@@ -142,28 +149,31 @@ async function tidyUp(note: string): Promise<void> {
   await ana.call('notes.delete', { note, ...patiently });
 }
 
+async function disturb({ text = 'Tents', begin, finish, holds }: UnfinishedState): Promise<void> {
+  const note = await openNewNote(text);
+  const scene: Scene = { app, devTools, row: rowOf(note), press, type: (keys) => app.page.keyboard.type(keys) };
+  try {
+    await begin(scene);
+    // The edits of Bo refer to the text with the letters of Ana.
+    if ((await app.get('editor').count()) > 0) await expect.poll(() => textOf(note)).toBe(await app.text());
+    await untilDrawn(note, holds);
+    const before = await look();
+    expect(before.focus).not.toBe('body');
+    for (const [event, happen] of Object.entries(outsideEvents))
+      await step(event, async () => {
+        await happen(note);
+        await untilDrawn(note, holds);
+        await expect.poll(look).toEqual(before);
+      });
+    await finish?.(scene);
+  } finally {
+    await tidyUp(note);
+  }
+}
+
 describe('others do not disturb', () => {
-  it.each(Object.entries(unfinishedStates))('%s', async (_name, { text = 'Tents', begin, finish, holds }) => {
-    const note = await openNewNote(text);
-    const scene: Scene = { app, devTools, row: rowOf(note), press, type: (keys) => app.page.keyboard.type(keys) };
-    try {
-      await begin(scene);
-      // The edits of Bo refer to the text with the letters of Ana.
-      if ((await app.get('editor').count()) > 0) await expect.poll(() => textOf(note)).toBe(await app.text());
-      await untilDrawn(note, holds);
-      const before = await look();
-      expect(before.focus).not.toBe('body');
-      for (const [event, happen] of Object.entries(outsideEvents))
-        await step(event, async () => {
-          await happen(note);
-          await untilDrawn(note, holds);
-          await expect.poll(look).toEqual(before);
-        });
-      await finish?.(scene);
-    } finally {
-      await tidyUp(note);
-    }
-  });
+  for (const [name, state] of Object.entries(unfinishedStates))
+    it(name, state.needsElectron ? { tags: 'electron' } : {}, () => disturb(state));
 });
 
 describe('when its control disappears, the focus goes', () => {

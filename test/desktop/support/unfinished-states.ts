@@ -23,6 +23,8 @@ export interface UnfinishedState {
   readonly finish?: (scene: Scene) => Promise<unknown>;
   /** The part of the window that shows no changes of others meanwhile. */
   readonly holds?: 'list';
+  /** The state begins with a dialog of the system, which a browser lacks. */
+  readonly needsElectron?: true;
 }
 
 export const lastLine = 'Ana packs warm socks';
@@ -178,6 +180,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   'the dialog that exports': dialog(click('menu-button', 'export-note', 'format-html')),
   'the report of an export': {
     text: '%%Not for print%%',
+    needsElectron: true,
     async begin(scene) {
       await scene.app.chooseInDialogs(join(scene.app.dataFolder, 'exported.docx'));
       await click('menu-button', 'export-note', 'format-docx', 'confirm-button')(scene);
