@@ -93,6 +93,8 @@ export const theme = EditorView.theme({
     clipPath: 'polygon(18% 51%, 28% 41%, 42% 55%, 73% 24%, 83% 34%, 42% 75%)',
   },
   '.cm-done': { color: 'var(--ink-3)', textDecoration: 'line-through', textDecorationColor: 'var(--line-strong)' },
+  // On a tinted background, the grey of a done task is too faint.
+  '.cm-done .cm-doubt, .cm-done .cm-passage, .cm-done .cm-new-text': { color: 'var(--ink-2)' },
 
   '.cm-code': {
     padding: '0 14px',
