@@ -32,7 +32,7 @@ const maxDetailLength = 160;
 
 const backgrounds = { light: '#ffffff', dark: appColours.dark.paper };
 const ownTheme = /\btheme["']?\s*:\s*["']?([\w-]+)|\bthemeVariables\b/;
-/** As in `style A color:black` or `rect rgb(200, 220, 255)`. For the `fill` of a shape, Mermaid finds a readable text colour itself. */
+/** Matches `style A color:black` or `rect rgb(200, 220, 255)`. For the `fill` of a shape, Mermaid finds a readable text colour itself. */
 const ownColour = /^\s*(?:rect|box)\s|^(?!.*\bfill\s*:).*\bcolor\s*:/m;
 
 export function isTooLarge(source: string): boolean {

@@ -264,10 +264,10 @@ it.each(transports)('the end of the last link reaches a visitor over %s before t
 
 it('the end of the last link reaches a visitor whose last call finds the port closed', async () => {
   const { host, origin, hash } = new URL(link.url);
-  const failedCall = Promise.withResolvers<void>();
+  const failedCall = Promise.withResolvers<null>();
   const socket = new RequestSocket(host, await linkKeys(hash.slice(1)), async (url, options) => {
     const request = fetch(url, { ...options, headers: { origin } });
-    request.catch(() => setImmediate(failedCall.resolve));
+    request.catch(() => setImmediate(() => failedCall.resolve(null)));
     if ((await request).status === closedStatus) await failedCall.promise;
     return request;
   });
