@@ -63,7 +63,7 @@ export class RealDoubts {
 
   /**
    * A line is harmless if its section is gone and it stands in no other one, if the other side has added an equal line, or if it was
-   * deleted and written again in one section. Not if the other side has moved and changed it, because it then stands twice.
+   * deleted and written again in one section. But a line that the other side has moved and changed stands twice, and is a doubt.
    */
   #isHarmlessNewLine(place: LinePlace, side: Side): boolean {
     const [text, parent] = [textOn(place, side), this.#parentsNow.get(place)];
