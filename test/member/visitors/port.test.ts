@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { request, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { connect, createServer, type AddressInfo } from 'node:net';
@@ -264,11 +264,12 @@ it.each(transports)('the end of the last link reaches a visitor over %s before t
 
 it('the end of the last link reaches a visitor whose last call finds the port closed', async () => {
   const { host, origin, hash } = new URL(link.url);
-  const failedCall = Promise.withResolvers<null>();
+  const calls = new EventEmitter();
+  const failedCall = once(calls, 'failed');
   const socket = new RequestSocket(host, await linkKeys(hash.slice(1)), async (url, options) => {
     const request = fetch(url, { ...options, headers: { origin } });
-    request.catch(() => setImmediate(() => failedCall.resolve(null)));
-    if ((await request).status === closedStatus) await failedCall.promise;
+    request.catch(() => setImmediate(() => calls.emit('failed')));
+    if ((await request).status === closedStatus) await failedCall;
     return request;
   });
   const mia = await VisitorClient.enter(link.url, { socket });
