@@ -1,4 +1,4 @@
-import { damageTitles, figure2Rules, type DamageKind, type Figure2Rule } from '../../../src/api/checked-run/rules.ts';
+import { checkedRules, damageTitles, type CheckedRule, type DamageKind } from '../../../src/api/checked-run/rules.ts';
 import { count, fullList } from './grammar.ts';
 
 type Demands<Id extends string> = Readonly<Record<Id, { readonly title: string; readonly text: string }>>;
@@ -17,7 +17,13 @@ export const checkedEn = {
   title: 'A run of your Raft',
   close: 'Back to the lessons',
   name: serverName,
-  stages: { elections: 'elections', replication: 'replication', persistence: 'persistence' },
+  stages: {
+    elections: 'elections',
+    replication: 'replication',
+    persistence: 'persistence',
+    snapshots: 'snapshots',
+    clients: 'clients',
+  },
   origin: (stage: string, seed: number): string => `Stage: ${stage} · seed ${seed}`,
   steps: 'Steps',
   stepOf: (step: number, steps: number): string => `Step ${step} of ${steps}`,
@@ -40,6 +46,13 @@ export const checkedEn = {
     electionTimeout: (name: string): string => `The election timer of ${name} ends.`,
     heartbeatTimeout: (name: string): string => `The heartbeat timer of ${name} ends.`,
     command: (name: string, command: string): string => `${name} gets the command “${command}”.`,
+    compact: (name: string, index: number): string => `${name} is asked for a snapshot up to entry ${index}.`,
+    request: (name: string, client: number, number: number, call: string): string =>
+      `${name} gets call ${number} of client ${client}: ${call}.`,
+    install: (name: string, from: string, term: number, index: number): string =>
+      `${name} gets a snapshot up to entry ${index} from ${from}, sent in term ${term}.`,
+    installReply: (name: string, from: string, term: number): string =>
+      `${name} gets ${from}’s reply to an InstallSnapshot of term ${term}.`,
     voteRequest: (name: string, from: string, term: number): string =>
       `${name} gets ${from}’s RequestVote of term ${term}.`,
     voteReply: (name: string, from: string, term: number, isGranted: boolean): string =>
@@ -67,13 +80,14 @@ export const checkedEn = {
     applies: (indexes: readonly number[]): string =>
       indexes.length === 1 ? `applies entry ${indexes.join()}` : `applies ${indexes.length} entries`,
   },
-  rules: figure2Rules as Demands<Figure2Rule>,
+  rules: checkedRules as Demands<CheckedRule>,
   damages: {
     'election-safety': damage('election-safety', 'A term has at most one leader.'),
     'leader-append-only': damage('leader-append-only', 'A leader never overwrites or deletes its own entries.'),
     'log-matching': damage('log-matching', 'Two logs with the same index and term are the same up to there.'),
     'leader-completeness': damage('leader-completeness', 'A committed entry is in the log of each later leader.'),
     'state-machine-safety': damage('state-machine-safety', 'No two servers apply different entries at one index.'),
+    linearizability: damage('linearizability', 'Each call takes effect once, between its request and its response.'),
     progress: damage(
       'progress',
       'Without faults, a majority elects a leader, applies a command, and keeps its leader.',

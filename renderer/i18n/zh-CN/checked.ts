@@ -1,8 +1,8 @@
-import { figure2Rules, type Figure2Rule } from '../../../src/api/checked-run/rules.ts';
+import { checkedRules, figure2Rules, type CheckedRule } from '../../../src/api/checked-run/rules.ts';
 import { serverName, type checkedEn } from '../en/checked.ts';
 
-/** The titles name the boxes of figure 2, so they keep its words. */
-const ruleTexts: Readonly<Record<Figure2Rule, string>> = {
+/** The titles name the parts of the paper, so they keep its words. */
+const ruleTexts: Readonly<Record<CheckedRule, string>> = {
   'persistent-state': '回答之前先保存 currentTerm、votedFor 和日志，崩溃后用它们启动。',
   'current-term': 'currentTerm 从不降低。',
   'voted-for': 'votedFor 是在当前任期得到这一票的候选者。',
@@ -29,12 +29,28 @@ const ruleTexts: Readonly<Record<Figure2Rule, string>> = {
   'leaders-3': '成功后，把 matchIndex 设为那个请求的最后一个条目。被拒绝后，降低 nextIndex 并重试。',
   'leaders-4': '确知多数服务器已存好一个条目，才提交它。',
   'leaders-4-term': '只对 currentTerm 的条目计算副本数。更早的条目随它一起提交。',
+  compaction: '恰好丢弃到给定索引为止的条目。把最后一个条目的索引和任期同数据一起保留。',
+  'snapshot-saving': '把新快照和缩短后的日志一起保存，崩溃后用两者启动。',
+  'snapshot-sending': '跟随者需要已丢弃的条目时，向它发送快照。收到响应后，从那个请求的快照之后继续。',
+  'install-snapshot-arguments': '领导者发送自己的任期、id、快照，以及快照中最后一个条目的索引和任期。',
+  'install-snapshot-results': '响应带有 currentTerm。',
+  'install-snapshot-1': '不安装较早任期的请求里的快照。',
+  'install-snapshot-5': '除非已有快照中的条目，否则先接收快照再响应。绝不退回更旧的快照。',
+  'install-snapshot-6': '如果日志里有快照的最后一个条目，就保留它之后的条目。',
+  'install-snapshot-7': '如果日志里没有快照的最后一个条目，就丢弃整个日志。',
+  'install-snapshot-8': '快照比状态机新时，用它恢复状态机，崩溃后也一样，然后从快照之后继续。',
+  'client-responses': '领导者回应每次调用，重试也不例外。',
+  'client-commit': '写入自己的条目提交之后，才回应这次写入。',
+  'client-once': '每次调用只执行一次，重试时重复原来的回应。在存储及其快照里保留每个客户端最后的编号和回应。',
+  'client-reads': '通过日志读取。或者先提交一个本任期的条目，再让多数服务器响应你在请求之后发出的心跳。',
+  'client-store': '存储包含每个客户端每次已应用调用的效果，快照之后也一样。',
+  'own-state': '服务器之间不共享状态。除了保存的内容，启动之前的状态一概不保留。',
 };
 
 const rules = Object.fromEntries(
-  Object.entries(figure2Rules).map(([rule, { title }]) => [
+  Object.entries(checkedRules).map(([rule, { title }]) => [
     rule,
-    { title: `图 2 的 ${title}`, text: ruleTexts[rule as Figure2Rule] },
+    { title: rule in figure2Rules ? `图 2 的 ${title}` : title, text: ruleTexts[rule as CheckedRule] },
   ]),
 ) as (typeof checkedEn)['rules'];
 
@@ -42,7 +58,7 @@ export const checkedZhCN: typeof checkedEn = {
   title: '你的 Raft 的一次运行',
   close: '回到课程',
   name: serverName,
-  stages: { elections: '选举', replication: '复制', persistence: '持久化' },
+  stages: { elections: '选举', replication: '复制', persistence: '持久化', snapshots: '快照', clients: '客户端' },
   origin: (stage, seed) => `阶段：${stage} · 种子 ${seed}`,
   steps: '步骤',
   stepOf: (step, steps) => `第 ${step} 步，共 ${steps} 步`,
@@ -64,6 +80,10 @@ export const checkedZhCN: typeof checkedEn = {
     electionTimeout: (name) => `${name} 的选举计时器走完。`,
     heartbeatTimeout: (name) => `${name} 的心跳计时器走完。`,
     command: (name, command) => `${name} 收到命令“${command}”。`,
+    compact: (name, index) => `${name} 被要求生成到条目 ${index} 为止的快照。`,
+    request: (name, client, number, call) => `${name} 收到客户端 ${client} 的第 ${number} 次调用：${call}。`,
+    install: (name, from, term, index) => `${name} 收到 ${from} 在任期 ${term} 发出的快照，到条目 ${index} 为止。`,
+    installReply: (name, from, term) => `${name} 收到 ${from} 对任期 ${term} 的一条 InstallSnapshot 的响应。`,
     voteRequest: (name, from, term) => `${name} 收到 ${from} 在任期 ${term} 的 RequestVote。`,
     voteReply: (name, from, term, isGranted) =>
       `${name} 得知 ${from} 在任期 ${term} ${isGranted ? '投了自己一票' : '拒绝投票'}。`,
@@ -95,6 +115,7 @@ export const checkedZhCN: typeof checkedEn = {
     'log-matching': { title: '日志匹配', text: '两份日志的索引和任期相同，到那里为止就完全相同。' },
     'leader-completeness': { title: '领导者完备', text: '已提交的条目一定在之后每个领导者的日志里。' },
     'state-machine-safety': { title: '状态机安全', text: '不会有两个服务器在同一索引应用不同的条目。' },
+    linearizability: { title: '线性一致性', text: '每次调用在请求和回应之间恰好生效一次。' },
     progress: { title: '活性', text: '没有故障时，多数服务器会选出领导者、应用命令，并保持这个领导者。' },
     program: { title: '程序', text: '程序对每个事件回答一行有效的内容。' },
   },

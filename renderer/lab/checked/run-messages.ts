@@ -7,15 +7,13 @@ type Described = Pick<MessageView, 'from' | 'to' | 'kind' | 'term' | 'index' | '
 export function describeCheckedMessage(message: CheckedMessage, from: number): Described {
   const isResponse = 'reply' in message;
   const { term } = isResponse ? message.reply : message.args;
-  const { args } = message;
-  const index = 'entries' in args && args.entries.length > 0 ? args.prevLogIndex + args.entries.length : 0;
-  const name = 'entries' in args ? 'AppendEntries' : 'RequestVote';
+  const name = message.kind.replace('Reply', '');
   return {
     from,
     to: message.to,
     kind: kindOf(message),
     term,
-    index,
+    index: lastIndexIn(message),
     rpc: { name, isResponse, fields: fieldsOf(message) },
   };
 }
@@ -29,6 +27,11 @@ export function entryViews(entries: readonly CheckedEntry[], firstIndex: number)
   }));
 }
 
+function lastIndexIn({ args }: CheckedMessage): number {
+  if ('lastIncludedIndex' in args) return args.lastIncludedIndex;
+  return 'entries' in args && args.entries.length > 0 ? args.prevLogIndex + args.entries.length : 0;
+}
+
 function kindOf(message: CheckedMessage): MessageKind {
   switch (message.kind) {
     case 'RequestVote':
@@ -40,12 +43,16 @@ function kindOf(message: CheckedMessage): MessageKind {
     case 'AppendEntriesReply':
       if (message.reply.success) return message.args.entries.length > 0 ? 'stored' : 'present';
       return message.reply.term > message.args.term ? 'old-term' : 'conflict';
+    case 'InstallSnapshot':
+      return 'snapshot';
+    case 'InstallSnapshotReply':
+      return message.reply.term > message.args.term ? 'old-term' : 'stored';
   }
 }
 
 function fieldsOf(message: CheckedMessage): RpcField[] {
   if ('reply' in message) return values(message.reply);
-  if (message.kind === 'RequestVote') return values(message.args);
+  if (message.kind !== 'AppendEntries') return values(message.args);
   const { entries, leaderCommit, ...first } = message.args;
   const shown = { name: 'entries', entries: entryViews(entries, first.prevLogIndex + 1) };
   return [...values(first), shown, ...values({ leaderCommit })];

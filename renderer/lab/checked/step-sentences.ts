@@ -32,6 +32,11 @@ export function findingsOf({ breach, damage }: CheckedRun, t: RunWords): RunFind
 export function causeOf({ me, event, received, number }: ReplayedStep, t: RunWords): string {
   const name = t.name(me);
   if (event.type === 'command') return t.cause.command(name, event.command);
+  if (event.type === 'compact') return t.cause.compact(name, event.index);
+  if (event.type === 'request') {
+    const { client, number: call, op, key, value } = event.request;
+    return t.cause.request(name, client, call, `${op} ${key} ${value}`.trim());
+  }
   if (event.type === 'start' && number === 0) return t.cause.firstStart(name);
   if (event.type !== 'message') return t.cause[event.type](name);
   if (received === null) return '';
@@ -50,6 +55,10 @@ export function causeOf({ me, event, received, number }: ReplayedStep, t: RunWor
     }
     case 'AppendEntriesReply':
       return t.cause.appendReply(name, from, term, message.reply.success);
+    case 'InstallSnapshot':
+      return t.cause.install(name, from, term, message.args.lastIncludedIndex);
+    case 'InstallSnapshotReply':
+      return t.cause.installReply(name, from, term);
   }
 }
 

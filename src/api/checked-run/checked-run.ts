@@ -1,8 +1,10 @@
 /** The record of a run that `raftpad check` found. The command writes it, and the lab replays it without any program. */
 import * as z from 'zod/mini';
-import { damageTitles, figure2Rules, type DamageKind, type Figure2Rule } from './rules.ts';
+import { checkedRules, damageTitles, type CheckedRule, type DamageKind } from './rules.ts';
 
-export const checkStages = ['elections', 'replication', 'persistence'] as const;
+/** Every program runs these stages. The later ones run only if the program announces them, or the command asks for them. */
+export const basicStages = ['elections', 'replication', 'persistence'] as const;
+export const checkStages = [...basicStages, 'snapshots', 'clients'] as const;
 export type CheckStage = (typeof checkStages)[number];
 
 export const runLimits = {
@@ -10,7 +12,8 @@ export const runLimits = {
   steps: 400,
   entries: 1_000,
   messagesPerStep: 100,
-  commandLength: 100,
+  commandLength: 200,
+  breaches: 200,
   printsLength: 2_000,
   textLength: 1_000,
   /** The largest term or index. */
@@ -31,11 +34,15 @@ const entries = list(entry, runLimits.entries);
 /** One item for each server. Null if the program reported none. */
 const indexes = list(z.nullable(whole), runLimits.servers);
 
+const snapshotEnd = { lastIncludedIndex: whole, lastIncludedTerm: whole };
+
 const state = z.object({
   role: z.enum(['follower', 'candidate', 'leader']),
   currentTerm: whole,
   votedFor: z.nullable(server),
+  /** Begins at index 1, also with a snapshot: the checker puts the discarded entries back. */
   log: entries,
+  snapshot: z.optional(z.object(snapshotEnd)),
   /** A faulty program can report an index beyond its log. */
   commitIndex: whole,
   nextIndex: z.optional(indexes),
@@ -51,6 +58,7 @@ const appendArgs = z.object({
   entries,
   leaderCommit: whole,
 });
+const installArgs = z.object({ term: whole, leaderId: whole, ...snapshotEnd });
 const address = { id: whole, to: server };
 
 /** A reply carries the `args` of its request. */
@@ -69,12 +77,32 @@ const message = z.discriminatedUnion('kind', [
     args: appendArgs,
     reply: z.object({ term: whole, success: z.boolean() }),
   }),
+  z.object({ ...address, kind: z.literal('InstallSnapshot'), args: installArgs }),
+  z.object({
+    ...address,
+    kind: z.literal('InstallSnapshotReply'),
+    args: installArgs,
+    reply: z.object({ term: whole }),
+  }),
 ]);
+
+/** A client numbers its calls from 1. A retry has the same number. */
+const callId = { client: whole, number: whole };
+const request = z.object({
+  ...callId,
+  op: z.enum(['get', 'put', 'append']),
+  key: text(runLimits.commandLength),
+  /** Empty in a `get`. */
+  value: text(runLimits.commandLength),
+});
+const response = z.object({ ...callId, value: text(runLimits.textLength) });
 
 const event = z.discriminatedUnion('type', [
   /** Among the steps, a start is a crash with an immediate restart. */
   z.object({ type: z.enum(['start', 'electionTimeout', 'heartbeatTimeout']) }),
   z.object({ type: z.literal('command'), command: text(runLimits.commandLength) }),
+  z.object({ type: z.literal('compact'), index: whole }),
+  z.object({ type: z.literal('request'), request }),
   /** An earlier step has sent this message. A message can arrive late, twice, or never. */
   z.object({ type: z.literal('message'), id: whole }),
 ]);
@@ -85,7 +113,10 @@ const step = z.object({
   /** The state after the event. Null if the program gave no valid answer, which ends the run. */
   state: z.nullable(state),
   sent: list(message, runLimits.messagesPerStep),
-  applied: list(z.object({ index: whole, command }), runLimits.entries),
+  /** With `isSnapshot`, the state machine is replaced by the snapshot that ends at `index`. */
+  applied: list(z.object({ index: whole, command, isSnapshot: z.optional(z.boolean()) }), runLimits.entries),
+  /** The responses that reach a client. */
+  responses: z.optional(list(response, runLimits.entries)),
   resetsTimer: z.boolean(),
   /** The program's stderr. */
   prints: text(runLimits.printsLength),
@@ -97,6 +128,8 @@ const finding = {
   /** One English sentence with the names, terms and indexes of this run. */
   text: text(runLimits.textLength),
 };
+
+const breach = z.object({ rule: z.enum(Object.keys(checkedRules) as CheckedRule[]), ...finding });
 
 const fields = z.object({
   format: z.literal('raftpad-run'),
@@ -111,8 +144,10 @@ const fields = z.object({
   calm: z.nullable(z.object({ afterStep: whole, servers: list(server, runLimits.servers) })),
   /** A very long run is cut. Later findings then name the last step that is left. */
   omittedSteps: whole,
-  /** The first broken rule of figure 2. */
-  breach: z.nullable(z.object({ rule: z.enum(Object.keys(figure2Rules) as Figure2Rule[]), ...finding })),
+  /** The first broken rule. */
+  breach: z.nullable(breach),
+  /** All other broken rules, in the order of their steps. */
+  laterBreaches: z.optional(list(breach, runLimits.breaches)),
   damage: z.nullable(z.object({ kind: z.enum(Object.keys(damageTitles) as DamageKind[]), ...finding })),
 });
 
@@ -121,12 +156,20 @@ export type CheckedStep = z.infer<typeof step>;
 export type CheckedState = z.infer<typeof state>;
 export type CheckedEntry = z.infer<typeof entry>;
 export type CheckedMessage = z.infer<typeof message>;
+export type CheckedRequest = z.infer<typeof request>;
+export type CheckedResponse = z.infer<typeof response>;
+export type CheckedBreach = z.infer<typeof breach>;
+
+/** Returns all broken rules, in the order of their steps. */
+export function breachesOf({ breach: first, laterBreaches = [] }: CheckedRun): CheckedBreach[] {
+  return first === null ? [] : [first, ...laterBreaches];
+}
 
 /** Returns null unless the value is a run within the limits, whose servers, messages and steps all exist. */
 export function parseCheckedRun(value: unknown): CheckedRun | null {
   const { data: run } = fields.safeParse(value);
   if (run === undefined) return null;
-  const positions = [run.breach?.step, run.damage?.step, run.calm?.afterStep];
+  const positions = [...breachesOf(run).map((each) => each.step), run.damage?.step, run.calm?.afterStep];
   const namesItsSteps = positions.every((position = 0) => position <= run.steps.length);
   return namesItsSteps && startsEachServer(run) && namesItsServers(run) && deliversSentMessages(run) ? run : null;
 }

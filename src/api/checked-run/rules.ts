@@ -1,4 +1,4 @@
-/** The rules and guarantees that `raftpad check` can find broken. The numbers count the lines in each box of figure 2. */
+/** The rules and guarantees that `raftpad check` can find broken. The numbers count the lines in each box of figures 2 and 13. */
 
 export const figure2Rules = {
   'persistent-state': {
@@ -70,15 +70,80 @@ export const figure2Rules = {
     text: 'Count copies only for an entry of currentTerm. Older entries are committed with it.',
   },
 } as const;
-export type Figure2Rule = keyof typeof figure2Rules;
 
-/** The five properties of figure 3, the lack of progress, and a program that does not keep to the protocol. */
+const snapshotRules = {
+  compaction: {
+    title: 'Section 7, compaction',
+    text: 'Discard exactly the entries up to the given index. Keep the index and term of the last one with the data.',
+  },
+  'snapshot-saving': {
+    title: 'Section 7, saving',
+    text: 'Save a new snapshot together with the shorter log, and start with both after a crash.',
+  },
+  'snapshot-sending': {
+    title: 'Section 7, sending',
+    text: 'Send the snapshot to a follower that needs a discarded entry. After the reply, continue behind the snapshot of that request.',
+  },
+  'install-snapshot-arguments': {
+    title: 'InstallSnapshot arguments',
+    text: 'A leader sends its own term and id, and its snapshot with the index and term of the last entry in it.',
+  },
+  'install-snapshot-results': { title: 'InstallSnapshot results', text: 'The reply carries currentTerm.' },
+  'install-snapshot-1': { title: 'InstallSnapshot 1', text: 'Install nothing from a request of an older term.' },
+  'install-snapshot-5': {
+    title: 'InstallSnapshot 5',
+    text: 'Take the snapshot before you reply, unless you have its entries already. Never go back to an older one.',
+  },
+  'install-snapshot-6': {
+    title: 'InstallSnapshot 6',
+    text: 'If your log has the last entry of the snapshot, keep the entries after it.',
+  },
+  'install-snapshot-7': {
+    title: 'InstallSnapshot 7',
+    text: 'If your log does not have the last entry of the snapshot, discard the whole log.',
+  },
+  'install-snapshot-8': {
+    title: 'InstallSnapshot 8',
+    text: 'Restore the state machine from a snapshot that is ahead of it, also after a crash, and continue behind that snapshot.',
+  },
+} as const;
+
+const clientRules = {
+  'client-responses': { title: 'Section 8, responses', text: 'The leader responds to each call, also to a retry.' },
+  'client-commit': { title: 'Section 8, writes', text: 'Respond to a write only when its own entry is committed.' },
+  'client-once': {
+    title: 'Section 8, retries',
+    text: 'Carry out each call once, and repeat its response. Keep the last number and response of each client in the store and its snapshot.',
+  },
+  'client-reads': {
+    title: 'Section 8, reads',
+    text: 'Read through the log. Or first commit an entry of your term, and let a majority answer heartbeats that you sent after the request.',
+  },
+  'client-store': {
+    title: 'Section 8, the store',
+    text: 'The store has the effect of each applied call of each client, also after a snapshot.',
+  },
+} as const;
+
+export const checkedRules = {
+  ...figure2Rules,
+  ...snapshotRules,
+  ...clientRules,
+  'own-state': {
+    title: 'Own state',
+    text: 'Servers share no state, and keep nothing from before a start except what they saved.',
+  },
+} as const;
+export type CheckedRule = keyof typeof checkedRules;
+
+/** The five properties of figure 3, the promise to clients, the lack of progress, and a program that does not keep to the protocol. */
 export const damageTitles = {
   'election-safety': 'Election Safety',
   'leader-append-only': 'Leader Append-Only',
   'log-matching': 'Log Matching',
   'leader-completeness': 'Leader Completeness',
   'state-machine-safety': 'State Machine Safety',
+  linearizability: 'Linearizability',
   progress: 'Progress',
   program: 'Program',
 } as const;

@@ -1,6 +1,6 @@
 /** The facts of a run that no single server knows. The rules judge each step by them. */
 import type { CheckedEntry, CheckedState } from '../../api/checked-run/checked-run.ts';
-import type { Figure2Rule } from '../../api/checked-run/rules.ts';
+import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import type { ProgramAnswer, ProgramEvent, SavedState } from '../protocol/protocol.ts';
 import { commonLength } from './logs.ts';
 
@@ -17,7 +17,7 @@ export interface Transition extends Omit<ProgramAnswer, 'state'> {
 }
 
 /** Each rule yields its name, and a sentence about the step. */
-export type BrokenRules = Generator<readonly [Figure2Rule, string]>;
+export type BrokenRules = Generator<readonly [CheckedRule, string]>;
 
 interface ServerFacts {
   state: CheckedState;

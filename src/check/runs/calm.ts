@@ -1,5 +1,5 @@
 /** The end of a run, in virtual time and without faults. A majority must elect a leader, apply a command, and keep the leader. */
-import type { Figure2Rule } from '../../api/checked-run/rules.ts';
+import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import { nameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from '../rules/cluster-facts.ts';
@@ -36,7 +36,7 @@ export class Calm {
   /** By server: the end of the heartbeat timer of a leader, or of the election timer of any other server. */
   readonly #timersMs = new Map<number, number>();
   readonly #flying: { readonly atMs: number; readonly move: TrialMove }[] = [];
-  readonly #omissions = new Map<Figure2Rule, { step: number; text: string; count: number }>();
+  readonly #omissions = new Map<CheckedRule, { step: number; text: string; count: number }>();
   #nowMs = 0;
   #reign: Reign | null = null;
 

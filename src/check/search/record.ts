@@ -27,7 +27,9 @@ export function recordOf(trial: Trial, seed: number): CheckedRun {
   return run;
 }
 
-function recordOfStep({ move, event, transition, letters, prints }: TrialStep): Record<keyof CheckedStep, unknown> {
+function recordOfStep({ move, event, transition, letters, prints }: TrialStep): {
+  [Field in keyof CheckedStep]: unknown;
+} {
   return {
     me: event.me,
     event: move.type === 'deliver' ? { type: 'message', id: move.letter.id } : { ...event, type: event.event },

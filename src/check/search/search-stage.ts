@@ -1,11 +1,17 @@
-import { checkStages, type CheckStage } from '../../api/checked-run/checked-run.ts';
+import { basicStages, checkStages, type CheckStage } from '../../api/checked-run/checked-run.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
 import { Calm, rivals } from '../runs/calm.ts';
 import { Storm } from '../runs/storm.ts';
 import { Trial } from '../runs/trial.ts';
 
-export const usualRuns: Readonly<Record<CheckStage, number>> = { elections: 60, replication: 300, persistence: 300 };
+export const usualRuns: Readonly<Record<CheckStage, number>> = {
+  elections: 60,
+  replication: 300,
+  persistence: 300,
+  snapshots: 200,
+  clients: 200,
+};
 
 /** The sizes of consecutive runs. Some wrong majorities show only with an even number of servers. */
 const sizes = [3, 3, 3, 5, 3, 4, 3, 5];
@@ -16,7 +22,7 @@ export async function searchStage(
   { stage, seed, runs }: { readonly stage: CheckStage; readonly seed: number; readonly runs: number },
   onRun?: (trial: Trial, run: number) => void,
 ): Promise<{ runs: number; failed: Trial | null }> {
-  const random = new Random(seed * checkStages.length + checkStages.indexOf(stage));
+  const random = new Random(seed * basicStages.length + checkStages.indexOf(stage));
   for (let number = 0; number < runs; number += 1) {
     const trial = await playRun(program, stage, number, random.fork());
     onRun?.(trial, number + 1);

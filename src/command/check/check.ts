@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import { checkStages, type CheckedRun } from '../../api/checked-run/checked-run.ts';
+import { basicStages, type CheckedRun } from '../../api/checked-run/checked-run.ts';
 import { encodeRunFile, runFileExtension } from '../../api/checked-run/run-link.ts';
 import { checkProgram, type CheckPlan } from '../../check/search/check-program.ts';
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
@@ -23,7 +23,7 @@ interface Job {
 
 const optionTable = {
   start: { value: 'LANGUAGE', help: `write a starter with empty handlers: ${starterLanguages.join(', ')}` },
-  stage: { value: 'NAME', help: `run only one stage: ${checkStages.join(', ')}` },
+  stage: { value: 'NAME', help: `run only one stage: ${basicStages.join(', ')}` },
   seed: { value: 'N', help: 'choose other runs (default: 1)' },
   runs: { value: 'N', help: 'the number of runs in each stage (default: 60, 300 and 300)' },
   patience: { value: 'SECONDS', help: 'the time for one answer (default: 10)' },
@@ -135,8 +135,8 @@ async function saveRun(file: string, run: CheckedRun, terminal: Terminal): Promi
 }
 
 function stagesOf(name: string | undefined): CheckPlan['stages'] {
-  const stages = checkStages.filter((stage) => name === undefined || stage === name);
-  if (stages.length === 0) throw mistake(`--stage must be one of: ${checkStages.join(', ')}.`);
+  const stages = basicStages.filter((stage) => name === undefined || stage === name);
+  if (stages.length === 0) throw mistake(`--stage must be one of: ${basicStages.join(', ')}.`);
   return stages;
 }
 

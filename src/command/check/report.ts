@@ -1,6 +1,6 @@
 /** The result of a check, for people and as JSON. It contains no times, so that one seed gives one report. */
 import type { CheckedRun } from '../../api/checked-run/checked-run.ts';
-import { damageTitles, figure2Rules } from '../../api/checked-run/rules.ts';
+import { damageTitles, checkedRules } from '../../api/checked-run/rules.ts';
 import { encodeRunLink } from '../../api/checked-run/run-link.ts';
 import { nameOf } from '../../check/protocol/protocol.ts';
 import type { CheckVerdict, FailedRun, StageOutcome } from '../../check/search/check-program.ts';
@@ -57,7 +57,7 @@ function runLines(run: CheckedRun): string[] {
 function findingLines({ run: { breach, damage, omittedSteps }, differsAtStep }: FailedRun): string[] {
   const lines: string[] = [];
   if (breach !== null) {
-    const { title, text } = figure2Rules[breach.rule];
+    const { title, text } = checkedRules[breach.rule];
     lines.push(`Broken rule of figure 2 at step ${breach.step}: ${title}`, `  ${breach.text}`, `  The rule: ${text}`);
   }
   if (damage === null) lines.push('No run showed damage from this yet, but the proof of Raft relies on the rule.');
@@ -78,7 +78,7 @@ export function reportJson({ seed, stages, advice, failure }: CheckVerdict, plac
   const summary = { passed: failure === null, seed, stages, advice };
   if (failure === null) return { ...summary, failure };
   const { run, differsAtStep } = failure;
-  const rule = run.breach && { title: figure2Rules[run.breach.rule].title, ...run.breach };
+  const rule = run.breach && { title: checkedRules[run.breach.rule].title, ...run.breach };
   const damage = run.damage && { title: damageTitles[run.damage.kind], ...run.damage };
   return { ...summary, failure: { stage: run.stage, rule, damage, differsAtStep, ...places, run } };
 }
@@ -92,7 +92,7 @@ export function csvRow(folder: string, { stages, failure }: CheckVerdict, link: 
   return csvLine([
     folder,
     ...stages.map(({ result }) => result),
-    breach === null ? '' : figure2Rules[breach.rule].title,
+    breach === null ? '' : checkedRules[breach.rule].title,
     damage === null ? '' : damageTitles[damage.kind],
     [breach?.text, damage?.text].join(' ').trim(),
     link ?? '',

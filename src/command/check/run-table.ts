@@ -1,5 +1,11 @@
 /** The steps of a run as a table for the terminal. */
-import type { CheckedMessage, CheckedRun, CheckedStep } from '../../api/checked-run/checked-run.ts';
+import {
+  breachesOf,
+  type CheckedMessage,
+  type CheckedRun,
+  type CheckedState,
+  type CheckedStep,
+} from '../../api/checked-run/checked-run.ts';
 import { nameOf } from '../../check/protocol/protocol.ts';
 
 /** A longer run shows this many steps at its start and at its end. */
@@ -16,6 +22,7 @@ type Row = readonly string[] | string;
 
 export function runTable(run: CheckedRun): string[] {
   const sent = sentMessages(run);
+  const marked = new Set(breachesOf(run).map(({ step }) => step));
   const rows: Row[] = [['step', 'server', 'event', 'role', 'term', 'vote', 'commit', 'terms in the log']];
   for (const start of run.starts)
     if (start.prints !== '' || run.steps.length === 0)
@@ -23,7 +30,7 @@ export function runTable(run: CheckedRun): string[] {
 
   for (const [position, step] of run.steps.entries()) {
     const number = position + 1;
-    const isFinding = number === run.breach?.step;
+    const isFinding = marked.has(number);
     if (position === run.calm?.afterStep)
       rows.push(`      From here on, no message between ${run.calm.servers.map(nameOf).join(', ')} is lost.`);
     if (position >= shownAtEachEnd && position < run.steps.length - shownAtEachEnd && !isFinding) {
@@ -47,10 +54,15 @@ function sentMessages({ starts, steps }: CheckedRun): Map<number, SentMessage> {
   return sent;
 }
 
-function eventText({ event, sent: [first], applied }: CheckedStep, sent: Map<number, SentMessage>): string {
+function eventText(step: CheckedStep, sent: Map<number, SentMessage>): string {
+  const { event, applied, responses = [] } = step;
+  const [first] = step.sent;
+  const entries = applied.filter(({ isSnapshot }) => !isSnapshot).map(({ index }) => index);
   const results = [
     ...(first !== undefined && 'reply' in first ? [isYes(first) ? 'says yes' : 'says no'] : []),
-    ...(applied.length > 0 ? [`applies ${applied.map(({ index }) => index).join(' ')}`] : []),
+    ...applied.filter(({ isSnapshot }) => isSnapshot).map(({ index }) => `restores up to ${index}`),
+    ...(entries.length > 0 ? [`applies ${entries.join(' ')}`] : []),
+    ...responses.map(({ client, value }) => `responds "${value}" to client ${client}`),
   ];
   return [causeText(event, sent), ...results].join(', ');
 }
@@ -64,6 +76,12 @@ function causeText(event: CheckedStep['event'], sent: Map<number, SentMessage>):
       return event.type;
     case 'command':
       return `command "${event.command}"`;
+    case 'compact':
+      return `compact up to ${event.index}`;
+    case 'request': {
+      const { client, number, op, key, value } = event.request;
+      return `call ${number} of client ${client}: ${op} ${key} ${value}`.trimEnd();
+    }
     case 'message': {
       const origin = sent.get(event.id);
       return origin === undefined
@@ -76,19 +94,28 @@ function causeText(event: CheckedStep['event'], sent: Map<number, SentMessage>):
 function messageText(message: CheckedMessage): string {
   if ('reply' in message) return `${message.kind} ${isYes(message) ? 'yes' : 'no'}`;
   if (message.kind === 'RequestVote') return message.kind;
+  if (message.kind === 'InstallSnapshot') return `InstallSnapshot up to ${message.args.lastIncludedIndex}`;
   const { entries, prevLogIndex } = message.args;
   return `AppendEntries [${entries.map(({ term }) => term).join(' ')}] after ${prevLogIndex}`;
 }
 
-function isYes({ reply }: Extract<CheckedMessage, { reply: unknown }>): boolean {
-  return 'voteGranted' in reply ? reply.voteGranted : reply.success;
+function isYes({ args, reply }: Extract<CheckedMessage, { reply: unknown }>): boolean {
+  if ('voteGranted' in reply) return reply.voteGranted;
+  return 'success' in reply ? reply.success : reply.term <= args.term;
 }
 
 function stateCells({ state }: CheckedStep): string[] {
   if (state === null) return ['no answer'];
-  const { role, currentTerm, votedFor, commitIndex, log } = state;
+  const { role, currentTerm, votedFor, commitIndex } = state;
   const vote = votedFor === null ? '-' : nameOf(votedFor);
-  return [role, String(currentTerm), vote, String(commitIndex), `[${log.map(({ term }) => term).join(' ')}]`];
+  return [role, String(currentTerm), vote, String(commitIndex), logText(state)];
+}
+
+/** `(1 1) [2]` is a snapshot of two entries, and a log with one more. */
+function logText({ log, snapshot }: CheckedState): string {
+  const terms = log.map(({ term }) => term);
+  const discarded = terms.splice(0, snapshot?.lastIncludedIndex ?? 0);
+  return `${discarded.length > 0 ? `(${discarded.join(' ')}) ` : ''}[${terms.join(' ')}]`;
 }
 
 function printsOf({ prints }: CheckedStep): string[] {

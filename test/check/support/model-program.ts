@@ -1,4 +1,4 @@
-import { checkStages } from '../../../src/api/checked-run/checked-run.ts';
+import { basicStages } from '../../../src/api/checked-run/checked-run.ts';
 import type { ProgramEvent, RaftProgram } from '../../../src/check/protocol/protocol.ts';
 import { checkProgram, type CheckPlan, type CheckVerdict } from '../../../src/check/search/check-program.ts';
 import { ModelServer } from './model-server.ts';
@@ -21,7 +21,7 @@ export function modelProgram(
   };
 }
 
-const usualPlan: CheckPlan = { seed: 1, stages: checkStages, runs: null };
+const usualPlan: CheckPlan = { seed: 1, stages: basicStages, runs: null };
 
 export function checkStyles(styles: readonly Style[], plan: Partial<CheckPlan> = {}): Promise<CheckVerdict> {
   return checkProgram(() => modelProgram(styles), { ...usualPlan, ...plan });

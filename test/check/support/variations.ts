@@ -1,5 +1,5 @@
 import type { CheckStage } from '../../../src/api/checked-run/checked-run.ts';
-import type { Figure2Rule } from '../../../src/api/checked-run/rules.ts';
+import type { CheckedRule } from '../../../src/api/checked-run/rules.ts';
 
 /** Legal ways to write Raft. `ModelServer` can combine them. */
 export type Style =
@@ -50,7 +50,7 @@ export function drawStyles(random: () => number): Style[] {
 }
 
 interface PlantedMistake {
-  readonly rule: Figure2Rule;
+  readonly rule: CheckedRule;
   /** Some mistakes only matter in a certain style. */
   readonly styles?: readonly Style[];
 }
