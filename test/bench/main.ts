@@ -64,7 +64,7 @@ const takingTurns = ['compare', 'commit', 'class', 'keystroke', 'soak', 'organiz
 const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|VERSION] [--rounds N] [--seconds S]
 
 NAME is one of: ${Object.keys(benches).join(', ')}.
-VERSION is a commit, or a folder with another version of Raftpad, built. The benchmark compare needs it.
+VERSION is a release such as 0.4, a commit, or a folder with another version of Raftpad, built. The benchmark compare needs it.
 FILE is an editing trace, for the benchmark trace.
 The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].
 The benchmark groups also takes [--parts crowd] [--members 40].

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { buildRelease } from '../releases/support/build-release.ts';
 
 /**
- * Turns each commit in the value of `--against` into a built checkout. Call this outside the network namespace, because a build
+ * Turns each release or commit in the value of `--against` into a built checkout. Call this outside the network namespace, because a build
  * needs the package registry.
  */
 export async function withCheckouts(against: string): Promise<string> {

@@ -1,6 +1,6 @@
 /**
- * `npm run record-release -- COMMIT`: builds a release from git, and creates its folder in `test/releases/` with files
- * that the release writes itself. Run it once for each release.
+ * `npm run record-release -- RELEASE`: builds a release from git, and creates its folder in `test/releases/` with files
+ * that the release writes itself. Run it once for each release, and add its name to `support/release-names.ts`.
  */
 import { existsSync, globSync } from 'node:fs';
 import { cp, mkdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
@@ -21,9 +21,10 @@ import { recordImports } from './support/import-samples.ts';
 import { useAlone, useTogether } from './support/scenarios.ts';
 
 await runScript(async () => {
-  const [commit, ...rest] = process.argv.slice(2);
-  if (commit === undefined || rest.length > 0) throw new ScriptError('Usage: npm run record-release -- COMMIT');
-  const checkout = await buildRelease(commit);
+  const [release, ...rest] = process.argv.slice(2);
+  if (release === undefined || rest.length > 0)
+    throw new ScriptError('Usage: npm run record-release -- RELEASE (its name or its commit)');
+  const checkout = await buildRelease(release);
   const folder = fixturePath(basename(checkout).slice(0, 7));
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder);

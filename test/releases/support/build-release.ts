@@ -3,13 +3,16 @@ import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { cacheDirectory, output, projectDirectory, run, ScriptError } from '../../../build/project.ts';
+import { commitOf } from './release-names.ts';
 
 /**
- * Returns a built checkout of the commit. Its member is `out/member.cjs`. The first call for a commit needs the package
- * registry and about a minute. Later calls find the checkout in the cache.
+ * Returns a built checkout. Its member is `out/member.cjs`. The first call for a commit needs the package registry and about
+ * a minute. Later calls find the checkout in the cache.
+ *
+ * @param release the name of a release, such as `0.4`, or any commit
  */
-export async function buildRelease(commit: string): Promise<string> {
-  const hash = await resolveCommit(commit);
+export async function buildRelease(release: string): Promise<string> {
+  const hash = await resolveCommit(commitOf(release));
   const releases = path.join(cacheDirectory(), 'releases');
   const checkout = path.join(releases, hash);
   if (existsSync(checkout)) return checkout;
@@ -33,7 +36,9 @@ async function resolveCommit(commit: string): Promise<string> {
   const args = ['rev-parse', '--verify', '--quiet', '--end-of-options', `${commit}^{commit}`];
   const hash = await output('git', args, { cwd: projectDirectory });
   if (hash === null)
-    throw new ScriptError(`This repository has no commit ${commit}. In a shallow clone, run: git fetch --unshallow`);
+    throw new ScriptError(
+      `This repository has no release or commit ${commit}. In a shallow clone, run: git fetch --unshallow`,
+    );
   return hash.trim();
 }
 

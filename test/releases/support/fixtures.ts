@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { BackupLine } from '../../../src/api/contract.ts';
 import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
 import type { Content } from './content.ts';
+import { commitOf } from './release-names.ts';
 
 export const releasesDirectory = join(import.meta.dirname, '..');
 export const releases = readdirSync(releasesDirectory).filter((name) => /^[0-9a-f]{7}$/.test(name));
@@ -22,7 +23,7 @@ export interface Expected extends Record<DirectoryName, Content> {
 }
 
 export function fixturePath(release: string, ...names: string[]): string {
-  return join(releasesDirectory, release, ...names);
+  return join(releasesDirectory, commitOf(release), ...names);
 }
 
 export function expectedOf(release: string): Expected {

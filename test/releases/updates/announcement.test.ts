@@ -1,0 +1,39 @@
+/** A laptop of an earlier release meets the present version in its group. */
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, expect, it } from 'vitest';
+import { appVersion } from '../../../build/project.ts';
+import type * as UpdatesModule from '../../../electron/updates/updates.ts';
+import type { AvailableUpdate } from '../../../src/api/shell/shell.ts';
+import { Laptops } from '../../member/support/harness.ts';
+import { buildRelease } from '../support/build-release.ts';
+import { buildTimeoutMs, memberOfRelease } from './updating-group.ts';
+
+const laptops = new Laptops();
+afterAll(() => laptops.close());
+
+// Release 0.1 cannot be in a group with later ones.
+it.each(['0.2', '0.3', '0.4'])(
+  'release %s announces this version once',
+  { timeout: buildTimeoutMs },
+  async (release) => {
+    const [ana, bo] = await laptops.clusterOf([
+      { name: 'Ana', bundle: await memberOfRelease(release) },
+      { name: 'Bo' },
+    ]);
+    const { self, cluster } = await ana!.until('it knows all versions', (status) =>
+      status.cluster!.members.every((member) => member.appVersion !== null),
+    );
+
+    // The app of the release passes these versions to its own `Updates`, with each new summary of its member.
+    const source = pathToFileURL(join(await buildRelease(release), 'electron', 'updates', 'updates.ts'));
+    const { Updates } = (await import(source.href)) as typeof UpdatesModule;
+    const announced: AvailableUpdate[] = [];
+    const file = join(await laptops.folder(), 'updates.json');
+    const updates = new Updates(file, self.appVersion, (update) => announced.push(update));
+    for (const member of [...cluster!.members, ...cluster!.members]) updates.found(member.appVersion, member.name);
+
+    expect(announced).toEqual([{ version: appVersion, laptop: 'Bo', isNew: true }]);
+    await Promise.all([ana!.end('SIGKILL'), bo!.end('SIGKILL')]);
+  },
+);
