@@ -29,7 +29,7 @@ const layers = {
     ['clients', 'hardware'],
     ['shared'],
   ],
-  'src/check': [['search'], ['runs'], ['rules'], ['protocol']],
+  'src/check': [['search'], ['scenes'], ['runs'], ['rules'], ['protocol']],
   'src/command': [['check', 'notes', 'group'], ['members'], ['shared']],
   'src/member': [
     ['visitors'],
@@ -89,7 +89,10 @@ module.exports = {
     }),
     onlyImports('visit', { own: '^src/(visit|api)/', packages: '@chainsafe/libp2p-noise|@libp2p/' }),
     onlyImports('simulation', { own: '^src/(simulation|raft|notes)/', packages: '$' }),
-    onlyImports('check', { own: '^src/(check/|api/checked-run/|simulation/shared/random\\.ts$)', packages: 'zod' }),
+    onlyImports('check', {
+      own: '^src/(check/|api/checked-run/|simulation/(shared/random|clients/linearizability)\\.ts$)',
+      packages: 'zod',
+    }),
     onlyImports('word', { own: '^src/(word/|api/|notes/(markdown|text)/)', packages: 'docx/|@lezer/' }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
     {

@@ -53,6 +53,25 @@ it('passes a correct program, and writes no file', async () => {
   expect([status, readdirSync(folder)]).toEqual([0, []]);
 });
 
+it.each([
+  [[], 'elections,replication,persistence'],
+  [['--up-to', 'clients'], 'elections,replication,persistence,snapshots,clients'],
+  [['--stage', 'snapshots'], 'snapshots'],
+])('--each %j has the columns %s, whatever a program announces', async (options, stages) => {
+  const state = { role: 'follower', currentTerm: 0, log: [], commitIndex: 0 };
+  const announces = `readline.createInterface(process.stdin).on('line', (line) =>
+    console.log(JSON.stringify({ id: JSON.parse(line).id, stages: ['snapshots'], state: ${JSON.stringify(state)} })))`;
+  const { stdout } = await check('--each', '.', ...options, '--', node, '-e', announces);
+  expect(Object.keys(parse<object>(stdout, { columns: true })[0]!).join()).toBe(
+    `folder,${stages},rule,damage,explanation,link`,
+  );
+});
+
+it('--each shows the error of a program that does not start, and its last line', async () => {
+  const { stdout } = await check('--each', '.', '--', node, '-e', 'vote(');
+  expect(stdout).toMatch(/status 1.* Last on stderr: SyntaxError: .* … Node\.js v/);
+});
+
 it('reports a mistake with its rule, its damage and the prints, the same each time, and saves the run', async () => {
   const first = await check('--seed', '7', '--', node, model, 'votes twice');
   expect(first.status).toBe(1);
@@ -69,7 +88,9 @@ it('reports a mistake with its rule, its damage and the prints, the same each ti
 it.each([
   [['--seed', '7'], 'End with the command'],
   [['--sed', '7', node], "Unknown option '--sed'"],
-  [['--stage', 'snapshots', '--', node], '--stage must be one of'],
+  [['--stage', 'members', '--', node], '--stage must be one of'],
+  [['--up-to', 'all', '--', node], '--up-to must be one of'],
+  [['--stage', 'clients', '--up-to', 'clients', node], 'either --stage or --up-to'],
   [['--seed', '1.5', '--', node], '--seed must be a whole number'],
   [['--each', '--', node], 'at least one folder'],
   [['--start', 'cobol'], 'Choose python, javascript, go'],
@@ -128,7 +149,10 @@ describe('a starter', () => {
 
   it('in Python passes once its handlers are filled in', { tags: 'python' }, async () => {
     const reference = join(import.meta.dirname, 'support', 'reference.py');
-    expect(await check('--runs', '8', '--', 'python3', reference)).toMatchObject({ status: 0 });
+    expect(await check('--runs', '8', '--', 'python3', reference)).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/snapshots +passed 8 runs\nclients +passed 8 runs/),
+    });
   });
 
   it('never replaces a file', async () => {

@@ -25,6 +25,7 @@ describe('a failed run', () => {
     ['never truncates', 'log-matching'],
     ['applies only the newest entry', 'state-machine-safety'],
     ['needs all votes', 'progress'],
+    ['does not restore after a crash', 'state-machine-safety'],
   ])('of a program that %s is short, and damages %s', async (mistake, kind) => {
     const { failure } = await checkMistake(mistake, { stages: [stageOf(mistake)] });
     expect(failure?.run.damage?.kind).toBe(kind);

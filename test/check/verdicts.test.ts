@@ -1,20 +1,17 @@
-/**
- * The verdicts on model programs in this process. For a thorough test, set `RAFTPAD_SEED=1,2,3,4,5,6,7,8,9,10` and
- * `RAFTPAD_CHECK_RUNS=60`: each mistake must then fail with ten seeds, and the correct programs pass 12,600 runs.
- */
+/** The verdicts on model programs in this process. `sweep.ts` does the same with many seeds and runs. */
 import { describe, expect, it } from 'vitest';
 import { searchStage, usualRuns } from '../../src/check/search/search-stage.ts';
 import { fixedSeeds, seededRandom, seeds } from '../seeded-random.ts';
 import { checkStyles, modelProgram } from './support/model-program.ts';
 import { correctPrograms, drawStyles, mistakes, stageOf, stylesOf, type Mistake } from './support/variations.ts';
 
-const runs = Number(process.env['RAFTPAD_CHECK_RUNS'] ?? 16);
+const runs = 8;
 
 describe.each(seeds(1))('with the seed %i', (seed) => {
   it.each(Object.entries(correctPrograms))('a correct program passes: %s', async (_, styles) => {
     const { failure, stages } = await checkStyles(styles, { seed, runs });
     expect([failure?.run.breach, failure?.run.damage]).toEqual([undefined, undefined]);
-    expect(stages.map(({ result }) => result)).toEqual(['passed', 'passed', 'passed']);
+    expect(stages.map(({ result }) => result)).toEqual(Array(5).fill('passed'));
   });
 
   it('a random mix of legal styles passes', async () => {
@@ -24,12 +21,31 @@ describe.each(seeds(1))('with the seed %i', (seed) => {
   });
 });
 
+/** These only stop the progress, and need a calm in which some servers are cut off. */
+const withoutScene: readonly Mistake[] = [
+  'needs all votes',
+  'campaigns only once',
+  'misses the term of a reply',
+  'wants a newer and a longer log',
+  'commits only what all have',
+];
+
+describe('the scenes alone, and so each seed,', () => {
+  const found = (Object.keys(mistakes) as Mistake[]).filter((mistake) => !withoutScene.includes(mistake));
+  it.each(found)('name the rule of a program that %s', async (mistake) => {
+    const program = modelProgram([mistake, ...stylesOf(mistake)]);
+    const { failed } = await searchStage(program, { stage: stageOf(mistake), seed: 1, runs: 0 });
+    expect(failed?.breach?.rule).toBe(mistakes[mistake].rule);
+  });
+});
+
 // A false alarm is a fault with any seed, but a search can miss a mistake by chance.
-describe.each(fixedSeeds(1))('a search with the seed %i', (seed) => {
-  it.each(Object.keys(mistakes) as Mistake[])('a program that %s breaks the right rule', async (mistake) => {
+describe.each(fixedSeeds(1))('the random runs of the seed %i', (seed) => {
+  const sample: Mistake[] = ['commits old entries', 'keeps conflicting entries', 'reads at once as a leader'];
+  it.each([...withoutScene, ...sample])('name the rule of a program that %s', async (mistake) => {
     const stage = stageOf(mistake);
     const program = modelProgram([mistake, ...stylesOf(mistake)]);
-    const { failed } = await searchStage(program, { stage, seed, runs: usualRuns[stage] });
-    expect(failed?.breach?.rule).toBe(mistakes[mistake].rule);
+    const { failed, scene } = await searchStage(program, { stage, seed, runs: usualRuns[stage] });
+    expect([failed?.breach?.rule, scene]).toEqual([mistakes[mistake].rule, undefined]);
   });
 });

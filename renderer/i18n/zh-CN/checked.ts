@@ -40,7 +40,7 @@ const ruleTexts: Readonly<Record<CheckedRule, string>> = {
   'install-snapshot-7': '如果日志里没有快照的最后一个条目，就丢弃整个日志。',
   'install-snapshot-8': '快照比状态机新时，用它恢复状态机，崩溃后也一样，然后从快照之后继续。',
   'client-responses': '领导者回应每次调用，重试也不例外。',
-  'client-commit': '写入自己的条目提交之后，才回应这次写入。',
+  'client-commit': '对写入日志的调用，要等它自己的条目提交之后才回应。',
   'client-once': '每次调用只执行一次，重试时重复原来的回应。在存储及其快照里保留每个客户端最后的编号和回应。',
   'client-reads': '通过日志读取。或者先提交一个本任期的条目，再让多数服务器响应你在请求之后发出的心跳。',
   'client-store': '存储包含每个客户端每次已应用调用的效果，快照之后也一样。',

@@ -146,7 +146,7 @@ const fields = z.object({
   omittedSteps: whole,
   /** The first broken rule. */
   breach: z.nullable(breach),
-  /** All other broken rules, in the order of their steps. */
+  /** All other broken rules. */
   laterBreaches: z.optional(list(breach, runLimits.breaches)),
   damage: z.nullable(z.object({ kind: z.enum(Object.keys(damageTitles) as DamageKind[]), ...finding })),
 });
@@ -160,7 +160,7 @@ export type CheckedRequest = z.infer<typeof request>;
 export type CheckedResponse = z.infer<typeof response>;
 export type CheckedBreach = z.infer<typeof breach>;
 
-/** Returns all broken rules, in the order of their steps. */
+/** Returns all broken rules, in the order in which to mend them. */
 export function breachesOf({ breach: first, laterBreaches = [] }: CheckedRun): CheckedBreach[] {
   return first === null ? [] : [first, ...laterBreaches];
 }

@@ -110,7 +110,10 @@ const snapshotRules = {
 
 const clientRules = {
   'client-responses': { title: 'Section 8, responses', text: 'The leader responds to each call, also to a retry.' },
-  'client-commit': { title: 'Section 8, writes', text: 'Respond to a write only when its own entry is committed.' },
+  'client-commit': {
+    title: 'Section 8, commit',
+    text: 'Respond to a call in the log only when its own entry is committed.',
+  },
   'client-once': {
     title: 'Section 8, retries',
     text: 'Carry out each call once, and repeat its response. Keep the last number and response of each client in the store and its snapshot.',

@@ -1,5 +1,11 @@
 /** The events that the checker sends to a program, and the program as the checker sees it. docs/own-raft.md explains both. */
-import type { CheckedEntry, CheckedState } from '../../api/checked-run/checked-run.ts';
+import type {
+  CheckedEntry,
+  CheckedRequest,
+  CheckedResponse,
+  CheckedState,
+  CheckStage,
+} from '../../api/checked-run/checked-run.ts';
 
 export interface VoteArgs {
   readonly term: number;
@@ -17,6 +23,17 @@ export interface AppendArgs {
   readonly leaderCommit: number;
 }
 
+export interface SnapshotEnd {
+  readonly lastIncludedIndex: number;
+  readonly lastIncludedTerm: number;
+}
+
+export interface InstallArgs extends SnapshotEnd {
+  readonly term: number;
+  readonly leaderId: number;
+  readonly data: string;
+}
+
 /** A request, or a reply with the `args` of its request. Both keep any extra fields of the program. */
 export type RpcMessage =
   | { readonly event: 'RequestVote'; readonly args: VoteArgs }
@@ -30,29 +47,50 @@ export type RpcMessage =
       readonly event: 'AppendEntriesReply';
       readonly args: AppendArgs;
       readonly reply: { readonly term: number; readonly success: boolean };
-    };
+    }
+  | { readonly event: 'InstallSnapshot'; readonly args: InstallArgs }
+  | { readonly event: 'InstallSnapshotReply'; readonly args: InstallArgs; readonly reply: { readonly term: number } };
 
 /** The disk of a server. It keeps any other keys of the program too. */
 export interface SavedState {
   readonly currentTerm?: number | undefined;
   readonly votedFor?: number | null | undefined;
   readonly log?: readonly CheckedEntry[] | null | undefined;
+  /** In a stage without snapshots, this is one of the other keys, and can be anything. */
+  readonly snapshot?: (SnapshotEnd & { readonly data?: string | null | undefined }) | null | undefined;
 }
 
 export type ProgramEvent = { readonly me: number } & (
-  | { readonly event: 'start'; readonly servers: readonly number[]; readonly saved: SavedState | null }
+  | {
+      readonly event: 'start';
+      readonly servers: readonly number[];
+      readonly saved: SavedState | null;
+      /** Only in the stages with snapshots, because an earlier program may reject a field that it does not know. */
+      readonly stage?: CheckStage;
+    }
   | { readonly event: 'electionTimeout' | 'heartbeatTimeout' }
   | { readonly event: 'command'; readonly command: string }
+  /** In the stage `clients`, the program's own store supplies the data. */
+  | { readonly event: 'compact'; readonly index: number; readonly data?: string }
+  | { readonly event: 'request'; readonly request: CheckedRequest }
   | (RpcMessage & { readonly from: number })
 );
 
+/** An entry for the state machine, or a snapshot that replaces the state machine. */
+export type AppliedItem =
+  | { readonly index: number; readonly command: string | null; readonly isSnapshot?: never }
+  | { readonly index: number; readonly command: null; readonly isSnapshot: true; readonly data: string };
+
 export interface ProgramAnswer {
+  /** The log has only the entries after the snapshot. */
   readonly state: CheckedState;
   readonly save: SavedState | null;
   /** The reply first, then the requests in the order of their receivers. */
   readonly sent: readonly { readonly to: number; readonly message: RpcMessage }[];
-  readonly applied: readonly { readonly index: number; readonly command: string | null }[];
+  readonly applied: readonly AppliedItem[];
+  readonly responded: readonly CheckedResponse[];
   readonly resetsTimer: boolean;
+  readonly announcedStages: readonly CheckStage[];
 }
 
 /** One process that hosts all servers. */
@@ -69,6 +107,22 @@ export class ProgramError extends Error {}
 
 /** The process is of no more use. */
 export class ProgramEndedError extends ProgramError {}
+
+export function hasSnapshots(stage: CheckStage): boolean {
+  return stage === 'snapshots' || stage === 'clients';
+}
+
+/** Returns true if a reply grants the vote, or confirms the entries or the snapshot of its request. */
+export function saysYes(message: Extract<RpcMessage, { reply: unknown }>): boolean {
+  switch (message.event) {
+    case 'RequestVoteReply':
+      return message.reply.voteGranted;
+    case 'AppendEntriesReply':
+      return message.reply.success;
+    case 'InstallSnapshotReply':
+      return message.reply.term <= message.args.term;
+  }
+}
 
 const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
 

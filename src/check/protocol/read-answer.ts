@@ -1,7 +1,14 @@
 /** Checks the form of an answer, and fills in the parts that a program may leave out. */
 import { z } from 'zod';
-import { runLimits } from '../../api/checked-run/checked-run.ts';
-import { ProgramError, type ProgramAnswer, type ProgramEvent, type RpcMessage } from './protocol.ts';
+import { checkStages, runLimits, type CheckedState, type CheckStage } from '../../api/checked-run/checked-run.ts';
+import {
+  hasSnapshots,
+  ProgramError,
+  type AppliedItem,
+  type ProgramAnswer,
+  type ProgramEvent,
+  type RpcMessage,
+} from './protocol.ts';
 
 // Each message of a schema completes the sentence "… must be".
 const between = (min: number, error: string) => z.int({ error }).min(min).max(runLimits.number);
@@ -20,7 +27,7 @@ const list = <Item extends z.ZodType>(item: Item, maxLength: number) =>
 
 const command = z
   .string({ error: 'the text of a command, or null for a no-op' })
-  .max(runLimits.commandLength)
+  .max(runLimits.commandLength, { error: `a text of at most ${runLimits.commandLength} characters` })
   .nullable()
   .default(null);
 const entry = object({ term: between(1, 'a term from 1 (leave out a dummy entry)'), command });
@@ -31,83 +38,137 @@ const indexes = z
   .union([z.array(index), z.record(z.string(), index)], { error: 'a list or an object with an index for each server' })
   .nullish();
 
-const request = z.discriminatedUnion(
-  'rpc',
-  [
-    z.object({
-      to: whole,
-      rpc: z.literal('RequestVote'),
-      args: object({ term: whole, candidateId: whole, lastLogIndex: whole, lastLogTerm: whole }),
-    }),
-    z.object({
-      to: whole,
-      rpc: z.literal('AppendEntries'),
-      args: object({
-        term: whole,
-        leaderId: whole,
-        prevLogIndex: whole,
-        prevLogTerm: whole,
-        entries,
-        leaderCommit: whole,
-      }),
-    }),
-  ],
-  { error: '"RequestVote" or "AppendEntries"' },
-);
+const snapshotEnd = { lastIncludedIndex: whole, lastIncludedTerm: whole };
+const wantedData = 'a text with the contents of the state machine';
+const data = z.string({ error: wantedData });
 
-const answerFields = z.object({
-  state: z.object(
-    {
-      role: z.enum(['follower', 'candidate', 'leader'], { error: '"follower", "candidate" or "leader"' }),
-      currentTerm: whole,
-      votedFor: vote,
-      log: entries,
-      commitIndex: whole,
-      nextIndex: indexes,
-      matchIndex: indexes,
-    },
-    { error: 'an object' },
+const voteRequest = z.object({
+  to: whole,
+  rpc: z.literal('RequestVote'),
+  args: object({ term: whole, candidateId: whole, lastLogIndex: whole, lastLogTerm: whole }),
+});
+const appendRequest = z.object({
+  to: whole,
+  rpc: z.literal('AppendEntries'),
+  args: object({ term: whole, leaderId: whole, prevLogIndex: whole, prevLogTerm: whole, entries, leaderCommit: whole }),
+});
+const installRequest = z.object({
+  to: whole,
+  rpc: z.literal('InstallSnapshot'),
+  args: object({ term: whole, leaderId: whole, ...snapshotEnd, data }),
+});
+
+const stateFields = {
+  role: z.enum(['follower', 'candidate', 'leader'], { error: '"follower", "candidate" or "leader"' }),
+  currentTerm: whole,
+  votedFor: vote,
+  log: entries,
+  commitIndex: whole,
+  nextIndex: indexes,
+  matchIndex: indexes,
+};
+const savedFields = {
+  currentTerm: whole.optional(),
+  votedFor: vote,
+  log: z.array(entry, { error: 'a list' }).nullish(),
+};
+const appliedFields = { index: between(1, 'an index from 1'), command };
+const maxRequests = runLimits.messagesPerStep - 1;
+
+/** The basic stages know no field of the later ones, because an earlier program may use such a name for something else. */
+const basicAnswer = z.object({
+  state: z.object(stateFields, { error: 'an object' }),
+  save: object(savedFields).nullish(),
+  send: list(
+    z.discriminatedUnion('rpc', [voteRequest, appendRequest], { error: '"RequestVote" or "AppendEntries"' }),
+    maxRequests,
   ),
-  save: object({
-    currentTerm: whole.optional(),
-    votedFor: vote,
-    log: z.array(entry, { error: 'a list' }).nullish(),
-  }).nullish(),
-  send: list(request, runLimits.messagesPerStep - 1),
-  apply: list(object({ index: between(1, 'an index from 1'), command }), runLimits.entries),
+  apply: list(z.object(appliedFields, { error: 'an object' }), runLimits.entries),
   resetElectionTimer: trueOrFalse.nullish(),
 });
 
-const envelope = z.object({ error: z.unknown().optional(), reply: z.unknown().optional() }, { error: 'an object' });
+/** A snapshot up to index 0 is none, and needs no data. */
+const savedSnapshot = object({ ...snapshotEnd, data: data.nullish() }).refine(
+  (snapshot) => snapshot.lastIncludedIndex === 0 || typeof snapshot.data === 'string',
+  { path: ['data'], error: wantedData },
+);
+const responseValue = z.string({ error: 'the text of the key' }).max(runLimits.textLength).nullish();
+
+const laterAnswer = basicAnswer.extend({
+  state: z.object(
+    { ...stateFields, snapshot: z.object(snapshotEnd, { error: 'an object' }).nullish() },
+    { error: 'an object' },
+  ),
+  save: object({ ...savedFields, snapshot: savedSnapshot.nullish() }).nullish(),
+  send: list(
+    z.discriminatedUnion('rpc', [voteRequest, appendRequest, installRequest], {
+      error: '"RequestVote", "AppendEntries" or "InstallSnapshot"',
+    }),
+    maxRequests,
+  ),
+  apply: list(z.object({ ...appliedFields, data: data.nullish() }, { error: 'an object' }), runLimits.entries),
+  respond: list(object({ client: whole, number: whole, value: responseValue }), runLimits.entries),
+});
+
+type AnswerFields = z.infer<typeof laterAnswer>;
+
+const envelope = z.object(
+  { error: z.unknown().optional(), reply: z.unknown().optional(), stages: z.unknown().optional() },
+  { error: 'an object' },
+);
 const voteReply = z.object({ reply: object({ term: whole, voteGranted: trueOrFalse }) });
 const appendReply = z.object({ reply: object({ term: whole, success: trueOrFalse }) });
+const installReply = z.object({ reply: object({ term: whole }) });
 
 /** Throws a `ProgramError` that names the wrong field. */
-export function readAnswer(line: unknown, event: ProgramEvent, servers: readonly number[]): ProgramAnswer {
-  const { error, reply = null } = parse(envelope, line);
+export function readAnswer(
+  line: unknown,
+  event: ProgramEvent,
+  { ids: servers, stage }: { readonly ids: readonly number[]; readonly stage: CheckStage },
+): ProgramAnswer {
+  const { error, reply = null, stages } = parse(envelope, line);
   if (error) throw new ProgramError(`Your program failed: ${lastLine(error)}`);
-  const { state, save, send, apply, resetElectionTimer } = parse(answerFields, line);
+  const fields: AnswerFields = hasSnapshots(stage)
+    ? parse(laterAnswer, line)
+    : { ...parse(basicAnswer, line), respond: [] };
+  const { save, send, apply, respond, resetElectionTimer } = fields;
+  const state = stateOf(fields.state, servers);
 
-  const votedFor = voteOf(state.votedFor);
-  if (votedFor !== null && votedFor >= servers.length)
-    throw wrongField('state.votedFor', `a server below ${servers.length}`, votedFor);
   const stray = send.find(({ to }) => to >= servers.length || to === event.me);
   if (stray !== undefined) throw wrongField('"to" in send', `another of the ${servers.length} servers`, stray.to);
 
   // Go and Rust walk through a map in random order, and a seed must always give the same run.
   const requests = send.sort((a, b) => a.to - b.to).map((each) => ({ to: each.to, message: requestOf(each) }));
+  respond.sort((a, b) => a.client - b.client);
   return {
-    state: {
-      ...state,
-      votedFor,
-      nextIndex: byServer(state.nextIndex, servers),
-      matchIndex: byServer(state.matchIndex, servers),
-    },
+    state,
     save: save ?? null,
-    sent: reply === null ? requests : [replyTo(event, line), ...requests],
-    applied: apply,
+    sent: reply === null ? requests : [replyTo(event, line, stage), ...requests],
+    applied: apply.map(appliedItemOf),
+    responded: respond.map(({ client, number, value }) => ({ client, number, value: value ?? '' })),
     resetsTimer: resetElectionTimer ?? false,
+    announcedStages: Array.isArray(stages) ? checkStages.filter((each) => stages.includes(each)) : [],
   };
+}
+
+function stateOf({ snapshot, ...state }: AnswerFields['state'], servers: readonly number[]): CheckedState {
+  const votedFor = voteOf(state.votedFor);
+  if (votedFor !== null && votedFor >= servers.length)
+    throw wrongField('state.votedFor', `a server below ${servers.length}`, votedFor);
+  const maxIndex = runLimits.entries - state.log.length;
+  if (snapshot && snapshot.lastIncludedIndex > maxIndex)
+    throw wrongField('state.snapshot.lastIncludedIndex', `at most ${maxIndex}`, snapshot.lastIncludedIndex);
+  return {
+    ...state,
+    votedFor,
+    nextIndex: byServer(state.nextIndex, servers),
+    matchIndex: byServer(state.matchIndex, servers),
+    ...(snapshot && snapshot.lastIncludedIndex > 0 && { snapshot }),
+  };
+}
+
+function appliedItemOf({ index, command, data }: AnswerFields['apply'][number]): AppliedItem {
+  return command === null && typeof data === 'string' ? { index, command, isSnapshot: true, data } : { index, command };
 }
 
 /** Both null and -1 mean no vote. */
@@ -115,16 +176,24 @@ export function voteOf(votedFor: number | null | undefined): number | null {
   return votedFor === undefined || votedFor === -1 ? null : votedFor;
 }
 
-function requestOf({ rpc, args }: z.infer<typeof request>): RpcMessage {
+function requestOf({ rpc, args }: AnswerFields['send'][number]): RpcMessage {
   return { event: rpc, args } as RpcMessage;
 }
 
-function replyTo(event: ProgramEvent, line: unknown): { to: number; message: RpcMessage } {
+function replyTo(event: ProgramEvent, line: unknown, stage: CheckStage): { to: number; message: RpcMessage } {
   if (event.event === 'RequestVote')
     return { to: event.from, message: { event: 'RequestVoteReply', args: event.args, ...parse(voteReply, line) } };
   if (event.event === 'AppendEntries')
     return { to: event.from, message: { event: 'AppendEntriesReply', args: event.args, ...parse(appendReply, line) } };
-  throw new ProgramError(`The answer to ${event.event} has a reply. Only RequestVote and AppendEntries take one.`);
+  if (event.event === 'InstallSnapshot')
+    return {
+      to: event.from,
+      message: { event: 'InstallSnapshotReply', args: event.args, ...parse(installReply, line) },
+    };
+  const requests = hasSnapshots(stage)
+    ? 'RequestVote, AppendEntries and InstallSnapshot'
+    : 'RequestVote and AppendEntries';
+  throw new ProgramError(`The answer to ${event.event} has a reply. Only ${requests} take one.`);
 }
 
 /** A list of another length does not say which server an item belongs to, so it counts as not reported. */

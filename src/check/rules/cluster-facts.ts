@@ -1,10 +1,11 @@
 /** The facts of a run that no single server knows. The rules judge each step by them. */
-import type { CheckedEntry, CheckedState } from '../../api/checked-run/checked-run.ts';
+import type { CheckedEntry, CheckedState, CheckStage } from '../../api/checked-run/checked-run.ts';
 import type { CheckedRule } from '../../api/checked-run/rules.ts';
-import type { ProgramAnswer, ProgramEvent, SavedState } from '../protocol/protocol.ts';
-import { commonLength } from './logs.ts';
+import { hasSnapshots, saysYes, type ProgramAnswer, type ProgramEvent, type SavedState } from '../protocol/protocol.ts';
+import { ClientCalls, type CallResponse } from './client-calls.ts';
+import { commonLength, snapshotIndex } from './logs.ts';
 
-/** One event at one server, with the program's answer. */
+/** One event at one server, with the program's answer. Both logs begin at index 1, so most rules need not know snapshots. */
 export interface Transition extends Omit<ProgramAnswer, 'state'> {
   readonly me: number;
   readonly event: ProgramEvent;
@@ -12,12 +13,15 @@ export interface Transition extends Omit<ProgramAnswer, 'state'> {
   readonly after: CheckedState;
   /** The number of entries at the start of the log that the event left as they were. */
   readonly keptEntries: number;
-  /** The reply to a request. `isYes` is `voteGranted` or `success`. */
+  /** The reply to a request. `isYes`: the server grants its vote, or has the entries or the snapshot. */
   readonly reply: { readonly term: number; readonly isYes: boolean } | null;
+  /** The part of `responded` that reaches a client. */
+  readonly responses: readonly CallResponse[];
 }
 
-/** Each rule yields its name, and a sentence about the step. */
-export type BrokenRules = Generator<readonly [CheckedRule, string]>;
+/** The name of a rule, and a sentence about the step. */
+export type BrokenRule = readonly [CheckedRule, string];
+export type BrokenRules = Generator<BrokenRule>;
 
 interface ServerFacts {
   state: CheckedState;
@@ -42,10 +46,13 @@ class TermFacts {
 }
 
 export class ClusterFacts {
+  readonly stage: CheckStage;
   readonly ids: readonly number[];
   readonly majority: number;
   /** Without crashes, a program need not save anything. */
   readonly hasCrashes: boolean;
+  readonly hasSnapshots: boolean;
+  readonly calls = new ClientCalls();
   /** The commands of clients. Every other entry is a no-op. */
   readonly commands = new Set<string | null>();
   /** Each entry below a `commitIndex`, with the server that committed it first. `Guarantees` extends the list. */
@@ -53,10 +60,12 @@ export class ClusterFacts {
   readonly #servers: readonly ServerFacts[];
   readonly #terms = new Map<number, TermFacts>();
 
-  constructor(servers: number, hasCrashes: boolean) {
+  constructor(servers: number, stage: CheckStage) {
+    this.stage = stage;
     this.ids = Array.from({ length: servers }, (_, id) => id);
     this.majority = Math.floor(servers / 2) + 1;
-    this.hasCrashes = hasCrashes;
+    this.hasSnapshots = hasSnapshots(stage);
+    this.hasCrashes = stage === 'persistence' || this.hasSnapshots;
     this.#servers = this.ids.map(() => ({
       state: { role: 'follower', currentTerm: 0, votedFor: null, log: [], commitIndex: 0 },
       saved: null,
@@ -82,21 +91,64 @@ export class ClusterFacts {
     return facts;
   }
 
+  /** Returns the log on the disk, from index 1. */
+  savedLog(id: number): readonly CheckedEntry[] {
+    const { saved, state } = this.server(id);
+    const log = saved?.log ?? [];
+    return this.hasSnapshots && saved?.snapshot
+      ? [...state.log.slice(0, saved.snapshot.lastIncludedIndex), ...log]
+      : log;
+  }
+
+  /** Returns the data of a snapshot in the stage `snapshots`, whose state machine only lists the commands: `2: bread milk`. */
+  snapshotData(log: readonly CheckedEntry[], index: number): string {
+    const commands = log.slice(0, index).filter(({ command }) => this.commands.has(command));
+    return [`${index}:`, ...commands.map(({ command }) => command)].join(' ');
+  }
+
+  /** Only the program knows the right data of its own store. */
+  isWrongData(data: string, log: readonly CheckedEntry[], index: number): boolean {
+    return this.stage === 'snapshots' && data !== this.snapshotData(log, index);
+  }
+
   /** Takes in an answer, and returns the step for the rules. */
-  record(event: ProgramEvent, { state: after, ...answer }: ProgramAnswer): Transition {
+  record(event: ProgramEvent, { state, ...answer }: ProgramAnswer, step: number): Transition {
     const { me } = event;
     const server = this.server(me);
     const before = server.state;
+    const after = state.snapshot ? { ...state, log: [...this.#discarded(event, state), ...state.log] } : state;
     const keptEntries = commonLength(before.log, after.log);
-    const transition = { ...answer, me, event, before, after, keptEntries, reply: replyIn(answer.sent) };
+    this.#recordClients(event, after.log.slice(keptEntries), step);
+    const responses = this.calls.deliver(me, answer.responded, step);
+    const transition = { ...answer, me, event, before, after, keptEntries, reply: replyIn(answer.sent), responses };
 
     server.state = after;
-    server.highestCommitIndex = Math.max(server.highestCommitIndex, before.commitIndex);
+    server.highestCommitIndex = Math.max(server.highestCommitIndex, before.commitIndex, snapshotIndex(after));
     if (answer.save !== null) server.saved = { ...server.saved, ...answer.save };
     if (event.event === 'start') server.lastApplied = 0;
-    if (event.event === 'command') this.commands.add(event.command);
     this.#recordInTerm(transition);
     return transition;
+  }
+
+  /** Returns the entries that a snapshot stands for. They come from the server's earlier log, or from the log of the sender. */
+  #discarded(event: ProgramEvent, state: CheckedState): CheckedEntry[] {
+    const before = this.server(event.me).state;
+    const isInstalled = event.event === 'InstallSnapshot' && snapshotIndex(state) !== snapshotIndex(before);
+    const source = (isInstalled ? this.inTerm(event.from, event.args.term).ledLog : null) ?? before.log;
+    // Only a faulty snapshot reaches beyond its source.
+    const unknown = { term: state.snapshot?.lastIncludedTerm ?? 0, command: null };
+    return Array.from({ length: snapshotIndex(state) }, (_, position) => source[position] ?? unknown);
+  }
+
+  #recordClients(event: ProgramEvent, appended: readonly CheckedEntry[], step: number): void {
+    if (event.event === 'start') this.calls.disconnect(event.me);
+    if (event.event === 'command') this.commands.add(event.command);
+    if (event.event !== 'request') return;
+    const call = this.calls.receive(event.me, event.request, { step, committedEntries: this.committed.length });
+    for (const command of appended.flatMap((entry) => entry.command ?? [])) {
+      call.commands.add(command);
+      this.commands.add(command);
+    }
   }
 
   #recordInTerm({ me, event, after, reply }: Transition): void {
@@ -105,8 +157,10 @@ export class ClusterFacts {
     if (after.role === 'leader') facts.ledLog = after.log;
     if (!('args' in event) || event.args.term !== after.currentTerm) return;
     if (event.event === 'RequestVote' && reply?.isYes) facts.vote ??= event.from;
-    if (event.event === 'RequestVoteReply' && event.reply.voteGranted) facts.voters.add(event.from);
-    if (event.event === 'AppendEntriesReply' && event.reply.success) facts.confirmers.add(event.from);
+    if ('reply' in event && saysYes(event))
+      (event.event === 'RequestVoteReply' ? facts.voters : facts.confirmers).add(event.from);
+    if (event.event === 'InstallSnapshot' && (reply?.isYes || snapshotIndex(after) >= event.args.lastIncludedIndex))
+      facts.acceptedIndex = Math.max(facts.acceptedIndex, event.args.lastIncludedIndex);
     if (event.event === 'AppendEntries' && reply?.isYes)
       facts.acceptedIndex = Math.max(facts.acceptedIndex, event.args.prevLogIndex + event.args.entries.length);
   }
@@ -114,6 +168,5 @@ export class ClusterFacts {
 
 function replyIn([first]: ProgramAnswer['sent']): Transition['reply'] {
   if (first === undefined || !('reply' in first.message)) return null;
-  const { event, reply } = first.message;
-  return { term: reply.term, isYes: event === 'RequestVoteReply' ? reply.voteGranted : reply.success };
+  return { term: first.message.reply.term, isYes: saysYes(first.message) };
 }

@@ -1,7 +1,8 @@
 /** The rules about committing and applying. `commitIndex` may fall, because the formula of figure 2 allows that. */
+import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import { nameOf } from '../protocol/protocol.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
-import { agreeAt, describeCommand, termAt } from './logs.ts';
+import { agreeAt, describeCommand, describeData, snapshotIndex, termAt } from './logs.ts';
 
 export function* commitRules(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, before, after } = step;
@@ -33,7 +34,7 @@ function* leaderCommitRules({ me, after }: Transition, facts: ClusterFacts): Bro
   const { ids, majority } = facts;
   const commits = `${nameOf(me)} commits entry ${commitIndex}`;
   const copies = (index: number) => ids.filter((id) => agreeAt(log, facts.server(id).state.log, index)).length;
-  const savedCopies = ids.filter((id) => agreeAt(log, facts.server(id).saved?.log ?? [], commitIndex)).length;
+  const savedCopies = ids.filter((id) => agreeAt(log, facts.savedLog(id), commitIndex)).length;
 
   if (copies(commitIndex) < majority)
     yield ['leaders-4', `${commits}, which is on only ${copies(commitIndex)} of ${ids.length} servers.`];
@@ -53,31 +54,50 @@ function* leaderCommitRules({ me, after }: Transition, facts: ClusterFacts): Bro
 }
 
 /** A program may apply later than it commits, and may leave out no-ops. */
-export function* applyRules({ me, after, applied }: Transition, facts: ClusterFacts): BrokenRules {
+export function* applyRules(step: Transition, facts: ClusterFacts): BrokenRules {
+  const { me, after, applied } = step;
   const committedIndex = Math.max(after.commitIndex, facts.server(me).highestCommitIndex);
-  for (const { index, command } of applied) {
-    const applies = `${nameOf(me)} applies ${describeCommand(command)} at index ${index}`;
-    if (index > committedIndex) yield ['all-servers-1', `${applies}, but commitIndex is ${after.commitIndex}.`];
-    if (after.log[index - 1]?.command !== command)
-      yield ['all-servers-1', `${applies}, but the log has another entry there.`];
+  for (const item of applied) {
+    const { index, command } = item;
+    const rule = item.isSnapshot ? 'install-snapshot-8' : ruleOfApplying(step, index);
+    const applies = item.isSnapshot
+      ? `${nameOf(me)} restores a snapshot up to index ${index}`
+      : `${nameOf(me)} applies ${describeCommand(command)} at index ${index}`;
+    if (index > committedIndex) yield [rule, `${applies}, but commitIndex is ${after.commitIndex}.`];
+    if (!item.isSnapshot && after.log[index - 1]?.command !== command)
+      yield [rule, `${applies}, but the log has another entry there.`];
   }
-  const disorder = disorderOfApplying({ me, after, applied }, facts);
-  if (disorder !== null) yield ['all-servers-1', disorder];
+  yield* brokenStateMachine(step, facts);
 }
 
-/** Returns a sentence if the server applies an index twice, or skips a command. */
-export function disorderOfApplying(
-  { me, after, applied }: Pick<Transition, 'me' | 'after' | 'applied'>,
-  facts: ClusterFacts,
-): string | null {
+/** Yields if the server applies an index twice, skips a command, or restores a wrong snapshot. Each of them is damage too. */
+export function* brokenStateMachine(step: Transition, facts: ClusterFacts): BrokenRules {
+  const { me, after, applied } = step;
+  const name = nameOf(me);
   let { lastApplied } = facts.server(me);
-  for (const { index } of applied) {
-    if (index <= lastApplied)
-      return `${nameOf(me)} applies index ${index}, but has applied index ${lastApplied} already.`;
-    const skipped = after.log.slice(lastApplied, index - 1).find(({ command }) => facts.commands.has(command));
-    if (skipped !== undefined)
-      return `${nameOf(me)} applies index ${index}, but skips ${describeCommand(skipped.command)}.`;
+  for (const item of applied) {
+    const { index } = item;
+    const already = `but has applied index ${lastApplied} already`;
+    if (item.isSnapshot) {
+      const restores = `${name} restores a snapshot up to index ${index}`;
+      if (index < lastApplied) yield ['install-snapshot-8', `${restores}, ${already}.`];
+      if (facts.isWrongData(item.data, after.log, index))
+        yield ['install-snapshot-8', `${restores}, but with the data ${describeData(item.data)}.`];
+    } else {
+      if (index <= lastApplied) yield [ruleOfApplying(step, index), `${name} applies index ${index}, ${already}.`];
+      const between = after.log.slice(lastApplied, index - 1);
+      const skipped = between.find(({ command }) => facts.commands.has(command));
+      if (skipped !== undefined)
+        yield [
+          ruleOfApplying(step, lastApplied + between.indexOf(skipped) + 1),
+          `${name} applies index ${index}, but skips ${describeCommand(skipped.command)}.`,
+        ];
+    }
     lastApplied = index;
   }
-  return null;
+}
+
+/** An entry in the snapshot reaches the state machine only with that snapshot. */
+export function ruleOfApplying({ after }: Transition, index: number): CheckedRule {
+  return index <= snapshotIndex(after) ? 'install-snapshot-8' : 'all-servers-1';
 }

@@ -32,7 +32,7 @@ export function* voterRules({ me, event, before, after, reply }: Transition, fac
     yield ['voted-for', `${name} forgets the vote for ${nameOf(vote)}, although the term is still ${term}.`];
   // Some programs note the leader of a new term in votedFor, which only prevents a useless vote.
   const keepsVote = term > before.currentTerm && after.role === 'follower' && after.votedFor === before.votedFor;
-  if (keepsVote && after.votedFor !== null && after.votedFor !== sender)
+  if (keepsVote && sender !== null && after.votedFor !== null && after.votedFor !== sender)
     yield ['voted-for', `${name} keeps the vote of term ${before.currentTerm} in the new term ${term}.`];
 }
 

@@ -1,8 +1,9 @@
-/** The five properties of figure 3. A broken rule is the cause, and a broken guarantee is its damage. */
+/** The five properties of figure 3, and linearizability. A broken guarantee is the damage that a broken rule can do. */
 import type { DamageKind } from '../../api/checked-run/rules.ts';
 import { nameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from './cluster-facts.ts';
-import { disorderOfApplying } from './commit-rules.ts';
+import { brokenStateMachine } from './commit-rules.ts';
+import { contradictionOf } from './contradictions.ts';
 import { describeCommand, isSameEntry, termAt } from './logs.ts';
 
 type BrokenGuarantees = Generator<readonly [DamageKind, string]>;
@@ -25,6 +26,7 @@ export class Guarantees {
     yield* this.#commits(step);
     yield* this.#applying(step);
     yield* this.#leaderCompleteness();
+    yield* this.#linearizability(step);
   }
 
   *#leadership({ me, before, after, keptEntries }: Transition): BrokenGuarantees {
@@ -68,10 +70,10 @@ export class Guarantees {
 
   *#applying(step: Transition): BrokenGuarantees {
     const { me, applied } = step;
-    const disorder = disorderOfApplying(step, this.#facts);
-    if (disorder !== null) yield ['state-machine-safety', disorder];
-    for (const { index, command } of applied) {
+    for (const [, text] of brokenStateMachine(step, this.#facts)) yield ['state-machine-safety', text];
+    for (const { index, command, isSnapshot } of applied) {
       this.#facts.server(me).lastApplied = index;
+      if (isSnapshot) continue;
       const first = this.#applied.get(index) ?? { by: me, command };
       this.#applied.set(index, first);
       if (first.command === command) continue;
@@ -80,6 +82,13 @@ export class Guarantees {
         'state-machine-safety',
         `At index ${index}, ${nameOf(me)} applies ${own}, but ${nameOf(first.by)} applied ${other}.`,
       ];
+    }
+  }
+
+  *#linearizability({ responses }: Transition): BrokenGuarantees {
+    for (const { call } of responses) {
+      const contradiction = contradictionOf(call, this.#facts.calls.all);
+      if (contradiction !== null) yield ['linearizability', contradiction];
     }
   }
 

@@ -9,6 +9,8 @@ export function* followerRules(step: Transition, facts: ClusterFacts): BrokenRul
   const deletes = keptEntries < before.log.length;
   const appends = keptEntries < after.log.length;
 
+  // These two have rules of their own.
+  if (event.event === 'InstallSnapshot' || event.event === 'compact') return;
   if (event.event !== 'AppendEntries') {
     if (deletes) yield ['append-entries-3', `${name} deletes entry ${keptEntries + 1} without an AppendEntries.`];
     if (appends && after.role !== 'leader') yield ['leaders-2', `${name} appends an entry, but does not lead.`];
@@ -78,17 +80,18 @@ function wrongArgument({ me, after }: Transition, args: AppendArgs): string | nu
 
 function* matchIndexRules({ me, event, before, after }: Transition, facts: ClusterFacts): BrokenRules {
   const term = after.currentTerm;
+  const rule = event.event === 'InstallSnapshotReply' ? 'snapshot-sending' : 'leaders-3';
   for (const [id, match] of after.matchIndex?.entries() ?? []) {
     const isKnown = before.role === 'leader' && match === before.matchIndex?.[id];
     if (id === me || match === null || match === 0 || isKnown) continue;
     const follower = facts.server(id).state;
     const claim = `${nameOf(me)} has matchIndex ${match} for ${nameOf(id)}`;
-    if (event.event === 'AppendEntriesReply' && event.args.term !== term)
-      yield ['leaders-3', `${claim} after a reply to a request of term ${event.args.term}. The term is now ${term}.`];
+    if ('reply' in event && event.event !== 'RequestVoteReply' && event.args.term !== term)
+      yield [rule, `${claim} after a reply to a request of term ${event.args.term}. The term is now ${term}.`];
     if (!facts.inTerm(me, term).confirmers.has(id))
       yield ['match-index', `${claim}, without a success in term ${term}.`];
     // In a later term, another leader may have replaced the entry.
     if (follower.currentTerm <= term && !agreeAt(after.log, follower.log, match))
-      yield ['leaders-3', `${claim}, who does not have that entry.`];
+      yield [rule, `${claim}, who does not have that entry.`];
   }
 }

@@ -1,5 +1,5 @@
 /** Comparisons of logs. Indexes count from 1, as in the paper. */
-import type { CheckedEntry } from '../../api/checked-run/checked-run.ts';
+import type { CheckedEntry, CheckedState } from '../../api/checked-run/checked-run.ts';
 import type { VoteArgs } from '../protocol/protocol.ts';
 
 type Entries = readonly CheckedEntry[];
@@ -41,6 +41,24 @@ export function isUpToDate({ lastLogTerm, lastLogIndex }: VoteArgs, log: Entries
   return lastLogTerm === lastTerm(log) ? lastLogIndex >= log.length : lastLogTerm > lastTerm(log);
 }
 
+/** Returns 0 without a snapshot. */
+export function snapshotIndex({ snapshot }: Pick<CheckedState, 'snapshot'>): number {
+  return snapshot?.lastIncludedIndex ?? 0;
+}
+
+const words = ['bread', 'milk', 'tea', 'rice', 'soup', 'salt', 'jam', 'figs', 'oats', 'nuts', 'corn', 'peas'];
+
+/** Each command of a run is different: bread, milk, … peas, bread2. */
+export function commandNumber(count: number): string {
+  const round = Math.floor(count / words.length) + 1;
+  return `${words[count % words.length] ?? ''}${round === 1 ? '' : round}`;
+}
+
 export function describeCommand(command: string | null): string {
   return command === null ? 'a no-op' : `"${command}"`;
+}
+
+/** Quotes a text of the program, which can have any length. */
+export function describeData(data: string): string {
+  return JSON.stringify(data.length > 100 ? `${data.slice(0, 100)}…` : data);
 }

@@ -1,13 +1,47 @@
 /**
- * The duties of figure 2 that a step has left undone. A program may always do less or act later, so an omission is no fault.
+ * The duties that a step has left undone. A program may always do less or act later, so an omission is no fault.
  * It only explains a run that makes no progress, or earns advice.
  */
 import { nameOf, type AppendArgs } from '../protocol/protocol.ts';
-import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
-import { isUpToDate, termAt } from './logs.ts';
-import { isIgnored } from './term-rules.ts';
+import type { BrokenRule, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
+import { ruleOfApplying } from './commit-rules.ts';
+import { isUpToDate, snapshotIndex, termAt } from './logs.ts';
+import { isIgnored, resultRules } from './term-rules.ts';
 
 export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
+  const { me, event, before, after, reply } = step;
+  const name = nameOf(me);
+  const isCurrentRequest = 'args' in event && !('reply' in event) && event.args.term >= before.currentTerm;
+  if (isCurrentRequest && reply === null)
+    yield [resultRules[event.event], `${name} gives no reply to ${event.event}. Does the handler return nothing?`];
+  else yield* omissionsOfEvent(step, facts);
+  yield* needlessChanges(step);
+
+  const { lastApplied } = facts.server(me);
+  if (after.log.slice(lastApplied, after.commitIndex).some(({ command }) => facts.commands.has(command)))
+    yield [
+      ruleOfApplying(step, lastApplied + 1),
+      `${name} has commitIndex ${after.commitIndex}, but has not applied all entries up to there.`,
+    ];
+}
+
+/** A server may give up its office or its term at any time, but not all the time. */
+function* needlessChanges({ me, event, before, after }: Transition): BrokenRules {
+  if (event.event === 'electionTimeout') return;
+  const name = nameOf(me);
+  const seenTerm = 'reply' in event ? event.reply.term : 'args' in event ? event.args.term : 0;
+  const hearsLeader = event.event === 'AppendEntries' || event.event === 'InstallSnapshot';
+  const hasReason = seenTerm > before.currentTerm || (hearsLeader && seenTerm === before.currentTerm);
+  if (after.currentTerm > Math.max(before.currentTerm, seenTerm))
+    yield ['all-servers-2', `${name} raises currentTerm at ${event.event}, beyond any term that it has seen.`];
+  else if (before.role !== 'follower' && after.role === 'follower' && !hasReason)
+    yield [
+      'all-servers-2',
+      `${name} is ${before.role}, and becomes a follower at ${event.event} without a higher term.`,
+    ];
+}
+
+function* omissionsOfEvent(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, event, before, after, reply, sent } = step;
   const name = nameOf(me);
   const term = after.currentTerm;
@@ -17,6 +51,7 @@ export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
     case 'electionTimeout':
       if (term === before.currentTerm)
         yield ['candidates-1', `The election timer of ${name} ends, but no new term begins.`];
+      else if (after.role === 'follower') yield ['candidates-1', `${name} begins a new term, but stays a follower.`];
       else if (forgotten !== undefined) yield ['candidates-1', `${name} does not ask ${nameOf(forgotten)} for a vote.`];
       break;
     case 'RequestVote': {
@@ -33,7 +68,7 @@ export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
         yield ['candidates-2', `${name} has the votes of a majority, but does not become leader.`];
       break;
     case 'heartbeatTimeout':
-      if (forgotten !== undefined) yield ['leaders-1', `${name} sends no heartbeat to ${nameOf(forgotten)}.`];
+      if (after.role === 'leader') yield* heartbeatOmissions(step, forgotten, facts);
       break;
     case 'command':
       if (after.log.at(-1)?.command !== event.command)
@@ -45,26 +80,79 @@ export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
     case 'AppendEntriesReply':
       if (after.role === 'leader' && event.args.term === term) yield* leaderOmissions(step, event, facts);
       break;
+    case 'InstallSnapshot':
+      if (event.args.term === term && !step.resetsTimer) yield unresetTimer(me);
+      break;
+    case 'InstallSnapshotReply': {
+      const index = event.args.lastIncludedIndex;
+      if (after.role === 'leader' && event.args.term === term && (after.nextIndex?.[event.from] ?? 0) <= index)
+        yield [
+          'snapshot-sending',
+          `${nameOf(event.from)} has the snapshot up to ${index}, but ${name} does not go on behind it.`,
+        ];
+      break;
+    }
+    case 'request': {
+      const { client, number } = event.request;
+      if (!step.responses.some(({ call }) => call.request.client === client))
+        yield [
+          'client-responses',
+          `${name} leads, and gets call ${number} of client ${client}, but never responds to this request.`,
+        ];
+      break;
+    }
     case 'start':
+    case 'compact':
       break;
   }
+}
 
-  const unapplied = after.log.slice(facts.server(me).lastApplied, after.commitIndex);
-  if (unapplied.some(({ command }) => facts.commands.has(command)))
+function* heartbeatOmissions(step: Transition, forgotten: number | undefined, facts: ClusterFacts): BrokenRules {
+  const { me, before, sent } = step;
+  const name = nameOf(me);
+  if (forgotten !== undefined)
+    yield needsSnapshot(step, forgotten, facts)
+      ? missingSnapshot(me, forgotten)
+      : ['leaders-1', `${name} sends no heartbeat to ${nameOf(forgotten)}.`];
+  // A leader may hold leaderCommit down to the end of the request.
+  const [stale] = sent.flatMap(({ message: { event, args } }) =>
+    event === 'AppendEntries' &&
+    args.leaderCommit < Math.min(before.commitIndex, args.prevLogIndex + args.entries.length)
+      ? [args]
+      : [],
+  );
+  if (stale !== undefined)
     yield [
-      'all-servers-1',
-      `${name} has commitIndex ${after.commitIndex}, but has not applied all entries up to there.`,
+      'append-entries-arguments',
+      `${name} has commitIndex ${before.commitIndex}, but sends leaderCommit ${stale.leaderCommit}.`,
     ];
+}
+
+function needsSnapshot({ after }: Transition, follower: number, facts: ClusterFacts): boolean {
+  const index = snapshotIndex(after);
+  return termAt(facts.server(follower).state.log, index) !== termAt(after.log, index);
+}
+
+function missingSnapshot(leader: number, follower: number): BrokenRule {
+  return [
+    'snapshot-sending',
+    `${nameOf(follower)} needs entries that ${nameOf(leader)} has discarded, but gets no snapshot.`,
+  ];
+}
+
+function unresetTimer(follower: number): BrokenRule {
+  return ['followers', `${nameOf(follower)} hears from the leader, but does not reset the election timer.`];
 }
 
 function* followerOmissions({ me, before, after, reply, resetsTimer }: Transition, args: AppendArgs): BrokenRules {
   const name = nameOf(me);
   const reachable = Math.min(args.leaderCommit, args.prevLogIndex + args.entries.length);
-  if (!resetsTimer) yield ['followers', `${name} hears from the leader, but does not reset the election timer.`];
+  if (!resetsTimer) yield unresetTimer(me);
+  const place = args.prevLogIndex < snapshotIndex(before) ? ', inside the snapshot' : '';
   if (!reply?.isYes && termAt(before.log, args.prevLogIndex) === args.prevLogTerm)
     yield [
       'append-entries-2',
-      `The log of ${name} matches at index ${args.prevLogIndex}, but ${name} does not accept.`,
+      `The log of ${name} matches at index ${args.prevLogIndex}${place}, but ${name} does not accept.`,
     ];
   if (reply?.isYes && after.commitIndex < reachable)
     yield [
@@ -74,27 +162,33 @@ function* followerOmissions({ me, before, after, reply, resetsTimer }: Transitio
 }
 
 function* leaderOmissions(
-  { me, after }: Transition,
+  step: Transition,
   { from, args, reply }: Extract<Transition['event'], { event: 'AppendEntriesReply' }>,
   facts: ClusterFacts,
 ): BrokenRules {
+  const { me, before, after, sent } = step;
   const name = nameOf(me);
   const { log, currentTerm, commitIndex } = after;
+  const confirmed = args.prevLogIndex + args.entries.length;
+  const matchIndex = after.matchIndex?.[from] ?? confirmed;
+  const isUncommitted = termAt(log, log.length) === currentTerm && commitIndex < log.length;
   const holders = facts.ids.filter((id) => id === me || facts.inTerm(id, currentTerm).acceptedIndex >= log.length);
-  if (!reply.success)
+  // A needless refusal is the omission of the follower.
+  if (!reply.success && termAt(facts.server(from).state.log, args.prevLogIndex) === args.prevLogTerm) return;
+  if (needsSnapshot(step, from, facts)) yield missingSnapshot(me, from);
+  else if (!reply.success)
     yield [
       'leaders-3',
       `${nameOf(from)} refuses prevLogIndex ${args.prevLogIndex}, and ${name} never repairs that log.`,
     ];
+  else if (sent.length > 1 && commitIndex === before.commitIndex)
+    yield ['leaders-3', `${name} answers one success with ${sent.length} requests, so the messages multiply.`];
+  else if (isUncommitted && matchIndex < confirmed)
+    yield ['leaders-3', `${nameOf(from)} confirms entry ${confirmed}, but ${name} leaves matchIndex at ${matchIndex}.`];
   else if (!holders.includes(from))
     yield ['leaders-3', `${nameOf(from)} accepts, but does not get the entries of ${name} up to index ${log.length}.`];
-  else if (holders.length >= facts.majority && termAt(log, log.length) === currentTerm && commitIndex < log.length)
+  else if (holders.length >= facts.majority && isUncommitted)
     yield ['leaders-4', `A majority has entry ${log.length}, but ${name} does not commit it.`];
-  else if (args.leaderCommit < commitIndex)
-    yield [
-      'append-entries-arguments',
-      `${name} has commitIndex ${commitIndex}, but sent leaderCommit ${args.leaderCommit}.`,
-    ];
 }
 
 /** Returns a remark about behaviour that is safe, and that some real systems have, but that delays or disturbs elections. */

@@ -2,20 +2,31 @@
 import { nameOf } from '../protocol/protocol.ts';
 import { voteOf } from '../protocol/read-answer.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
-import { commonLength, isSameLog } from './logs.ts';
+import { commonLength, isSameLog, snapshotIndex } from './logs.ts';
+
+/** The rule for the reply to each request. */
+export const resultRules = {
+  RequestVote: 'request-vote-results',
+  AppendEntries: 'append-entries-results',
+  InstallSnapshot: 'install-snapshot-results',
+} as const;
 
 export function* startRules(step: Transition, facts: ClusterFacts): BrokenRules {
   const { event, after } = step;
   if (event.event !== 'start') return;
   const name = nameOf(step.me);
-  const { currentTerm = 0, votedFor, log } = event.saved ?? {};
+  const { currentTerm = 0, votedFor, snapshot } = event.saved ?? {};
   const differs = (field: string) =>
     event.saved === null
       ? `${name} has saved nothing, but does not start with the initial ${field}.`
       : `${name} does not start with the ${field} that was saved.`;
   if (after.currentTerm !== currentTerm) yield ['persistent-state', differs('currentTerm')];
   if (after.votedFor !== voteOf(votedFor)) yield ['persistent-state', differs('votedFor')];
-  if (!isSameLog(after.log, log ?? [])) yield ['persistent-state', differs('log')];
+  const hasSavedSnapshot =
+    snapshotIndex(after) === (snapshot?.lastIncludedIndex ?? 0) &&
+    (after.snapshot === undefined || after.snapshot.lastIncludedTerm === snapshot?.lastIncludedTerm);
+  if (facts.hasSnapshots && !hasSavedSnapshot) yield ['snapshot-saving', differs('snapshot')];
+  else if (!isSameLog(after.log, facts.savedLog(step.me))) yield ['persistent-state', differs('log')];
   if (after.role !== 'follower') yield ['followers', `${name} starts as ${after.role}.`];
   if (after.commitIndex > Math.min(facts.committed.length, commonLength(after.log, facts.committed)))
     yield [
@@ -39,11 +50,8 @@ export function* termRules(step: Transition): BrokenRules {
       yield ['all-servers-2', `${name} takes the higher term ${term}, but is still ${after.role}.`];
   }
   // The term from before the request does no harm: the sender has a higher one already.
-  if (reply !== null && reply.term !== after.currentTerm && reply.term !== before.currentTerm)
-    yield [
-      event.event === 'RequestVote' ? 'request-vote-results' : 'append-entries-results',
-      `${name} is in term ${after.currentTerm}, but replies with term ${reply.term}.`,
-    ];
+  if (reply !== null && !('reply' in event) && reply.term !== after.currentTerm && reply.term !== before.currentTerm)
+    yield [resultRules[event.event], `${name} is in term ${after.currentTerm}, but replies with term ${reply.term}.`];
 }
 
 /** An ignored message is as good as a lost one. */
@@ -56,12 +64,12 @@ export function isIgnored({ event, before, after, reply, sent }: Transition): bo
 export function* savingRules({ me, event, after, reply, sent }: Transition, facts: ClusterFacts): BrokenRules {
   const asksForVotes = sent.some(({ message }) => message.event === 'RequestVote');
   if (!facts.hasCrashes || (reply === null && !asksForVotes)) return;
-  const { currentTerm = 0, votedFor, log } = facts.server(me).saved ?? {};
+  const { currentTerm = 0, votedFor } = facts.server(me).saved ?? {};
   const unsaved = (part: string) => `${nameOf(me)} ${reply ? 'replies' : 'asks for votes'} before ${part} is saved.`;
   if (currentTerm !== after.currentTerm) yield ['persistent-state', unsaved('currentTerm')];
   if (voteOf(votedFor) !== after.votedFor) yield ['persistent-state', unsaved('votedFor')];
   if (event.event !== 'AppendEntries' || !reply?.isYes) return;
-  const savedEntries = commonLength(log ?? [], after.log);
+  const savedEntries = commonLength(facts.savedLog(me), after.log);
   if (savedEntries < event.args.prevLogIndex + event.args.entries.length)
     yield ['persistent-state', unsaved(`entry ${savedEntries + 1} of the log`)];
 }

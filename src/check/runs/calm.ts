@@ -1,21 +1,23 @@
-/** The end of a run, in virtual time and without faults. A majority must elect a leader, apply a command, and keep the leader. */
-import type { CheckedRule } from '../../api/checked-run/rules.ts';
+/** The end of a run, in virtual time and without faults. A majority must elect a leader, do its errand, and keep the leader. */
+import type { CheckedBreach } from '../../api/checked-run/checked-run.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import { nameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from '../rules/cluster-facts.ts';
 import { lastTerm } from '../rules/logs.ts';
 import { omissions } from '../rules/omissions.ts';
+import { errandFor, type Errand } from './errands.ts';
 import { someOf } from './storm.ts';
 import type { Trial, TrialMove } from './trial.ts';
 
 const latencyMs = 15;
-const heartbeatMs = 50;
-const electionMs = { min: 180, max: 360 };
-/** A leader may refuse commands for a while, for example until its no-op is committed. */
-const retryMs = 500;
+export const heartbeatMs = 50;
+export const electionMs = { min: 180, max: 360 };
 const deadlineMs = 10_000;
 const maxSteps = 10_000;
 const minOmissions = 3;
+
+/** A calm with this seed connects all servers, and leaves a leader in office. */
+export const steadySeed = 0;
 
 /** The progress under the leader of one term. */
 interface Reign {
@@ -23,7 +25,7 @@ interface Reign {
   readonly term: number;
   /** The leader, and the servers that have accepted one of its requests. */
   readonly reached: Set<number>;
-  command: { readonly text: string; readonly atMs: number; readonly appliers: Set<number> } | null;
+  readonly errand: Errand | null;
   /** The time at which all work was done. The leader must then outlast every election timer. */
   settledAtMs: number | null;
 }
@@ -36,25 +38,17 @@ export class Calm {
   /** By server: the end of the heartbeat timer of a leader, or of the election timer of any other server. */
   readonly #timersMs = new Map<number, number>();
   readonly #flying: { readonly atMs: number; readonly move: TrialMove }[] = [];
-  readonly #omissions = new Map<CheckedRule, { step: number; text: string; count: number }>();
+  #omissions: CheckedBreach[] = [];
   #nowMs = 0;
   #reign: Reign | null = null;
 
   constructor(trial: Trial, seed: number) {
-    const { ids, majority } = trial.facts;
     this.#trial = trial;
     this.#random = new Random(seed);
-    const included = rivals(trial.facts);
-    const size = included.length > 0 ? majority : this.#random.pick([majority, ids.length]);
-    const others = someOf(
-      ids.filter((id) => !included.includes(id)),
-      size - included.length,
-      this.#random,
-    );
-    this.#side = ids.filter((id) => included.includes(id) || others.includes(id));
+    this.#side = seed === steadySeed ? trial.facts.ids : drawSide(trial.facts, this.#random);
     this.#lastStep = trial.steps.length + maxSteps;
     // Timers that end together split the votes, which random timers rarely do.
-    const splitsVotes = this.#random.chance(0.25);
+    const splitsVotes = seed !== steadySeed && this.#random.chance(0.25);
     for (const id of this.#side)
       this.#timersMs.set(id, splitsVotes || trial.facts.leads(id) ? 0 : this.#electionTimeoutMs());
     trial.calm = { afterStep: trial.steps.length, servers: [...this.#side], seed };
@@ -84,9 +78,13 @@ export class Calm {
     if (reign !== null && reign.leader === leader && reign.term === term) return null;
     if (reign !== null && reign.settledAtMs !== null)
       return `${nameOf(reign.leader)} does not stay leader, although no message is lost.`;
-    this.#reign =
-      leader === undefined ? null : { leader, term, reached: new Set([leader]), command: null, settledAtMs: null };
+    this.#reign = leader === undefined ? null : this.#newReign(leader, term);
     return null;
+  }
+
+  #newReign(leader: number, term: number): Reign {
+    const errand = errandFor(this.#trial, leader, this.#side);
+    return { leader, term, reached: new Set([leader]), errand, settledAtMs: null };
   }
 
   #missedDeadline(): string | null {
@@ -95,19 +93,20 @@ export class Calm {
     if (this.#nowMs <= deadlineMs || (reign !== null && reign.settledAtMs !== null)) return null;
     const after = `After ${deadlineMs / 1000} seconds without faults`;
     if (reign === null) return `${after}, the servers have no lasting leader.`;
-    const late = this.#lateServers(reign).map(nameOf).join(', ');
-    return reign.command === null
+    const late = this.#unreachedServers(reign).map(nameOf).join(', ');
+    return reign.errand === null || reign.errand.isDone
       ? `${after}, ${nameOf(reign.leader)} leads, but no AppendEntries has succeeded at ${late}.`
-      : `${after}, "${reign.command.text}" is not applied at ${late}.`;
+      : `${after}, ${reign.errand.lack}.`;
   }
 
-  #lateServers({ reached, command }: Reign): number[] {
-    return this.#side.filter((id) => !reached.has(id) || (this.#trial.hasCommands && !command?.appliers.has(id)));
+  #unreachedServers({ reached }: Reign): number[] {
+    return this.#side.filter((id) => !reached.has(id));
   }
 
   /** Advances the time. Returns null if no timer runs and no message flies. */
   #nextMove(): TrialMove | null {
-    if (this.#reign !== null && this.#needsCommand(this.#reign)) return { type: 'command', me: this.#reign.leader };
+    const work = this.#reign?.errand?.nextMove(this.#nowMs) ?? null;
+    if (work !== null) return work;
     const [me, timerMs] = [...this.#timersMs].reduce((first, other) => (other[1] < first[1] ? other : first));
     const [arrival] = this.#flying;
     if (arrival !== undefined && arrival.atMs <= timerMs) {
@@ -118,12 +117,6 @@ export class Calm {
     this.#nowMs = timerMs;
     if (timerMs === Infinity) return null;
     return { type: this.#trial.facts.leads(me) ? 'heartbeatTimeout' : 'electionTimeout', me };
-  }
-
-  #needsCommand({ leader, command }: Reign): boolean {
-    if (command === null) return this.#trial.hasCommands;
-    const { log } = this.#trial.facts.server(leader).state;
-    return this.#nowMs > command.atMs + retryMs && !log.some((entry) => entry.command === command.text);
   }
 
   #schedule({ me, event, before, after, resetsTimer }: Transition): void {
@@ -138,34 +131,62 @@ export class Calm {
     else if (event.event === 'electionTimeout') this.#timersMs.set(me, Infinity);
   }
 
-  #noteProgress({ me, event, reply, applied }: Transition): void {
+  #noteProgress(transition: Transition): void {
     const reign = this.#reign;
     if (reign === null) return;
-    if (event.event === 'command') reign.command = { text: event.command, atMs: this.#nowMs, appliers: new Set() };
-    if (event.event === 'AppendEntries' && reply?.isYes) reign.reached.add(me);
-    if (applied.some(({ command }) => command === reign.command?.text)) reign.command?.appliers.add(me);
-    if (this.#lateServers(reign).length === 0) reign.settledAtMs ??= this.#nowMs;
+    if (transition.event.event === 'AppendEntries' && transition.reply?.isYes) reign.reached.add(transition.me);
+    reign.errand?.note(transition);
+    if (this.#unreachedServers(reign).length === 0 && (reign.errand?.isDone ?? true)) reign.settledAtMs ??= this.#nowMs;
   }
 
   #noteOmissions(transition: Transition): void {
-    for (const [rule, text] of omissions(transition, this.#trial.facts)) {
-      const first = this.#omissions.get(rule) ?? { step: this.#trial.steps.length, text, count: 0 };
-      this.#omissions.set(rule, { ...first, count: first.count + 1 });
-    }
+    const { before, after } = transition;
+    // A commit shows that the earlier omissions of Raft did not stop it.
+    if (after.role === 'leader' && after.commitIndex > before.commitIndex)
+      this.#omissions = this.#omissions.filter(({ rule }) => rule === 'client-responses');
+    for (const [rule, text] of omissions(transition, this.#trial.facts))
+      this.#omissions.push({ rule, step: this.#trial.steps.length, text });
   }
 
-  /** Blames the duty that was left undone most often. A rare omission explains nothing, because a program may act later. */
   #fail(text: string): void {
-    this.#trial.damage = { kind: 'progress', step: this.#trial.steps.length, text };
-    const [mostFrequent] = [...this.#omissions].sort(([, a], [, b]) => b.count - a.count);
-    if (mostFrequent === undefined || mostFrequent[1].count < minOmissions) return;
-    const [rule, first] = mostFrequent;
-    this.#trial.breach ??= { rule, step: first.step, text: first.text };
+    const trial = this.#trial;
+    trial.damage = { kind: 'progress', step: trial.steps.length, text };
+    const hasLostOffice = this.#reign !== null && this.#reign.settledAtMs !== null;
+    const inLastStep = this.#omissions.find(({ step }) => step === trial.steps.length);
+    const omission = (hasLostOffice ? inLastStep : undefined) ?? mostFrequent(this.#omissions);
+    if (omission === null) return;
+    trial.omission = omission.rule;
+    trial.breaches.push(omission);
   }
 
   #electionTimeoutMs(): number {
     return this.#random.between(electionMs.min, electionMs.max);
   }
+}
+
+function drawSide(facts: ClusterFacts, random: Random): number[] {
+  const { ids, majority } = facts;
+  const included = rivals(facts);
+  const size = included.length > 0 ? majority : random.pick([majority, ids.length]);
+  const candidates = ids.filter((id) => !included.includes(id));
+  const others = someOf(candidates, size - included.length, random);
+  return ids.filter((id) => included.includes(id) || others.includes(id));
+}
+
+/** Returns the duty that was left undone most often. A rare omission explains nothing, because a program may act later. */
+function mostFrequent(all: readonly CheckedBreach[]): CheckedBreach | null {
+  const ofRule = largestGroup(all, ({ rule }) => rule);
+  return ofRule.length < minOmissions ? null : (largestGroup(ofRule, ({ text }) => text)[0] ?? null);
+}
+
+function largestGroup(items: readonly CheckedBreach[], keyOf: (item: CheckedBreach) => string): CheckedBreach[] {
+  const groups = new Map<string, CheckedBreach[]>();
+  for (const item of items) {
+    const group = groups.get(keyOf(item)) ?? [];
+    group.push(item);
+    groups.set(keyOf(item), group);
+  }
+  return [...groups.values()].sort((a, b) => b.length - a.length)[0] ?? [];
 }
 
 /** Returns two servers without office, one with the newer log and one with the longer log, or none. Their election is the hardest. */

@@ -1,3 +1,4 @@
+import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
 import type { Letter, Trial, TrialStep } from './trial.ts';
 
 export interface ReplayOptions {
@@ -9,8 +10,16 @@ export interface ReplayOptions {
 /** Performs the steps of another trial, and skips those that have become impossible. Returns the number of stand-ins. */
 export async function replay(trial: Trial, steps: readonly TrialStep[], options: ReplayOptions): Promise<number> {
   let standIns = 0;
+  /** By the call in the other trial. Without some of its steps, the calls get other numbers and values. */
+  const requests = new Map<string, CheckedRequest>();
   for (const { move, label } of steps) {
     if (options.until === 'breach' ? trial.hasFailed : trial.damage !== null) break;
+    if (move.type === 'request') {
+      const { client, number, op, key } = move.request;
+      const request = requests.get(`${client}/${number}`) ?? trial.facts.calls.next(client, op, key);
+      if ((await trial.perform({ ...move, request }, label)) !== null) requests.set(`${client}/${number}`, request);
+      continue;
+    }
     if (move.type !== 'deliver') {
       await trial.perform(move, label);
       continue;

@@ -6,6 +6,7 @@ import type { Letter, Trial, TrialMove } from './trial.ts';
 
 /** Longer logs only make the answers slower. */
 const maxCommands = 16;
+const clients = [1, 2, 3];
 
 /** Only one side of the cluster acts. The side changes at random, and above all right after an election or a commit. */
 export class Storm {
@@ -13,6 +14,8 @@ export class Storm {
   readonly #random: Random;
   /** Each run draws its own probabilities, because all faults at once hide the mistakes that need some progress. */
   readonly #chances: Readonly<Record<'crash' | 'lateLetter' | 'timeout' | 'heartbeat' | 'command' | 'aim', number>>;
+  /** The probability of a snapshot after a server has applied something. */
+  readonly #compaction: number;
   #side: readonly number[] = [];
   /** Letters with a lower id are lost, unless they arrive late. */
   #firstFreshLetter = 0;
@@ -25,9 +28,10 @@ export class Storm {
       lateLetter: random.pick([0, 0.05, 0.2]),
       timeout: random.pick([0, 0.03, 0.15]),
       heartbeat: random.pick([0, 0, 0.1]),
-      command: random.pick([0, 0.05, 0.15]),
+      command: random.pick(trial.hasClients ? [0.05, 0.15, 0.25] : [0, 0.05, 0.15]),
       aim: random.pick([0.2, 0.6, 0.6]),
     };
+    this.#compaction = trial.facts.hasSnapshots ? random.pick([0.1, 0.4, 0.9]) : 0;
     this.#partition();
   }
 
@@ -59,7 +63,10 @@ export class Storm {
       return { type: 'deliver', letter: random.pick(letters.slice(-random.pick([6, 20, 80]))) };
     if (random.chance(this.#chances.timeout)) return { type: 'electionTimeout', me: random.pick(facts.ids) };
     if (leaders.length > 0 && this.#takesCommands() && random.chance(this.#chances.command))
-      return { type: 'command', me: random.pick(leaders) };
+      return this.#workFor(random.pick(leaders));
+    // A client also asks followers, and leaders that are cut off.
+    if (this.#trial.hasClients && this.#takesCommands() && random.chance(0.05))
+      return this.#workFor(random.pick(facts.ids));
 
     if (leaders.length > 0 && random.chance(this.#chances.heartbeat))
       return { type: 'heartbeatTimeout', me: random.pick(leaders) };
@@ -70,6 +77,18 @@ export class Storm {
     return { type: 'electionTimeout', me: random.pick(this.#side) };
   }
 
+  #workFor(me: number): TrialMove {
+    if (!this.#trial.hasClients) return { type: 'command', me };
+    const random = this.#random;
+    const { calls } = this.#trial.facts;
+    const client = random.pick(clients);
+    const latest = calls.of(client).slice(random.chance(0.8) ? -1 : -3);
+    if (latest.length > 0 && (calls.isWaiting(client) || random.chance(0.25)))
+      return { type: 'request', me, request: random.pick(latest).request };
+    const op = random.pick(['get', 'get', 'append', 'append', 'put'] as const);
+    return { type: 'request', me, request: calls.next(client, op, random.chance(0.8) ? 'x' : 'y') };
+  }
+
   #freshLetters(): Letter[] {
     const isInside = ({ from, to }: Letter) => this.#side.includes(from) && this.#side.includes(to);
     const recent = this.#trial.letters.slice(this.#firstFreshLetter);
@@ -77,15 +96,17 @@ export class Storm {
   }
 
   /** Random faults almost never meet the moments at which Raft is subtle, so these faults wait for such moments. */
-  *#aimedMoves({ me, event, before, after }: Transition): Generator<TrialMove> {
+  *#aimedMoves({ me, event, before, after, applied }: Transition): Generator<TrialMove> {
     const isElected = after.role === 'leader' && before.role !== 'leader';
     const hasCommitted = after.role === 'leader' && after.commitIndex > before.commitIndex;
+    if (this.#compaction > 0 && applied.length > 0 && this.#random.chance(this.#compaction))
+      yield { type: 'compact', me, index: this.#trial.facts.server(me).lastApplied - this.#random.pick([0, 0, 1]) };
     if (event.event === 'electionTimeout') yield* this.#oldReply(me, 'RequestVoteReply', this.#chances.lateLetter);
     if (isElected) yield* this.#oldReply(me, 'AppendEntriesReply', 2 * this.#chances.lateLetter);
 
     // Figure 8: a leader is cut off with an entry that nobody else has, or with a commit that nobody else knows of.
     if (isElected && this.#random.chance(this.#chances.aim)) {
-      if (this.#takesCommands()) yield { type: 'command', me };
+      if (this.#takesCommands()) yield this.#workFor(me);
       this.#cutOff(me);
     } else if (hasCommitted) {
       if (this.#random.chance(1.5 * this.#chances.aim)) this.#cutOff(me);
@@ -119,7 +140,8 @@ export class Storm {
   }
 
   #takesCommands(): boolean {
-    return this.#trial.hasCommands && this.#trial.facts.commands.size < maxCommands;
+    const { commands, calls } = this.#trial.facts;
+    return this.#trial.hasCommands && Math.max(commands.size, calls.all.length) < maxCommands;
   }
 }
 

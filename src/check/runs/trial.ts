@@ -1,5 +1,6 @@
 /** One run of a program. Loss, delay and partitions need no moves of their own: they are messages that no move delivers. */
-import type { CheckedRun, CheckStage } from '../../api/checked-run/checked-run.ts';
+import type { CheckedBreach, CheckedRequest, CheckedRun, CheckStage } from '../../api/checked-run/checked-run.ts';
+import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import {
   ProgramEndedError,
   ProgramError,
@@ -9,8 +10,9 @@ import {
 } from '../protocol/protocol.ts';
 import { readAnswer } from '../protocol/read-answer.ts';
 import { ClusterFacts, type Transition } from '../rules/cluster-facts.ts';
-import { brokenRules } from '../rules/figure-2.ts';
+import { brokenRules } from '../rules/broken-rules.ts';
 import { Guarantees } from '../rules/guarantees.ts';
+import { commandNumber, snapshotIndex } from '../rules/logs.ts';
 import { adviceFor } from '../rules/omissions.ts';
 
 export interface TrialSetUp {
@@ -34,6 +36,9 @@ export interface Letter {
 
 export type TrialMove =
   | { readonly type: 'electionTimeout' | 'heartbeatTimeout' | 'command' | 'start'; readonly me: number }
+  /** The snapshot ends at `index`, or else at the last applied entry. The store of a program has only that state. */
+  | { readonly type: 'compact'; readonly me: number; readonly index: number }
+  | { readonly type: 'request'; readonly me: number; readonly request: CheckedRequest }
   | { readonly type: 'deliver'; readonly letter: Letter };
 
 export interface TrialStep {
@@ -47,7 +52,8 @@ export interface TrialStep {
   readonly prints: string;
 }
 
-const words = ['bread', 'milk', 'tea', 'rice', 'soup', 'salt', 'jam', 'figs', 'oats', 'nuts', 'corn', 'peas'];
+/** A wrong state can break its rule again at each step. */
+const maxBreachesOfRule = 10;
 
 export class Trial {
   readonly setUp: TrialSetUp;
@@ -56,7 +62,10 @@ export class Trial {
   readonly steps: TrialStep[] = [];
   readonly letters: Letter[] = [];
   readonly advice = new Set<string>();
-  breach: CheckedRun['breach'] = null;
+  /** In the order in which to mend them. */
+  readonly breaches: CheckedBreach[] = [];
+  /** The rule among `breaches` that explains a lack of progress. */
+  omission: CheckedRule | null = null;
   damage: CheckedRun['damage'] = null;
   /** `seed` repeats the calm after other steps. */
   calm: (NonNullable<CheckedRun['calm']> & { readonly seed: number }) | null = null;
@@ -68,7 +77,7 @@ export class Trial {
   private constructor(program: RaftProgram, setUp: TrialSetUp) {
     this.#program = program;
     this.setUp = setUp;
-    this.facts = new ClusterFacts(setUp.servers, setUp.stage === 'persistence');
+    this.facts = new ClusterFacts(setUp.servers, setUp.stage);
     this.#guarantees = new Guarantees(this.facts);
   }
 
@@ -82,6 +91,18 @@ export class Trial {
 
   get hasCommands(): boolean {
     return this.setUp.stage !== 'elections';
+  }
+
+  get hasClients(): boolean {
+    return this.setUp.stage === 'clients';
+  }
+
+  get announcedStages(): readonly CheckStage[] {
+    return this.starts[0]?.transition?.announcedStages ?? [];
+  }
+
+  get breach(): CheckedBreach | null {
+    return this.breaches[0] ?? null;
   }
 
   get hasFailed(): boolean {
@@ -98,8 +119,27 @@ export class Trial {
   }
 
   #isPossible(move: TrialMove): boolean {
-    if (move.type === 'deliver' || move.type === 'start') return true;
-    return this.facts.leads(move.me) === (move.type !== 'electionTimeout');
+    const { facts } = this;
+    switch (move.type) {
+      case 'deliver':
+      case 'start':
+        return true;
+      case 'electionTimeout':
+        return !facts.leads(move.me);
+      case 'heartbeatTimeout':
+        return facts.leads(move.me);
+      case 'command':
+        return facts.leads(move.me) && !this.hasClients;
+      case 'compact':
+        return facts.hasSnapshots && this.#endOfSnapshot(move) > snapshotIndex(facts.server(move.me).state);
+      case 'request':
+        return this.hasClients && facts.calls.admits(move.request);
+    }
+  }
+
+  #endOfSnapshot({ me, index }: Extract<TrialMove, { type: 'compact' }>): number {
+    const { lastApplied } = this.facts.server(me);
+    return this.hasClients ? lastApplied : Math.min(index, lastApplied);
   }
 
   async #handle(move: TrialMove, label: number, position: number): Promise<TrialStep> {
@@ -107,7 +147,8 @@ export class Trial {
     if (move.type === 'deliver') move.letter.isDelivered = true;
     let transition: Transition | null = null;
     try {
-      transition = this.facts.record(event, readAnswer(await this.#program.ask(event), event, this.facts.ids));
+      const answer = readAnswer(await this.#program.ask(event), event, this.facts);
+      transition = this.facts.record(event, answer, position);
       this.#judge(transition, position);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
@@ -122,8 +163,18 @@ export class Trial {
     switch (move.type) {
       case 'deliver':
         return { me: move.letter.to, from: move.letter.from, ...move.letter.message };
-      case 'start':
-        return { me: move.me, event: 'start', servers: this.facts.ids, saved: this.facts.server(move.me).saved };
+      case 'start': {
+        const { ids, stage, hasSnapshots } = this.facts;
+        const { saved } = this.facts.server(move.me);
+        return { me: move.me, event: 'start', servers: ids, saved, ...(hasSnapshots && { stage }) };
+      }
+      case 'compact': {
+        const index = this.#endOfSnapshot(move);
+        const data = this.facts.snapshotData(this.facts.server(move.me).state.log, index);
+        return { me: move.me, event: 'compact', index, ...(!this.hasClients && { data }) };
+      }
+      case 'request':
+        return { me: move.me, event: 'request', request: move.request };
       case 'command':
         return { me: move.me, event: 'command', command: commandNumber(this.facts.commands.size) };
       case 'electionTimeout':
@@ -133,9 +184,10 @@ export class Trial {
   }
 
   #judge(transition: Transition, step: number): void {
-    if (this.breach === null) {
-      const [broken] = brokenRules(transition, this.facts);
-      if (broken !== undefined) this.breach = { rule: broken[0], step, text: broken[1] };
+    for (const [rule, text] of brokenRules(transition, this.facts)) {
+      const earlier = this.breaches.filter((each) => each.rule === rule);
+      const isNew = earlier.every((each) => each.step !== step && each.text !== text);
+      if (isNew && earlier.length < maxBreachesOfRule) this.breaches.push({ rule, step, text });
     }
     const [damage] = this.#guarantees.check(transition);
     if (damage !== undefined) this.damage = { kind: damage[0], step, text: damage[1] };
@@ -160,10 +212,4 @@ export class Trial {
     this.letters.push(...letters);
     return letters;
   }
-}
-
-/** Each command of a run is different: bread, milk, … peas, bread2. */
-function commandNumber(count: number): string {
-  const round = Math.floor(count / words.length) + 1;
-  return `${words[count % words.length] ?? ''}${round === 1 ? '' : round}`;
 }

@@ -17,16 +17,19 @@ export async function explain(program: RaftProgram, failed: Trial, random: Rando
   if (failed.hasProgramEnded) return failed;
   const first = await new Shrinker(program, failed).shrink();
   let best = first;
+  /** A run whose damage remained when shrinking removed the first broken rule. It shows a second mistake. */
+  let other: Trial | null = null;
   let tries = first.damage === null ? 0 : 1;
   for (let number = 0; number < searchRuns && tries < maxTries && !isReadable(best); number += 1) {
     const trial = await seekDamage(program, first, number, random.fork());
     if (trial.hasProgramEnded) break;
     if (trial.damage === null || trial.damage.kind === 'program' || trial.breach?.rule !== first.breach?.rule) continue;
     const shrunk = await new Shrinker(program, trial).shrink();
-    if (best.damage === null || removableSteps(shrunk).length < removableSteps(best).length) best = shrunk;
+    if (shrunk.breach?.rule !== first.breach?.rule) other ??= shrunk;
+    else if (best.damage === null || removableSteps(shrunk).length < removableSteps(best).length) best = shrunk;
     tries += 1;
   }
-  return best;
+  return best.damage === null ? (other ?? best) : best;
 }
 
 function isReadable(trial: Trial): boolean {

@@ -1,15 +1,24 @@
 /** Writes a trial down for the report and the lab. */
-import { parseCheckedRun, runLimits, type CheckedRun, type CheckedStep } from '../../api/checked-run/checked-run.ts';
+import {
+  parseCheckedRun,
+  runLimits,
+  type CheckedBreach,
+  type CheckedRun,
+  type CheckedStep,
+} from '../../api/checked-run/checked-run.ts';
 import type { Trial, TrialStep } from '../runs/trial.ts';
 
 /** A calm without progress repeats itself for a thousand steps. These many show the pattern. */
 const shownCalmSteps = 20;
 
 export function recordOf(trial: Trial, seed: number): CheckedRun {
-  const { setUp, calm, breach, damage } = trial;
-  const patternFrom = Math.max(calm?.afterStep ?? 0, breach?.step ?? 0);
+  const { setUp, calm, breaches, damage } = trial;
+  const patternFrom = Math.max(calm?.afterStep ?? 0, ...breaches.map(({ step }) => step));
   const wanted = damage?.kind === 'progress' ? patternFrom + shownCalmSteps : Infinity;
   const length = Math.min(trial.steps.length, wanted, runLimits.steps);
+  const [first = null, ...later] = breaches
+    .slice(0, runLimits.breaches)
+    .map((each): CheckedBreach => ({ ...each, step: Math.min(each.step, length) }));
   // Parsing also drops the program's extra fields.
   const run = parseCheckedRun({
     format: 'raftpad-run',
@@ -20,7 +29,8 @@ export function recordOf(trial: Trial, seed: number): CheckedRun {
     steps: trial.steps.slice(0, length).map(recordOfStep),
     calm: calm !== null && calm.afterStep <= length ? calm : null,
     omittedSteps: trial.steps.length - length,
-    breach: breach && { ...breach, step: Math.min(breach.step, length) },
+    breach: first,
+    ...(later.length > 0 && { laterBreaches: later }),
     damage: damage && { ...damage, step: Math.min(damage.step, length) },
   });
   if (run === null) throw new Error('The checker made a run that the lab cannot read.');
@@ -30,12 +40,14 @@ export function recordOf(trial: Trial, seed: number): CheckedRun {
 function recordOfStep({ move, event, transition, letters, prints }: TrialStep): {
   [Field in keyof CheckedStep]: unknown;
 } {
+  const responses = transition?.responses.map(({ call, value }) => ({ ...call.request, value })) ?? [];
   return {
     me: event.me,
     event: move.type === 'deliver' ? { type: 'message', id: move.letter.id } : { ...event, type: event.event },
     state: transition?.after ?? null,
     sent: letters.map(({ id, to, message }) => ({ ...message, id, to, kind: message.event })),
     applied: transition?.applied ?? [],
+    ...(responses.length > 0 && { responses }),
     resetsTimer: transition?.resetsTimer ?? false,
     prints,
   };

@@ -4,6 +4,7 @@ import type { RaftProgram } from '../protocol/protocol.ts';
 import { Calm, rivals } from '../runs/calm.ts';
 import { Storm } from '../runs/storm.ts';
 import { Trial } from '../runs/trial.ts';
+import { playScenes } from '../scenes/play-scenes.ts';
 
 export const usualRuns: Readonly<Record<CheckStage, number>> = {
   elections: 60,
@@ -16,19 +17,28 @@ export const usualRuns: Readonly<Record<CheckStage, number>> = {
 /** The sizes of consecutive runs. Some wrong majorities show only with an even number of servers. */
 const sizes = [3, 3, 3, 5, 3, 4, 3, 5];
 
-/** Plays runs until one fails. A stage has the same runs with and without the earlier stages. */
+export interface StageSearch {
+  /** The number of random runs that were played. */
+  readonly runs: number;
+  readonly failed: Trial | null;
+  /** The name of the failed scene, if all random runs passed. */
+  readonly scene?: string;
+}
+
+/** Plays random runs and then the scenes, until one fails. A stage has the same runs with and without the earlier stages. */
 export async function searchStage(
   program: RaftProgram,
   { stage, seed, runs }: { readonly stage: CheckStage; readonly seed: number; readonly runs: number },
   onRun?: (trial: Trial, run: number) => void,
-): Promise<{ runs: number; failed: Trial | null }> {
+): Promise<StageSearch> {
+  // The factor does not grow with the stages, so that a seed keeps its runs in later releases.
   const random = new Random(seed * basicStages.length + checkStages.indexOf(stage));
   for (let number = 0; number < runs; number += 1) {
     const trial = await playRun(program, stage, number, random.fork());
     onRun?.(trial, number + 1);
     if (trial.hasFailed) return { runs: number + 1, failed: trial };
   }
-  return { runs, failed: null };
+  return { runs, failed: null, ...(await playScenes(program, stage)) };
 }
 
 /** In every third run, the faults stop at a random step or before a hard election, and the servers must recover. */

@@ -45,17 +45,32 @@ export class Shrinker {
   }
 
   async #attempt(steps: readonly TrialStep[], hasStandIns: boolean): Promise<{ isKept: boolean; standIns: number }> {
-    const { setUp, damage, breach, calm } = this.#best;
-    const trial = await Trial.begin(this.#program, setUp);
-    const standIns = await replay(trial, steps, { until: damage === null ? 'breach' : 'damage', hasStandIns });
-    if (damage?.kind === 'progress' && calm !== null) await new Calm(trial, calm.seed).pass();
+    const { trial, standIns } = await repeat(this.#program, this.#best, steps, hasStandIns);
     this.#eventsLeft = trial.hasProgramEnded ? 0 : this.#eventsLeft - trial.starts.length - trial.steps.length;
 
-    const failsAlike = trial.damage?.kind === damage?.kind && trial.breach?.rule === breach?.rule;
-    const isKept = failsAlike && !trial.hasProgramEnded;
+    const isKept = failsAlike(trial, this.#best) && !trial.hasProgramEnded;
     if (isKept) this.#best = trial;
     return { isKept, standIns };
   }
+}
+
+/** Plays some steps of a failed trial in a new one, and then the calm if the failure needs one. */
+export async function repeat(
+  program: RaftProgram,
+  { setUp, damage, calm }: Trial,
+  steps: readonly TrialStep[],
+  hasStandIns: boolean,
+): Promise<{ trial: Trial; standIns: number }> {
+  const trial = await Trial.begin(program, setUp);
+  const standIns = await replay(trial, steps, { until: damage === null ? 'breach' : 'damage', hasStandIns });
+  if (damage?.kind === 'progress' && calm !== null) await new Calm(trial, calm.seed).pass();
+  return { trial, standIns };
+}
+
+/** With damage, the broken rules do not count. So shrinking removes a rule that only happened to be broken before the damage. */
+export function failsAlike(trial: Trial, { damage, breach, omission }: Trial): boolean {
+  if (trial.damage?.kind !== damage?.kind) return false;
+  return damage === null ? trial.breach?.rule === breach?.rule : trial.omission === omission;
 }
 
 /** A lack of progress needs the whole calm, which is played anew after the other steps. */

@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import { basicStages, type CheckedRun } from '../../api/checked-run/checked-run.ts';
+import { basicStages, checkStages, type CheckedRun } from '../../api/checked-run/checked-run.ts';
 import { encodeRunFile, runFileExtension } from '../../api/checked-run/run-link.ts';
 import { checkProgram, type CheckPlan } from '../../check/search/check-program.ts';
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
@@ -23,9 +23,10 @@ interface Job {
 
 const optionTable = {
   start: { value: 'LANGUAGE', help: `write a starter with empty handlers: ${starterLanguages.join(', ')}` },
-  stage: { value: 'NAME', help: `run only one stage: ${basicStages.join(', ')}` },
+  stage: { value: 'NAME', help: `run only one stage: ${checkStages.join(', ')}` },
+  'up-to': { value: 'NAME', help: 'run this stage and all earlier ones (default: persistence, or as announced)' },
   seed: { value: 'N', help: 'choose other runs (default: 1)' },
-  runs: { value: 'N', help: 'the number of runs in each stage (default: 60, 300 and 300)' },
+  runs: { value: 'N', help: 'the number of runs in each stage (default: 60 to 300)' },
   patience: { value: 'SECONDS', help: 'the time for one answer (default: 10)' },
   out: { value: 'FILE', help: `the file for a failed run (default: ${defaultFile})` },
   each: { help: 'run the command in each FOLDER, and print CSV' },
@@ -37,7 +38,7 @@ export const check: Subcommand = (name, args) => {
   return subcommand({
     operands: '[FOLDER…] -- [COMMAND…]',
     description:
-      'Tests your own Raft, in any language, against figure 2 of the paper. Shows the broken rule and a short run that\n' +
+      'Tests your own Raft, in any language, against the rules of the paper. Shows the broken rule and a short run that\n' +
       'breaks it. The exit status is 0 only if all stages pass. docs/own-raft.md explains the protocol.',
     examples: [
       'raftpad check --start python',
@@ -78,7 +79,9 @@ async function runCheck(
   if (options.each && options.out !== undefined) throw mistake('--each writes no files, so it takes no --out.');
 
   const plan = {
-    stages: stagesOf(options.stage),
+    stages: stagesOf(options.stage, options['up-to']),
+    // With --each, all rows need the same columns.
+    addsAnnouncedStages: !options.each && options.stage === undefined && options['up-to'] === undefined,
     seed: wholeNumber('seed', options.seed ?? '1', 0),
     runs: options.runs === undefined ? null : wholeNumber('runs', options.runs, 1),
   };
@@ -134,10 +137,14 @@ async function saveRun(file: string, run: CheckedRun, terminal: Terminal): Promi
   }
 }
 
-function stagesOf(name: string | undefined): CheckPlan['stages'] {
-  const stages = basicStages.filter((stage) => name === undefined || stage === name);
-  if (stages.length === 0) throw mistake(`--stage must be one of: ${basicStages.join(', ')}.`);
-  return stages;
+function stagesOf(only: string | undefined, last: string | undefined): CheckPlan['stages'] {
+  if (only !== undefined && last !== undefined) throw mistake('Choose either --stage or --up-to.');
+  const name = only ?? last;
+  if (name === undefined) return basicStages;
+  const position = checkStages.findIndex((stage) => stage === name);
+  if (position < 0)
+    throw mistake(`--${only === undefined ? 'up-to' : 'stage'} must be one of: ${checkStages.join(', ')}.`);
+  return checkStages.slice(only === undefined ? 0 : position, position + 1);
 }
 
 function wholeNumber(option: string, text: string, min: number): number {

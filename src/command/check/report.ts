@@ -1,6 +1,6 @@
 /** The result of a check, for people and as JSON. It contains no times, so that one seed gives one report. */
-import type { CheckedRun } from '../../api/checked-run/checked-run.ts';
-import { damageTitles, checkedRules } from '../../api/checked-run/rules.ts';
+import { breachesOf, type CheckedBreach, type CheckedRun } from '../../api/checked-run/checked-run.ts';
+import { checkedRules, damageTitles, figure2Rules } from '../../api/checked-run/rules.ts';
 import { encodeRunLink } from '../../api/checked-run/run-link.ts';
 import { nameOf } from '../../check/protocol/protocol.ts';
 import type { CheckVerdict, FailedRun, StageOutcome } from '../../check/search/check-program.ts';
@@ -9,6 +9,7 @@ import { runTable } from './run-table.ts';
 
 /** Systems do not pass longer links to an app. */
 const maxLinkLength = 4_000;
+const maxErrorLength = 300;
 
 export interface RunPlaces {
   readonly link: string | null;
@@ -25,8 +26,9 @@ export async function linkTo(run: CheckedRun): Promise<string | null> {
   return null;
 }
 
-export function stageLine({ stage, result, runs }: StageOutcome): string {
-  return `${stage.padEnd(12)} ${result === 'failed' ? `FAILED in run ${runs}` : `passed ${counted(runs, 'run')}`}`;
+export function stageLine({ stage, result, runs, scene }: StageOutcome): string {
+  const place = scene === undefined ? `run ${runs}` : `the scene "${scene}"`;
+  return `${stage.padEnd(12)} ${result === 'failed' ? `FAILED in ${place}` : `passed ${counted(runs, 'run')}`}`;
 }
 
 export function reportLines({ seed, advice, failure }: CheckVerdict, { link, file }: RunPlaces): string[] {
@@ -54,18 +56,25 @@ function runLines(run: CheckedRun): string[] {
   return [legend, '', ...runTable(run), ''];
 }
 
-function findingLines({ run: { breach, damage, omittedSteps }, differsAtStep }: FailedRun): string[] {
-  const lines: string[] = [];
-  if (breach !== null) {
-    const { title, text } = checkedRules[breach.rule];
-    lines.push(`Broken rule of figure 2 at step ${breach.step}: ${title}`, `  ${breach.text}`, `  The rule: ${text}`);
-  }
+function findingLines({ run, differsAtStep }: FailedRun): string[] {
+  const { damage, omittedSteps } = run;
+  const broken = firstBreachOfEachRule(run);
+  const lines = broken.flatMap(({ rule, step, text }) => [
+    `Broken rule ${rule in figure2Rules ? 'of figure 2 ' : ''}at step ${step}: ${checkedRules[rule].title}`,
+    `  ${text}`,
+    `  The rule: ${checkedRules[rule].text}`,
+  ]);
   if (damage === null) lines.push('No run showed damage from this yet, but the proof of Raft relies on the rule.');
   else {
     const place = `at step ${damage.step + omittedSteps}`;
     lines.push(damage.kind === 'program' ? `Program error ${place}` : `Damage ${place}: ${damageTitles[damage.kind]}`);
-    lines.push(`  ${damage.text}`);
+    lines.push(...damage.text.split('\n').map((line) => `  ${line}`));
   }
+  if (broken.length > 1)
+    lines.push(
+      `This run breaks ${broken.length} rules.${damage === null ? '' : ' Any of them may have done the damage.'}`,
+      '  A later one can follow from an earlier one, so mend the first one, and check again.',
+    );
   if (differsAtStep !== null)
     lines.push(
       `This run does not repeat: a new process answers differently at step ${differsAtStep}.`,
@@ -78,9 +87,12 @@ export function reportJson({ seed, stages, advice, failure }: CheckVerdict, plac
   const summary = { passed: failure === null, seed, stages, advice };
   if (failure === null) return { ...summary, failure };
   const { run, differsAtStep } = failure;
-  const rule = run.breach && { title: checkedRules[run.breach.rule].title, ...run.breach };
+  const rules = firstBreachOfEachRule(run).map((each) => ({ title: checkedRules[each.rule].title, ...each }));
   const damage = run.damage && { title: damageTitles[run.damage.kind], ...run.damage };
-  return { ...summary, failure: { stage: run.stage, rule, damage, differsAtStep, ...places, run } };
+  return {
+    ...summary,
+    failure: { stage: run.stage, rule: rules[0] ?? null, rules, damage, differsAtStep, ...places, run },
+  };
 }
 
 export function csvHeader(stages: readonly string[]): string {
@@ -94,9 +106,33 @@ export function csvRow(folder: string, { stages, failure }: CheckVerdict, link: 
     ...stages.map(({ result }) => result),
     breach === null ? '' : checkedRules[breach.rule].title,
     damage === null ? '' : damageTitles[damage.kind],
-    [breach?.text, damage?.text].join(' ').trim(),
+    failure === null ? '' : explanationOf(failure.run),
     link ?? '',
   ]);
+}
+
+function explanationOf(run: CheckedRun): string {
+  const [first, ...later] = firstBreachOfEachRule(run);
+  const errors = lastErrors(run);
+  const sentences = [
+    first?.text,
+    ...later.map(({ rule, text }) => `Also broken: ${checkedRules[rule].title}. ${text}`),
+    run.damage?.text.replaceAll('\n', ' '),
+    errors.length === 0 ? undefined : `Last on stderr: ${errors.join(' … ')}`,
+  ];
+  return sentences.filter((each) => each !== undefined).join(' ');
+}
+
+/** Returns the last line of stderr. Node and Go end a crash with other lines, so the line that names the error comes before it. */
+function lastErrors({ starts, steps }: CheckedRun): string[] {
+  const prints = [...starts, ...steps].map((step) => step.prints.trimEnd()).filter((each) => each !== '');
+  const lines = prints.at(-1)?.split('\n') ?? [];
+  const named = lines.filter((line) => /^[\w.]*(error|exception|panic)\b|^\S+:\d+:\d+: /i.test(line));
+  return [...new Set([...named.slice(-1), ...lines.slice(-1)])].map((line) => line.trim().slice(0, maxErrorLength));
+}
+
+function firstBreachOfEachRule(run: CheckedRun): CheckedBreach[] {
+  return breachesOf(run).filter((each, position, all) => all.findIndex(({ rule }) => rule === each.rule) === position);
 }
 
 /** A spreadsheet would run a cell that begins like a formula, and students choose the names of their folders. */

@@ -1,6 +1,8 @@
 export type RegisterAction =
   | { readonly type: 'read'; readonly value: string | null }
   | { readonly type: 'set'; readonly value: string }
+  /** `result` is the whole value afterwards. Null: unknown. */
+  | { readonly type: 'append'; readonly value: string; readonly result: string | null }
   | {
       readonly type: 'compare-and-set';
       readonly expected: string | null;
@@ -99,6 +101,8 @@ export function isLinearizable(history: readonly Operation[], initial: string | 
  * applied.
  */
 function relevantOperations(history: readonly Operation[]): Operation[] {
+  // After an append, a read shows more than one write.
+  if (history.some(({ action }) => action.type === 'append')) return [...history];
   const read = new Set<string | null>();
   for (const { action } of history) {
     if (action.type === 'read') read.add(action.value);
@@ -118,6 +122,10 @@ function valueAfter(action: RegisterAction, value: string | null): string | null
       return action.value === value ? value : undefined;
     case 'set':
       return action.value;
+    case 'append': {
+      const result = (value ?? '') + action.value;
+      return (action.result ?? result) === result ? result : undefined;
+    }
     case 'compare-and-set':
       switch (action.outcome.type) {
         case 'not-equal':

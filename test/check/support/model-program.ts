@@ -1,7 +1,8 @@
-import { basicStages } from '../../../src/api/checked-run/checked-run.ts';
+import { checkStages } from '../../../src/api/checked-run/checked-run.ts';
 import type { ProgramEvent, RaftProgram } from '../../../src/check/protocol/protocol.ts';
 import { checkProgram, type CheckPlan, type CheckVerdict } from '../../../src/check/search/check-program.ts';
 import { ModelServer } from './model-server.ts';
+import { ModelStore } from './model-store.ts';
 import { stylesOf, type Mistake, type Style } from './variations.ts';
 
 /** Hosts model servers in this process. `spoil` may change each answer. */
@@ -9,11 +10,14 @@ export function modelProgram(
   switches: readonly (Style | Mistake)[],
   spoil: (answer: object, event: ProgramEvent) => unknown = (answer) => answer,
 ): RaftProgram {
-  const servers: ModelServer[] = [];
+  const servers: (ModelServer | ModelStore)[] = [];
   return {
     async ask(event) {
-      if (event.event === 'start')
-        servers[event.me] = new ModelServer(event.me, event.servers, event.saved, new Set(switches));
+      if (event.event === 'start') {
+        const server = new ModelServer(event.me, event.servers, event.saved, new Set(switches));
+        servers[event.me] =
+          event.stage === 'clients' ? new ModelStore(server, event.servers.length, new Set(switches)) : server;
+      }
       return JSON.parse(JSON.stringify(spoil(servers[event.me]!.answer(event), event)));
     },
     takePrints: () => '',
@@ -21,7 +25,7 @@ export function modelProgram(
   };
 }
 
-const usualPlan: CheckPlan = { seed: 1, stages: basicStages, runs: null };
+const usualPlan: CheckPlan = { seed: 1, stages: checkStages, runs: null };
 
 export function checkStyles(styles: readonly Style[], plan: Partial<CheckPlan> = {}): Promise<CheckVerdict> {
   return checkProgram(() => modelProgram(styles), { ...usualPlan, ...plan });

@@ -5,6 +5,8 @@ import type { CheckedRule } from '../../../src/api/checked-run/rules.ts';
 export type Style =
   | 'no-op'
   | 'single entries'
+  | 'ten entries'
+  | 'steps back at each refusal'
   | 'empty heartbeats'
   | 'sends only at heartbeats'
   | 'fast backtracking'
@@ -22,21 +24,59 @@ export type Style =
   | 'steps down without replies'
   | 'writes like Go'
   | 'hides its indexes'
-  | 'resets the timer at a refusal';
+  | 'resets the timer at a refusal'
+  | 'takes every newer snapshot'
+  | 'keeps its log instead of a snapshot'
+  | 'leaves commitIndex behind its snapshot'
+  | 'points behind its snapshot'
+  | 'reads without the log'
+  | 'answers retries at once'
+  | 'responds only to waiting clients';
 
 export const correctPrograms: Readonly<Record<string, readonly Style[]>> = {
   plain: [],
-  eager: ['no-op', 'fast backtracking', 'pipelining', 'saves after sending', 'refuses early commands'],
-  literal: ['single entries', 'falling commitIndex', 'replies with the earlier term', 'writes like Go'],
-  lazy: ['sends only at heartbeats', 'applies late', 'ignores old messages', 'hides its indexes', 'single entries'],
+  eager: [
+    'no-op',
+    'fast backtracking',
+    'pipelining',
+    'saves after sending',
+    'refuses early commands',
+    'points behind its snapshot',
+    'reads without the log',
+  ],
+  literal: [
+    'single entries',
+    'falling commitIndex',
+    'replies with the earlier term',
+    'writes like Go',
+    'takes every newer snapshot',
+    'leaves commitIndex behind its snapshot',
+  ],
+  lazy: [
+    'sends only at heartbeats',
+    'applies late',
+    'ignores old messages',
+    'hides its indexes',
+    'single entries',
+    'responds only to waiting clients',
+  ],
   clever: [
     'empty heartbeats',
     'commits what all have',
     'deletes at a refusal',
     'saves commitIndex',
     'saves after sending',
+    'keeps its log instead of a snapshot',
+    'answers retries at once',
   ],
-  wary: ['no-op', 'notes the leader as its vote', 'steps down without replies', 'resets the timer at a refusal'],
+  wary: [
+    'no-op',
+    'notes the leader as its vote',
+    'steps down without replies',
+    'resets the timer at a refusal',
+    'ten entries',
+    'steps back at each refusal',
+  ],
 };
 
 /** Draws styles that are also legal together. */
@@ -44,6 +84,9 @@ export function drawStyles(random: () => number): Style[] {
   const styles = new Set([...new Set(Object.values(correctPrograms).flat())].filter(() => random() < 0.4));
   // Without a no-op, the leader would refuse every command.
   if (styles.has('refuses early commands')) styles.add('no-op');
+  if (styles.has('reads without the log')) styles.add('no-op');
+  // The leader must follow the hint.
+  if (styles.has('points behind its snapshot')) styles.add('fast backtracking');
   // Together, these would never send an entry.
   if (styles.has('sends only at heartbeats')) styles.delete('empty heartbeats');
   return [...styles];
@@ -74,6 +117,11 @@ const electionMistakes = {
   'echoes the term of the request': { rule: 'append-entries-results' },
   'sends no heartbeats': { rule: 'leaders-1' },
   'does not reset the timer at a heartbeat': { rule: 'followers' },
+  'returns nothing to RequestVote': { rule: 'request-vote-results' },
+  'returns nothing after it appends': { rule: 'append-entries-results' },
+  'stays follower when it campaigns': { rule: 'candidates-1' },
+  'steps down at an equal term': { rule: 'all-servers-2' },
+  'answers each reply with heartbeats': { rule: 'leaders-3' },
 } as const satisfies Record<string, PlantedMistake>;
 
 const replicationMistakes = {
@@ -93,12 +141,18 @@ const replicationMistakes = {
   'overwrites without truncating': { rule: 'append-entries-3' },
   'appends entries twice': { rule: 'append-entries-4' },
   'commits to the end of its log': { rule: 'append-entries-5', styles: ['empty heartbeats'] },
+  'commits to the end of its log, in small requests': {
+    rule: 'append-entries-5',
+    styles: ['ten entries', 'steps back at each refusal'],
+  },
   'commits at a refusal': { rule: 'append-entries-5' },
   'commits only with new entries': { rule: 'append-entries-5' },
   'takes leaderCommit as it is': { rule: 'append-entries-5', styles: ['empty heartbeats'] },
   'never commits as a follower': { rule: 'append-entries-5' },
   'sends currentTerm as prevLogTerm': { rule: 'append-entries-arguments' },
   'never lowers nextIndex': { rule: 'leaders-3' },
+  'never raises matchIndex': { rule: 'leaders-3' },
+  'repeats entries only with a command': { rule: 'leaders-3', styles: ['empty heartbeats'] },
   'adds each success to matchIndex': { rule: 'leaders-3' },
   'trusts old replies': { rule: 'leaders-3' },
   'takes matchIndex from its own log': { rule: 'leaders-3' },
@@ -123,7 +177,62 @@ const persistenceMistakes = {
   'saves lastApplied': { rule: 'all-servers-1' },
 } as const satisfies Record<string, PlantedMistake>;
 
-export const mistakes = { ...electionMistakes, ...replicationMistakes, ...persistenceMistakes };
+const snapshotMistakes = {
+  'ignores compact': { rule: 'compaction' },
+  'keeps the entries of its snapshot': { rule: 'compaction' },
+  'discards its whole log at compact': { rule: 'compaction' },
+  'compacts up to lastApplied': { rule: 'compaction' },
+  'takes currentTerm as lastIncludedTerm': { rule: 'compaction' },
+  'does not save its own snapshot': { rule: 'snapshot-saving' },
+  'does not save an installed snapshot': { rule: 'snapshot-saving' },
+  'saves its snapshot without the log': { rule: 'snapshot-saving' },
+  'does not load its snapshot': { rule: 'snapshot-saving' },
+  'campaigns without its snapshot': { rule: 'request-vote-arguments' },
+  'votes without its snapshot': { rule: 'request-vote-2' },
+  'sends commitIndex as lastIncludedIndex': { rule: 'install-snapshot-arguments' },
+  'installs from an old leader': { rule: 'install-snapshot-1' },
+  'installs an older snapshot': { rule: 'install-snapshot-5' },
+  'discards matching entries': { rule: 'install-snapshot-6' },
+  'keeps conflicting entries': { rule: 'install-snapshot-7' },
+  'does not restore after a crash': { rule: 'install-snapshot-8' },
+  'does not restore an installed snapshot': { rule: 'install-snapshot-8' },
+  'restores a snapshot that it has passed': { rule: 'install-snapshot-8', styles: ['takes every newer snapshot'] },
+  'skips requests into its snapshot': { rule: 'append-entries-4' },
+  'refuses requests into its snapshot': { rule: 'append-entries-2' },
+  'takes matchIndex from its newest snapshot': { rule: 'snapshot-sending' },
+  'trusts an old reply to its snapshot': { rule: 'snapshot-sending' },
+  'never sends its snapshot': { rule: 'snapshot-sending' },
+  'ignores the reply to its snapshot': { rule: 'snapshot-sending' },
+} as const satisfies Record<string, PlantedMistake>;
+
+const readsOutside = ['no-op', 'reads without the log'] as const;
+
+const clientMistakes = {
+  'carries out each retry': { rule: 'client-once' },
+  'looks for retries only at the request': { rule: 'client-once', styles: ['answers retries at once'] },
+  'knows only the retry of the last call': { rule: 'client-once' },
+  'notes calls only as a leader': { rule: 'client-once' },
+  'answers a retry with the newest value': { rule: 'client-once' },
+  'leaves its clients out of the snapshot': { rule: 'client-once' },
+  'keeps its own clients at a restore': { rule: 'client-once' },
+  'leaves its values out of the snapshot': { rule: 'client-store' },
+  'keeps one number for all clients': { rule: 'client-store' },
+  'responds before it commits': { rule: 'client-commit' },
+  'responds by the index alone': { rule: 'client-commit', styles: ['responds only to waiting clients'] },
+  'reads at any server': { rule: 'client-reads' },
+  'reads at once as a leader': { rule: 'client-reads' },
+  'reads before it commits in its term': { rule: 'client-reads', styles: readsOutside },
+  'reads after old heartbeats': { rule: 'client-reads', styles: readsOutside },
+  'does not respond to a retry': { rule: 'client-responses' },
+} as const satisfies Record<string, PlantedMistake>;
+
+export const mistakes = {
+  ...electionMistakes,
+  ...replicationMistakes,
+  ...persistenceMistakes,
+  ...snapshotMistakes,
+  ...clientMistakes,
+};
 export type Mistake = keyof typeof mistakes;
 
 export function stylesOf(mistake: Mistake): readonly Style[] {
@@ -134,5 +243,7 @@ export function stylesOf(mistake: Mistake): readonly Style[] {
 /** Returns the stage that must find the mistake. An earlier one may find it too. */
 export function stageOf(mistake: Mistake): CheckStage {
   if (mistake in electionMistakes) return 'elections';
-  return mistake in replicationMistakes ? 'replication' : 'persistence';
+  if (mistake in replicationMistakes) return 'replication';
+  if (mistake in persistenceMistakes) return 'persistence';
+  return mistake in snapshotMistakes ? 'snapshots' : 'clients';
 }

@@ -62,12 +62,19 @@ describe('The history of a register', () => {
     expect(isLinearizable([read(1, 2, 'a'), set(3, never, 'a')])).toBe(false);
   });
 
+  it('shows each append once, also one without an answer', () => {
+    const append = operation(3, never, { type: 'append', value: 'b', result: null });
+    const endingWith = (value: string) => isLinearizable([set(1, never, 'a'), append, read(4, 5, value)]);
+    expect(['a', 'ab', 'abb', 'ba'].map(endingWith)).toEqual([true, true, false, false]);
+  });
+
   it('gets the same verdict as by trying all orders', () => {
     const value = fc.constantFrom('a', 'b', 'c');
     const seen = fc.option(value, { nil: null });
     const action: fc.Arbitrary<RegisterAction> = fc.oneof(
       fc.record({ type: fc.constant('read' as const), value: seen }),
       fc.record({ type: fc.constant('set' as const), value }),
+      fc.record({ type: fc.constant('append' as const), value, result: fc.constantFrom(null, 'a', 'ab') }),
       fc.record({
         type: fc.constant('compare-and-set' as const),
         expected: seen,
@@ -104,6 +111,10 @@ function isLinearizableByTryingAll(rest: readonly Operation[], value: string | n
     const { action } = next;
     if (action.type === 'read') return action.value === value && isLinearizableByTryingAll(others, value);
     if (action.type === 'set') return isLinearizableByTryingAll(others, action.value);
+    if (action.type === 'append') {
+      const whole = (value ?? '') + action.value;
+      return [null, whole].includes(action.result) && isLinearizableByTryingAll(others, whole);
+    }
     const { expected, outcome } = action;
     if (outcome.type === 'not-equal')
       return value === outcome.found && value !== expected && isLinearizableByTryingAll(others, value);

@@ -12,6 +12,9 @@ import (
 
 const NoVote = -1
 
+// Add "snapshots" once persistence passes, and then "clients".
+var stages = []string{}
+
 type Server struct {
 	me    int
 	peers []int
@@ -25,9 +28,12 @@ type Server struct {
 	lastApplied int
 	nextIndex   map[int]int // by server
 	matchIndex  map[int]int
+
+	// With a snapshot, the log has only the later entries: index i is log[i-snapshot.LastIncludedIndex-1].
+	snapshot Snapshot
 }
 
-// NewServer runs at the first start and after each crash. saved is nil, or has all that you gave to out.Save.
+// NewServer runs at the first start and after each crash. saved is nil, or has all that you have saved.
 func NewServer(me int, peers []int, saved *Saved, out *Output) *Server {
 	s := &Server{me: me, peers: peers, out: out, role: "follower", votedFor: NoVote}
 	s.nextIndex, s.matchIndex = map[int]int{}, map[int]int{}
@@ -61,6 +67,49 @@ func (s *Server) OnAppendEntriesReply(from int, args AppendEntriesArgs, reply Ap
 func (s *Server) OnCommand(command string) {
 }
 
+// The stage "snapshots"
+
+// OnCompact gets the state machine after the entry index, which you have applied.
+func (s *Server) OnCompact(index int, data string) {
+}
+
+func (s *Server) OnInstallSnapshot(from int, args InstallSnapshotArgs) *InstallSnapshotReply {
+	return nil
+}
+
+// OnInstallSnapshotReply also gets the request that you sent, perhaps long ago.
+func (s *Server) OnInstallSnapshotReply(from int, args InstallSnapshotArgs, reply InstallSnapshotReply) {
+}
+
+// The stage "clients"
+
+// OnRequest runs on any server. Its Store is s.out.store.
+func (s *Server) OnRequest(request Request) {
+}
+
+// Store is the state machine of one server. A crash empties it.
+type Store struct {
+	out    *Output
+	values map[string]string // by key
+}
+
+func NewStore(out *Output) *Store {
+	return &Store{out: out, values: map[string]string{}}
+}
+
+// OnApply runs in out.Apply, except for a no-op.
+func (s *Store) OnApply(command string) {
+}
+
+// Snapshot returns all of the store as a text. It becomes the data of OnCompact.
+func (s *Store) Snapshot() string {
+	return ""
+}
+
+// OnRestore runs in out.Restore. Replace all of the store.
+func (s *Store) OnRestore(data string) {
+}
+
 type Entry struct {
 	Term    int     `json:"term"`
 	Command *string `json:"command"` // nil in a no-op
@@ -92,16 +141,42 @@ type AppendEntriesReply struct {
 	Success bool `json:"success"`
 }
 
+type Snapshot struct {
+	LastIncludedIndex int    `json:"lastIncludedIndex"` // 0: no snapshot
+	LastIncludedTerm  int    `json:"lastIncludedTerm"`
+	Data              string `json:"data"`
+}
+
+type InstallSnapshotArgs struct {
+	Term     int `json:"term"`
+	LeaderId int `json:"leaderId"`
+	Snapshot
+}
+
+type InstallSnapshotReply struct {
+	Term int `json:"term"`
+}
+
+type Request struct {
+	Client int    `json:"client"`
+	Number int    `json:"number"`
+	Op     string `json:"op"` // "get", "put" or "append"
+	Key    string `json:"key"`
+	Value  string `json:"value"`
+}
+
 type Saved struct {
-	CurrentTerm int     `json:"currentTerm"`
-	VotedFor    int     `json:"votedFor"`
-	Log         []Entry `json:"log"`
+	CurrentTerm int
+	VotedFor    int
+	Log         []Entry
+	Snapshot    Snapshot
 }
 
 // Output has all that a server can do besides replying. Call its methods as s.out.SendRequestVote(…) and so on.
 type Output struct {
-	answer     object
-	sent, done []object
+	store                 *Store
+	answer, saved         object
+	sent, done, responses []object
 }
 
 func (o *Output) SendRequestVote(to int, args RequestVoteArgs) {
@@ -112,17 +187,41 @@ func (o *Output) SendAppendEntries(to int, args AppendEntriesArgs) {
 	o.sent = append(o.sent, object{"to": to, "rpc": "AppendEntries", "args": encode(args)})
 }
 
+func (o *Output) SendInstallSnapshot(to int, args InstallSnapshotArgs) {
+	o.sent = append(o.sent, object{"to": to, "rpc": "InstallSnapshot", "args": encode(args)})
+}
+
 func (o *Output) ResetElectionTimer() {
 	o.answer["resetElectionTimer"] = true
 }
 
 func (o *Output) Apply(index int, command *string) {
 	o.done = append(o.done, object{"index": index, "command": command})
+	if o.store != nil && command != nil {
+		o.store.OnApply(*command)
+	}
+}
+
+// Restore replaces the state machine by the snapshot that ends at index.
+func (o *Output) Restore(index int, data string) {
+	o.done = append(o.done, object{"index": index, "data": data})
+	if o.store != nil {
+		o.store.OnRestore(data)
+	}
 }
 
 // Save writes to the disk, before any message of this event leaves.
 func (o *Output) Save(currentTerm int, votedFor int, log []Entry) {
-	o.answer["save"] = encode(Saved{currentTerm, votedFor, log})
+	o.saved["currentTerm"], o.saved["votedFor"], o.saved["log"] = currentTerm, votedFor, encode(log)
+}
+
+// SaveSnapshot needs a call of Save too, for the shorter log.
+func (o *Output) SaveSnapshot(snapshot Snapshot) {
+	o.saved["snapshot"] = snapshot
+}
+
+func (o *Output) Respond(client int, number int, value string) {
+	o.responses = append(o.responses, object{"client": client, "number": number, "value": value})
 }
 
 // The rest talks to the checker. You need not change it.
@@ -130,14 +229,15 @@ func (o *Output) Save(currentTerm int, votedFor int, log []Entry) {
 type object = map[string]any
 
 type event struct {
-	Id, Me, From   int
-	Event, Command string
-	Servers        []int
-	Saved          *Saved
-	Args, Reply    json.RawMessage
+	Id, Me, From, Index         int
+	Event, Stage, Command, Data string
+	Servers                     []int
+	Saved                       *Saved
+	Request                     Request
+	Args, Reply                 json.RawMessage
 }
 
-func handle(servers map[int]*Server, e event, out *Output) {
+func handle(servers map[int]*Server, stores map[int]*Store, e event, out *Output) {
 	defer func() {
 		if failure := recover(); failure != nil {
 			debug.PrintStack()
@@ -145,6 +245,7 @@ func handle(servers map[int]*Server, e event, out *Output) {
 		}
 	}()
 	s := servers[e.Me]
+	out.store = stores[e.Me]
 	switch e.Event {
 	case "start":
 		var peers []int
@@ -153,8 +254,13 @@ func handle(servers map[int]*Server, e event, out *Output) {
 				peers = append(peers, server)
 			}
 		}
+		out.store = nil
+		if e.Stage == "clients" {
+			out.store = NewStore(out)
+		}
 		s = NewServer(e.Me, peers, e.Saved, out)
-		servers[e.Me] = s
+		servers[e.Me], stores[e.Me] = s, out.store
+		out.answer["stages"] = stages
 	case "electionTimeout":
 		s.OnElectionTimeout()
 	case "heartbeatTimeout":
@@ -169,10 +275,24 @@ func handle(servers map[int]*Server, e event, out *Output) {
 		s.OnRequestVoteReply(e.From, decode[RequestVoteArgs](e.Args), decode[RequestVoteReply](e.Reply))
 	case "AppendEntriesReply":
 		s.OnAppendEntriesReply(e.From, decode[AppendEntriesArgs](e.Args), decode[AppendEntriesReply](e.Reply))
+	case "compact":
+		if out.store != nil {
+			e.Data = out.store.Snapshot()
+		}
+		s.OnCompact(e.Index, e.Data)
+	case "InstallSnapshot":
+		out.answer["reply"] = s.OnInstallSnapshot(e.From, decode[InstallSnapshotArgs](e.Args))
+	case "InstallSnapshotReply":
+		s.OnInstallSnapshotReply(e.From, decode[InstallSnapshotArgs](e.Args), decode[InstallSnapshotReply](e.Reply))
+	case "request":
+		s.OnRequest(e.Request)
 	}
-	out.answer["send"], out.answer["apply"] = out.sent, out.done
+	if len(out.saved) > 0 {
+		out.answer["save"] = out.saved
+	}
+	out.answer["send"], out.answer["apply"], out.answer["respond"] = out.sent, out.done, out.responses
 	out.answer["state"] = object{
-		"role": s.role, "currentTerm": s.currentTerm, "votedFor": s.votedFor, "log": s.log,
+		"role": s.role, "currentTerm": s.currentTerm, "votedFor": s.votedFor, "log": s.log, "snapshot": s.snapshot,
 		"commitIndex": s.commitIndex, "nextIndex": s.nextIndex, "matchIndex": s.matchIndex,
 	}
 }
@@ -195,14 +315,14 @@ func decode[Value any](text json.RawMessage) (value Value) {
 func main() {
 	events, answers := json.NewDecoder(os.Stdin), os.Stdout
 	os.Stdout = os.Stderr
-	servers, out := map[int]*Server{}, &Output{}
+	servers, stores, out := map[int]*Server{}, map[int]*Store{}, &Output{}
 	for {
 		var e event
 		if events.Decode(&e) != nil {
 			return
 		}
-		*out = Output{answer: object{"id": e.Id}}
-		handle(servers, e, out)
+		*out = Output{answer: object{"id": e.Id}, saved: object{}}
+		handle(servers, stores, e, out)
 		answers.Write(append(encode(out.answer), '\n'))
 	}
 }

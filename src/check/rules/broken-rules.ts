@@ -1,23 +1,27 @@
+import { clientRules } from './client-rules.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { applyRules, commitRules } from './commit-rules.ts';
 import { candidateRules, voterRules } from './election-rules.ts';
 import { followerRules, leaderRules } from './log-rules.ts';
+import { snapshotRules } from './snapshot-rules.ts';
 import { savingRules, startRules, termRules } from './term-rules.ts';
 
-/** Causes come before their effects, because only the first broken rule is reported. */
+/** Causes come before their effects, because the report leads with the first broken rule. */
 const rulesOfEvents = [
   termRules,
   voterRules,
   candidateRules,
+  snapshotRules,
   followerRules,
   leaderRules,
   commitRules,
   applyRules,
   savingRules,
+  clientRules,
 ];
 const rulesOfStarts = [startRules, applyRules];
 
-/** Yields the rules of figure 2 that a step breaks. The rules only forbid: a program may always do less. */
+/** Yields the rules that a step breaks. The rules only forbid: a program may always do less. */
 export function* brokenRules(step: Transition, facts: ClusterFacts): BrokenRules {
   for (const rules of step.event.event === 'start' ? rulesOfStarts : rulesOfEvents) yield* rules(step, facts);
 }

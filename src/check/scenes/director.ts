@@ -1,0 +1,175 @@
+/**
+ * The words in which scenes are written. Programs differ, so each word tries for a while and then gives up. All moves are ones
+ * that a network could cause. A scene that goes astray therefore finds less, but never blames a correct program.
+ */
+import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
+import type { RpcMessage } from '../protocol/protocol.ts';
+import { Calm, steadySeed } from '../runs/calm.ts';
+import type { Letter, Trial } from '../runs/trial.ts';
+
+export const [ana, bo, chen, dee, eli] = [0, 1, 2, 3, 4] as const;
+
+export interface PreparedScene {
+  readonly name: string;
+  readonly servers: number;
+  play(director: SceneDirector, habits: ProgramHabits): Promise<void>;
+}
+
+/** The facts that one scene learns about the program for the later ones. */
+export interface ProgramHabits {
+  /** A log of this length does not fit into one request, if the program limits its requests. */
+  longLog: number;
+}
+
+interface ExchangeOptions {
+  readonly until?: () => boolean;
+  /** Messages of this kind stay on the network. */
+  readonly holds?: RpcMessage['event'];
+}
+
+const maxTimeouts = 20;
+const maxMovesOfExchange = 600;
+const maxRepeatedLetters = 100;
+
+export class SceneDirector {
+  readonly trial: Trial;
+
+  constructor(trial: Trial) {
+    this.trial = trial;
+  }
+
+  commitIndexOf(server: number): number {
+    return this.trial.facts.server(server).state.commitIndex;
+  }
+
+  /** Returns all letters of a kind between two servers, the oldest first. */
+  letters(kind: RpcMessage['event'], from: number, to: number): Letter[] {
+    return this.trial.letters.filter((each) => each.message.event === kind && each.from === from && each.to === to);
+  }
+
+  async deliver(letters: readonly Letter[]): Promise<void> {
+    for (const letter of letters) await this.trial.perform({ type: 'deliver', letter });
+  }
+
+  /** Delivers the latest letters again or for the first time, the newest first. The answers are lost. */
+  async deliverLate(): Promise<void> {
+    await this.deliver(this.trial.letters.slice(-maxRepeatedLetters).reverse());
+  }
+
+  async timeOut(me: number): Promise<void> {
+    await this.trial.perform({ type: 'electionTimeout', me });
+  }
+
+  /** Delivers the newest RequestVote of a candidate to each voter, and the reply. */
+  async askForVotes(candidate: number, voters: readonly number[]): Promise<void> {
+    for (const voter of voters) {
+      await this.deliver(this.letters('RequestVote', candidate, voter).slice(-1));
+      await this.deliver(this.trial.steps.at(-1)?.letters.filter(({ message }) => 'reply' in message) ?? []);
+    }
+  }
+
+  /** Lets a server campaign in a term that is new to the voters. No entry travels. */
+  async campaign(candidate: number, voters: readonly number[]): Promise<void> {
+    if (this.trial.facts.leads(candidate)) await this.#depose(candidate);
+    await this.timeOut(candidate);
+    await this.#outbid(candidate, voters);
+    await this.askForVotes(candidate, voters);
+  }
+
+  async elect(candidate: number, voters: readonly number[]): Promise<void> {
+    await this.campaign(candidate, voters);
+    if (this.trial.facts.leads(candidate)) return;
+    // Some programs vote only after their own election timer has ended.
+    for (const voter of voters) await this.timeOut(voter);
+    await this.campaign(candidate, voters);
+  }
+
+  /** Elects a leader, and lets it reach its voters. */
+  async lead(leader: number, followers: readonly number[]): Promise<void> {
+    await this.elect(leader, followers);
+    await this.exchange(leader, followers);
+  }
+
+  /** The messages that these commands cause stay on the network. */
+  async command(me: number, count: number): Promise<void> {
+    for (let given = 0; given < count; given += 1) await this.trial.perform({ type: 'command', me });
+  }
+
+  /** Gives commands to a leader, and lets it bring them to some followers. */
+  async replicate(leader: number, followers: readonly number[], count: number): Promise<void> {
+    await this.command(leader, count);
+    await this.exchange(leader, followers);
+  }
+
+  async heartbeat(me: number): Promise<void> {
+    await this.trial.perform({ type: 'heartbeatTimeout', me });
+  }
+
+  /** Connects a leader with some followers, until two heartbeats change nothing. Earlier messages stay on the network. */
+  async exchange(leader: number, followers: readonly number[], { until, holds }: ExchangeOptions = {}): Promise<void> {
+    const group = [leader, ...followers];
+    const travels = ({ from, to, message, isDelivered }: Letter) =>
+      !isDelivered && group.includes(from) && group.includes(to) && message.event !== holds;
+    const firstLetter = this.trial.letters.length;
+    const maxIdleMoves = 2 * (1 + 2 * followers.length);
+    let idleMoves = 0;
+    for (let moves = 0; moves < maxMovesOfExchange && idleMoves < maxIdleMoves && !until?.(); moves += 1) {
+      const letter = this.trial.letters.slice(firstLetter).find(travels);
+      const step = await this.trial.perform(
+        letter ? { type: 'deliver', letter } : { type: 'heartbeatTimeout', me: leader },
+      );
+      if (step === null) return;
+      const { before, after, keptEntries } = step;
+      const isRefusal = letter?.message.event === 'AppendEntriesReply' && !letter.message.reply.success;
+      const hasChanged = keptEntries < after.log.length || after.commitIndex > before.commitIndex;
+      idleMoves = isRefusal || hasChanged ? 0 : idleMoves + 1;
+    }
+  }
+
+  /** Does nothing in a stage without crashes. */
+  async restart(...servers: readonly number[]): Promise<void> {
+    if (this.trial.facts.hasCrashes) for (const me of servers) await this.trial.perform({ type: 'start', me });
+  }
+
+  /** Asks for a snapshot of all applied entries, except for the last `spared` ones. */
+  async compact(me: number, spared = 0): Promise<void> {
+    await this.trial.perform({ type: 'compact', me, index: this.trial.facts.server(me).lastApplied - spared });
+  }
+
+  /** Returns the next request of a client, for the key `x`. */
+  call(client: number, op: CheckedRequest['op']): CheckedRequest {
+    return this.trial.facts.calls.next(client, op, 'x');
+  }
+
+  async request(me: number, request: CheckedRequest): Promise<void> {
+    await this.trial.perform({ type: 'request', me, request });
+  }
+
+  /** Sends a request to a leader, and connects the leader with some followers until it responds. */
+  async serve(leader: number, followers: readonly number[], request: CheckedRequest): Promise<void> {
+    const responses = () => this.trial.facts.calls.find(request)?.responses.length ?? 0;
+    const earlier = responses();
+    await this.request(leader, request);
+    await this.exchange(leader, followers, { until: () => responses() > earlier });
+  }
+
+  /** Ends the faults. The servers must then make progress. */
+  async calm(): Promise<void> {
+    if (!this.trial.hasFailed) await new Calm(this.trial, steadySeed).pass();
+  }
+
+  /** Shows a leader a higher term, with a RequestVote whose reply is lost. */
+  async #depose(leader: number): Promise<void> {
+    const rival = this.trial.facts.ids.find((id) => !this.trial.facts.leads(id));
+    if (rival === undefined) return;
+    await this.timeOut(rival);
+    await this.#outbid(rival, [leader]);
+    await this.deliver(this.letters('RequestVote', rival, leader).slice(-1));
+  }
+
+  async #outbid(candidate: number, others: readonly number[]): Promise<void> {
+    const termOf = (id: number) => this.trial.facts.server(id).state.currentTerm;
+    const highest = Math.max(...others.map(termOf));
+    for (let count = 0; count < maxTimeouts && termOf(candidate) <= highest; count += 1) await this.timeOut(candidate);
+  }
+}

@@ -1,0 +1,36 @@
+import { ana, bo, chen, dee, type PreparedScene } from './director.ts';
+
+export const electionScenes: readonly PreparedScene[] = [
+  {
+    name: 'two candidates of one term',
+    servers: 3,
+    async play(director) {
+      await director.timeOut(chen);
+      await director.lead(ana, [bo]);
+      await director.restart(bo);
+      await director.askForVotes(chen, [bo]);
+      await director.exchange(ana, [chen]);
+      await director.lead(bo, [ana]);
+      await director.deliverLate();
+      await director.calm();
+    },
+  },
+  {
+    name: 'late and repeated votes',
+    servers: 5,
+    async play(director) {
+      await director.campaign(ana, [bo]);
+      await director.deliver(director.letters('RequestVoteReply', bo, ana));
+      await director.campaign(ana, [chen]);
+      await director.deliverLate();
+    },
+  },
+  {
+    name: 'two halves',
+    servers: 4,
+    async play(director) {
+      await director.campaign(ana, [bo]);
+      await director.campaign(chen, [dee]);
+    },
+  },
+];

@@ -1,0 +1,158 @@
+import type { Trial } from '../runs/trial.ts';
+import { ana, bo, chen, dee, eli, type PreparedScene, type SceneDirector } from './director.ts';
+
+export const logScenes: readonly PreparedScene[] = [
+  {
+    name: 'lost entries',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo, chen]);
+      await director.command(ana, 2);
+      await director.calm();
+    },
+  },
+  {
+    name: 'lost replies',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo, chen]);
+      await director.command(ana, 1);
+      await director.deliver(director.letters('AppendEntries', ana, bo).slice(-1));
+      await director.calm();
+    },
+  },
+  {
+    name: 'late requests and replies',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo, chen]);
+      await director.replicate(ana, [bo], 1);
+      await director.replicate(ana, [bo], 2);
+      await director.command(ana, 2);
+      await director.deliver(director.letters('AppendEntriesReply', bo, ana));
+      await director.deliverLate();
+      await director.restart(ana, bo, chen);
+      await director.calm();
+    },
+  },
+  {
+    name: 'a long log',
+    servers: 3,
+    async play(director, habits) {
+      await director.lead(ana, [bo]);
+      for (const count of [4, 12, 112]) {
+        await director.replicate(ana, [bo], count);
+        const limit = limitOfRequests(director.trial);
+        if (limit === 0) continue;
+        habits.longLog = limit + 2;
+        return;
+      }
+    },
+  },
+  {
+    name: 'a stale entry behind a long prefix',
+    servers: 3,
+    async play(director, { longLog }) {
+      await leaveStaleEntry(director, longLog);
+      await director.exchange(bo, [ana]);
+    },
+  },
+  ...[false, true].map((repeatsRefusal): PreparedScene => ({
+    name: `a stale entry behind a long prefix, with ${repeatsRefusal ? 'a repeated refusal' : 'refusals'}`,
+    servers: 3,
+    async play(director, { longLog }) {
+      await leaveStaleEntry(director, longLog);
+      await director.lead(chen, [bo]);
+      await director.replicate(chen, [bo], 1);
+      if (repeatsRefusal) {
+        await director.heartbeat(chen);
+        await director.deliver(director.letters('AppendEntries', chen, ana).slice(-1));
+        const refusal = director.letters('AppendEntriesReply', ana, chen);
+        // A leader that steps back at each refusal ends up before the whole prefix.
+        for (let index = director.commitIndexOf(chen); index > 0; index -= 1) await director.deliver(refusal);
+      }
+      await director.exchange(chen, [ana]);
+    },
+  })),
+  ...[0, 1].map((newCommands): PreparedScene => ({
+    name: newCommands === 0 ? 'figure 8' : 'figure 8, with a new command',
+    servers: 3,
+    async play(director, { longLog }) {
+      await director.lead(ana, [bo, chen]);
+      await director.command(ana, longLog);
+      await director.restart(ana);
+      await director.elect(chen, [bo]);
+      await director.command(chen, 1);
+      await director.restart(chen);
+      await director.elect(ana, [bo]);
+      await director.command(ana, newCommands);
+      const committed = director.trial.facts.committed.length;
+      await director.exchange(ana, [bo], { until: () => director.commitIndexOf(ana) > committed });
+      await director.lead(chen, [bo]);
+    },
+  })),
+  {
+    name: 'figure 7',
+    servers: 5,
+    async play(director) {
+      await director.lead(ana, [bo, chen, dee, eli]);
+      await director.replicate(ana, [bo, chen, dee, eli], 2);
+      // Eli gets many entries of two old terms, as (f).
+      for (const count of [2, 4]) {
+        await director.elect(eli, [bo, chen]);
+        await director.command(eli, count);
+      }
+      // Dee misses entries and has extra ones, as (e).
+      await director.lead(dee, [ana, bo, chen]);
+      await director.replicate(dee, [ana, bo, chen], 1);
+      await director.command(dee, 2);
+      // Ana and Chen get one entry more than Bo, as (c).
+      await director.lead(ana, [bo, chen]);
+      await director.replicate(ana, [bo, chen], 2);
+      await director.replicate(ana, [chen], 1);
+      await director.campaign(eli, [bo, chen, dee]);
+      await director.elect(bo, [chen, dee, eli]);
+      await director.exchange(bo, [dee, eli]);
+      await director.command(bo, 1);
+      await director.deliverLate();
+      await director.calm();
+    },
+  },
+  {
+    name: 'a leader returns with another log',
+    servers: 5,
+    async play(director) {
+      await director.lead(ana, [bo, chen]);
+      await director.replicate(ana, [bo], 4);
+      await director.elect(chen, [dee, eli]);
+      await director.replicate(chen, [ana], 1);
+      await director.restart(bo);
+      await director.elect(ana, [dee, eli]);
+      await director.command(ana, 1);
+      await director.deliver(director.letters('AppendEntriesReply', bo, ana));
+      await director.exchange(ana, [dee]);
+      await director.calm();
+    },
+  },
+];
+
+/** Ana ends with a prefix that all have, and one entry of her own. Bo leads, and has committed others in its place. */
+async function leaveStaleEntry(director: SceneDirector, prefixLength: number): Promise<void> {
+  await director.lead(ana, [bo, chen]);
+  await director.replicate(ana, [bo, chen], prefixLength);
+  await director.command(ana, 1);
+  await director.lead(bo, [chen]);
+  await director.replicate(bo, [chen], 2);
+}
+
+/** Returns the most entries in a request that stopped before the end of its leader's log, or 0. */
+function limitOfRequests({ steps }: Trial): number {
+  const lengths = steps.flatMap(({ transition, letters }) =>
+    letters.map(({ message }) => {
+      if (message.event !== 'AppendEntries') return 0;
+      const { prevLogIndex, entries } = message.args;
+      return prevLogIndex + entries.length < (transition?.after.log.length ?? 0) ? entries.length : 0;
+    }),
+  );
+  return Math.max(0, ...new Set(lengths));
+}

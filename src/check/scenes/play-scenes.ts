@@ -1,0 +1,31 @@
+/** Random runs meet some situations too rarely for a fair grade. Scenes bring them about, and are the same with every seed. */
+import type { CheckStage } from '../../api/checked-run/checked-run.ts';
+import type { RaftProgram } from '../protocol/protocol.ts';
+import { Trial } from '../runs/trial.ts';
+import { clientScenes } from './client-scenes.ts';
+import { SceneDirector, type PreparedScene, type ProgramHabits } from './director.ts';
+import { electionScenes } from './election-scenes.ts';
+import { logScenes } from './log-scenes.ts';
+import { snapshotScenes } from './snapshot-scenes.ts';
+
+const scenes: Readonly<Record<CheckStage, readonly PreparedScene[]>> = {
+  elections: electionScenes,
+  replication: logScenes,
+  persistence: [...electionScenes, ...logScenes],
+  snapshots: snapshotScenes,
+  clients: clientScenes,
+};
+
+/** Returns the first scene that fails, or null. */
+export async function playScenes(
+  program: RaftProgram,
+  stage: CheckStage,
+): Promise<{ scene: string; failed: Trial } | null> {
+  const habits: ProgramHabits = { longLog: 3 };
+  for (const scene of scenes[stage]) {
+    const trial = await Trial.begin(program, { stage, servers: scene.servers });
+    await scene.play(new SceneDirector(trial), habits);
+    if (trial.hasFailed) return { scene: scene.name, failed: trial };
+  }
+  return null;
+}

@@ -1,0 +1,110 @@
+import { ana, bo, chen, type PreparedScene } from './director.ts';
+
+export const snapshotScenes: readonly PreparedScene[] = [
+  {
+    name: 'a follower behind the snapshot',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo]);
+      await director.replicate(ana, [bo], 3);
+      await director.compact(ana, 1);
+      await director.exchange(ana, [chen]);
+      await director.restart(chen);
+      await director.replicate(ana, [chen], 2);
+      // Chen has applied more than the snapshot has, and then has a newer snapshot.
+      await director.deliver(director.letters('InstallSnapshot', ana, chen));
+      await director.compact(chen);
+      await director.deliverLate();
+      await director.restart(ana, bo, chen);
+      await director.calm();
+    },
+  },
+  {
+    name: 'entries overtake a snapshot',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo]);
+      await director.command(ana, 4);
+      await director.heartbeat(ana);
+      const entries = director.letters('AppendEntries', ana, chen);
+      await director.exchange(ana, [bo]);
+      await director.compact(ana, 2);
+      await director.exchange(ana, [chen], { holds: 'InstallSnapshot' });
+      await director.deliver([...entries, ...director.letters('InstallSnapshot', ana, chen)]);
+      await director.calm();
+    },
+  },
+  {
+    name: 'commits overtake a snapshot',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo]);
+      await director.replicate(ana, [bo], 3);
+      const entries = director.letters('AppendEntries', ana, chen);
+      await director.compact(ana, 2);
+      await director.exchange(ana, [chen], { holds: 'InstallSnapshot' });
+      await director.deliver([...entries, ...director.letters('InstallSnapshot', ana, chen)]);
+    },
+  },
+  {
+    name: 'a snapshot meets stale entries',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo, chen]);
+      await director.command(ana, 5);
+      await director.lead(bo, [chen]);
+      await director.replicate(bo, [chen], 2);
+      await director.compact(bo);
+      await director.exchange(bo, [ana]);
+      await director.restart(ana);
+      await director.lead(ana, [chen]);
+      await director.calm();
+    },
+  },
+  {
+    name: 'elections with empty logs',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo, chen]);
+      await director.replicate(ana, [bo, chen], 1);
+      await director.replicate(ana, [bo], 2);
+      await director.compact(ana);
+      await director.exchange(ana, [chen], { holds: 'InstallSnapshot' });
+      await director.campaign(chen, [ana, bo]);
+      // The snapshot of Bo is of an older term than Bo, and so is the request of Ana.
+      await director.compact(bo);
+      await director.deliver(director.letters('InstallSnapshot', ana, chen));
+      await director.lead(bo, [ana, chen]);
+      await director.calm();
+    },
+  },
+  {
+    name: 'a request reaches into a snapshot',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo, chen]);
+      await director.replicate(ana, [bo], 3);
+      await director.exchange(ana, [chen], { holds: 'AppendEntriesReply' });
+      await director.compact(chen);
+      await director.command(ana, 2);
+      await director.calm();
+    },
+  },
+  {
+    name: 'a late reply to a snapshot',
+    servers: 3,
+    async play(director) {
+      await director.lead(ana, [bo]);
+      await director.replicate(ana, [bo], 2);
+      await director.compact(ana);
+      await director.exchange(ana, [chen], { holds: 'InstallSnapshotReply' });
+      await director.replicate(ana, [bo], 2);
+      await director.compact(ana);
+      await director.command(ana, 1);
+      await director.deliver(director.letters('InstallSnapshotReply', chen, ana));
+      await director.elect(ana, [bo]);
+      await director.deliver(director.letters('InstallSnapshotReply', chen, ana));
+      await director.calm();
+    },
+  },
+];

@@ -1,0 +1,111 @@
+/** A report must lead to the mistake that did the damage. */
+import { describe, expect, it } from 'vitest';
+import { basicStages, breachesOf } from '../../src/api/checked-run/checked-run.ts';
+import type { ProgramEvent, RaftProgram } from '../../src/check/protocol/protocol.ts';
+import { checkProgram, type CheckVerdict } from '../../src/check/search/check-program.ts';
+import { csvRow, reportLines, stageLine } from '../../src/command/check/report.ts';
+import { checkMistake, modelProgram } from './support/model-program.ts';
+
+const elections = { seed: 1, stages: ['elections'], runs: null } as const;
+const reportOf = (verdict: CheckVerdict): string => reportLines(verdict, { link: null, file: null }).join('\n');
+
+describe('a program with two mistakes', () => {
+  it('is not told that an accepted old heartbeat made two leaders', async () => {
+    const { failure } = await checkProgram(
+      () => modelProgram(['accepts an old leader', 'counts old votes']),
+      elections,
+    );
+    expect(failure?.run.damage?.kind).toBe('election-safety');
+    expect(breachesOf(failure!.run).map(({ rule }) => rule)).toEqual(['candidates-2']);
+  });
+
+  it('sees both marked if the damage needs the steps of both', async () => {
+    const launch = () => modelProgram(['does not reset the timer to campaign', 'votes twice']);
+    const verdict = await checkProgram(launch, elections);
+    const report = reportOf(verdict);
+    expect(report).toMatch(
+      /: Candidates 1\n[^]*: RequestVote 2\n[^]*Election Safety[^]*breaks 2 rules\. Any of them may/,
+    );
+    const marked = [...report.matchAll(/^(\d+) !/gm)].map(([, step]) => Number(step));
+    expect(marked).toEqual(breachesOf(verdict.failure!.run).map(({ step }) => step));
+    expect(csvRow('ana', verdict, null)).toContain('Also broken: RequestVote 2');
+  });
+});
+
+describe('state in the wrong place', () => {
+  /** Reports the highest term of all servers under one key, as a global variable would. */
+  function keepingTerms(
+    keyOf: (event: ProgramEvent) => number,
+    isReset: (event: ProgramEvent) => boolean,
+  ): RaftProgram {
+    const terms = new Map<number, number>();
+    return modelProgram([], (answer, event) => {
+      const { state } = answer as { state: { currentTerm: number } };
+      if (isReset(event)) terms.delete(keyOf(event));
+      terms.set(keyOf(event), Math.max(state.currentTerm, terms.get(keyOf(event)) ?? 0));
+      return { ...answer, state: { ...state, currentTerm: terms.get(keyOf(event)) } };
+    });
+  }
+
+  it('is named if servers share it, although each start resets it', async () => {
+    const launch = () =>
+      keepingTerms(
+        () => 0,
+        ({ event }) => event === 'start',
+      );
+    const { failure } = await checkProgram(launch, elections);
+    expect(failure?.differsAtStep).toBeNull();
+    expect(failure?.run.breach).toMatchObject({
+      rule: 'own-state',
+      text: expect.stringMatching(/has another currentTerm here\. So the servers share state/),
+    });
+  });
+
+  it('is named if it outlives a run', async () => {
+    const { failure } = await checkProgram(
+      () =>
+        keepingTerms(
+          ({ me }) => me,
+          () => false,
+        ),
+      elections,
+    );
+    expect(failure?.run.breach).toMatchObject({ rule: 'own-state', text: expect.stringContaining('left over') });
+  });
+});
+
+it('a stale read is shown with the two calls that contradict each other', async () => {
+  const verdict = await checkMistake('reads at once as a leader', { stages: ['clients'], runs: 0 });
+  expect(stageLine(verdict.stages[0]!)).toMatch(/FAILED in the scene "clients of a deposed leader"/);
+  expect(verdict.failure?.run.damage?.text.split('\n')).toEqual([
+    'No order of these calls explains their responses.',
+    expect.stringMatching(/^Client \d, steps \d+ to \d+: (put|append) x Bread /),
+    expect.stringMatching(/^Client \d, steps \d+ to \d+: get x returns ""\.$/),
+  ]);
+});
+
+it('an announced stage runs only if the plan allows it', async () => {
+  const launch = () => modelProgram([], (answer) => ({ ...answer, stages: ['snapshots', 'members'] }));
+  const stagesWith = async (addsAnnouncedStages: boolean) =>
+    (await checkProgram(launch, { ...elections, runs: 1, addsAnnouncedStages })).stages.map(({ stage }) => stage);
+  expect([await stagesWith(false), await stagesWith(true)]).toEqual([['elections'], ['elections', 'snapshots']]);
+});
+
+it('the basic stages ignore fields with the names of the later ones, and send none', async () => {
+  const fields = new Set<string>();
+  const launch = () =>
+    modelProgram([], (answer, event) => {
+      Object.keys(event).forEach((field) => fields.add(field));
+      const { state, save } = answer as { state: object; save: object };
+      return {
+        ...answer,
+        stages: 3,
+        respond: 'no',
+        state: { ...state, snapshot: 7 },
+        save: { ...save, snapshot: 'x' },
+      };
+    });
+  const { failure } = await checkProgram(launch, { seed: 1, stages: basicStages.slice(-1), runs: 1 });
+  expect(failure).toBeNull();
+  expect([...fields].sort().join()).toBe('args,command,event,from,me,reply,saved,servers');
+});

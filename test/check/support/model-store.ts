@@ -1,0 +1,136 @@
+/** The store of section 8 around a `ModelServer`, with switches for legal styles and for one planted mistake. */
+import type { CheckedRequest, CheckedResponse } from '../../../src/api/checked-run/checked-run.ts';
+import type { ProgramEvent } from '../../../src/check/protocol/protocol.ts';
+import type { ModelServer } from './model-server.ts';
+import type { Mistake, Style } from './variations.ts';
+
+type RaftAnswer = ReturnType<ModelServer['answer']>;
+
+interface WaitingRead {
+  readonly request: CheckedRequest;
+  /** Each request of the leader carries the number of reads that came before it. */
+  readonly round: number;
+  readonly confirmers: Set<number>;
+}
+
+export class ModelStore {
+  readonly #server: ModelServer;
+  readonly #size: number;
+  readonly #switches: ReadonlySet<Style | Mistake>;
+  #values: Record<string, string> = {};
+  #lastCalls: Record<number, { number: number; value: string }> = {};
+  #lastApplied = 0;
+  #isLeader = false;
+  /** By the index of the entry. */
+  readonly #waiting = new Map<number, CheckedRequest>();
+  #reads: WaitingRead[] = [];
+  #round = 0;
+  #responses: CheckedResponse[] = [];
+
+  constructor(server: ModelServer, size: number, switches: ReadonlySet<Style | Mistake>) {
+    this.#server = server;
+    this.#size = size;
+    this.#switches = switches;
+  }
+
+  answer(event: ProgramEvent): object {
+    this.#responses = [];
+    const forRaft = this.#translate(event);
+    const answer = this.#server.answer(forRaft);
+    const { role, log, snapshot } = answer.state;
+    this.#isLeader = role === 'leader';
+    if (event.event === 'request' && log?.at(-1)?.command === JSON.stringify(event.request) && forRaft !== event)
+      this.#waiting.set((snapshot?.lastIncludedIndex ?? 0) + log.length, event.request);
+    for (const { index, command, data } of answer.apply) {
+      if (data !== undefined) this.#restore(data);
+      else if (command) this.#apply(index, JSON.parse(command));
+      this.#lastApplied = index;
+    }
+    this.#serveReads(event, answer);
+    const send = answer.send?.map((each) => ({ ...each, args: { ...each.args, round: this.#round } }));
+    return { ...answer, send, respond: this.#responses };
+  }
+
+  /** The server ignores the event `request`. */
+  #translate(event: ProgramEvent): ProgramEvent {
+    if (event.event === 'compact') return { ...event, data: this.#snapshot() };
+    if (event.event !== 'request' || !this.#needsEntry(event.request)) return event;
+    return { me: event.me, event: 'command', command: JSON.stringify(event.request) };
+  }
+
+  #needsEntry(request: CheckedRequest): boolean {
+    const last = this.#lastCalls[request.client];
+    const readsAtOnce = this.#has('reads at any server') || (this.#isLeader && this.#has('reads at once as a leader'));
+    if (this.#has('answers retries at once') && request.number <= (last?.number ?? 0))
+      this.#respond({ ...request, number: last!.number }, last!.value);
+    else if (request.op === 'get' && readsAtOnce) this.#respond(request, this.#valueAfter(request));
+    else if (request.op === 'get' && this.#isLeader && this.#has('reads without the log'))
+      this.#reads.push({ request, round: (this.#round += 1), confirmers: new Set() });
+    else {
+      if (this.#isLeader && request.op === 'put' && this.#has('responds before it commits')) this.#respond(request, '');
+      return this.#isLeader;
+    }
+    return false;
+  }
+
+  #apply(index: number, request: CheckedRequest): void {
+    const client = this.#has('keeps one number for all clients') ? 0 : request.client;
+    let last = this.#lastCalls[client] ?? { number: 0, value: '' };
+    if (!this.#isRetry(request.number, last.number)) {
+      last = { number: request.number, value: this.#valueAfter(request) };
+      this.#values[request.key] = last.value;
+      if (this.#isLeader || !this.#has('notes calls only as a leader')) this.#lastCalls[client] = last;
+    } else if (this.#has('does not respond to a retry')) return;
+
+    const value = this.#has('answers a retry with the newest value') ? (this.#values[request.key] ?? '') : last.value;
+    const waiting = this.#waiting.get(index);
+    const isOwn = waiting?.client === request.client && waiting.number === request.number;
+    if (!this.#has('responds only to waiting clients') || isOwn) this.#respond(request, value);
+    else if (waiting && this.#has('responds by the index alone')) this.#respond(waiting, value);
+  }
+
+  #isRetry(number: number, lastNumber: number): boolean {
+    if (this.#has('carries out each retry') || this.#has('looks for retries only at the request')) return false;
+    return this.#has('knows only the retry of the last call') ? number === lastNumber : number <= lastNumber;
+  }
+
+  #valueAfter({ op, key, value }: CheckedRequest): string {
+    return op === 'put' ? value : (this.#values[key] ?? '') + value;
+  }
+
+  #serveReads(event: ProgramEvent, { state }: RaftAnswer): void {
+    if (!this.#isLeader) this.#reads = [];
+    if (event.event === 'AppendEntriesReply' && event.args.term === state.currentTerm) {
+      const round =
+        'round' in event.args && !this.#has('reads after old heartbeats') ? Number(event.args.round) : Infinity;
+      for (const read of this.#reads) if (round >= read.round) read.confirmers.add(event.from);
+    }
+    const committed =
+      state.log?.slice(0, Math.max(0, state.commitIndex - (state.snapshot?.lastIncludedIndex ?? 0))) ?? [];
+    const unapplied = committed.slice(this.#lastApplied - (state.snapshot?.lastIncludedIndex ?? 0));
+    const knowsCommits = this.#server.hasCommittedInOwnTerm || this.#has('reads before it commits in its term');
+    if (!knowsCommits || unapplied.some(({ command }) => command !== null)) return;
+    const ready = this.#reads.filter(({ confirmers }) => 2 * (confirmers.size + 1) > this.#size);
+    for (const { request } of ready) this.#respond(request, this.#valueAfter(request));
+    this.#reads = this.#reads.filter((read) => !ready.includes(read));
+  }
+
+  #snapshot(): string {
+    const values = this.#has('leaves its values out of the snapshot') ? {} : this.#values;
+    return JSON.stringify([values, this.#has('leaves its clients out of the snapshot') ? {} : this.#lastCalls]);
+  }
+
+  #restore(data: string): void {
+    const [values, lastCalls] = JSON.parse(data);
+    this.#values = values;
+    this.#lastCalls = { ...lastCalls, ...(this.#has('keeps its own clients at a restore') && this.#lastCalls) };
+  }
+
+  #respond({ client, number }: CheckedRequest, value: string): void {
+    this.#responses.push({ client, number, value });
+  }
+
+  #has(name: Style | Mistake): boolean {
+    return this.#switches.has(name);
+  }
+}

@@ -1,0 +1,72 @@
+/**
+ * The thorough test of `raftpad check`, of which `verdicts.test.ts` runs a sample.
+ *
+ *     node test/check/sweep.ts [--seeds 20] [--runs 10000] [--stage NAME]
+ *
+ * Each planted mistake must fail with each seed, and correct programs must pass that many runs in all.
+ */
+import { parseArgs } from 'node:util';
+import { checkStages } from '../../src/api/checked-run/checked-run.ts';
+import { searchStage, usualRuns } from '../../src/check/search/search-stage.ts';
+import { seededRandom } from '../seeded-random.ts';
+import { modelProgram } from './support/model-program.ts';
+import { correctPrograms, drawStyles, mistakes, stageOf, stylesOf, type Mistake } from './support/variations.ts';
+
+const runsOfProgram = 50;
+
+const { values } = parseArgs({
+  options: {
+    seeds: { type: 'string', default: '20' },
+    runs: { type: 'string', default: '10000' },
+    stage: { type: 'string', multiple: true },
+  },
+});
+const stages = checkStages.filter((stage) => values.stage?.includes(stage) ?? true);
+if (stages.length === 0) throw new Error(`--stage must be one of: ${checkStages.join(', ')}.`);
+
+await seekMistakes(Number(values.seeds));
+await seekFalseAlarms(Number(values.runs));
+
+async function seekMistakes(seeds: number): Promise<void> {
+  const planted = (Object.keys(mistakes) as Mistake[]).filter((mistake) => stages.includes(stageOf(mistake)));
+  const counts = { found: 0, missed: 0, 'with another rule': 0 };
+  for (const mistake of planted) {
+    for (let seed = 1; seed <= seeds; seed += 1) {
+      const stage = stageOf(mistake);
+      const program = modelProgram([mistake, ...stylesOf(mistake)]);
+      const { failed } = await searchStage(program, { stage, seed, runs: usualRuns[stage] });
+      counts[failed === null ? 'missed' : 'found'] += 1;
+      if (failed?.breach?.rule === mistakes[mistake].rule) continue;
+      if (failed === null) process.exitCode = 1;
+      else counts['with another rule'] += 1;
+      console.log(
+        `${mistake}, seed ${seed}:`,
+        failed === null ? 'MISSED' : JSON.stringify(failed.breach ?? failed.damage),
+      );
+    }
+  }
+  console.log(`${planted.length} mistakes with ${seeds} seeds:`, counts);
+}
+
+/** Takes the named programs first, and then random mixes of their styles. Each program also plays all scenes. */
+async function seekFalseAlarms(wantedRuns: number): Promise<void> {
+  const counts = { programs: 0, runs: 0, alarms: 0 };
+  for (let seed = 1; counts.runs < wantedRuns; seed += 1) {
+    const styles = Object.values(correctPrograms)[seed - 1] ?? drawStyles(seededRandom(seed));
+    counts.programs += 1;
+    for (const stage of stages) {
+      const { runs, failed, scene } = await searchStage(modelProgram(styles), { stage, seed, runs: runsOfProgram });
+      counts.runs += runs;
+      if (failed === null) continue;
+      counts.alarms += 1;
+      process.exitCode = 1;
+      console.log(
+        `ALARM in ${stage}, seed ${seed}, ${scene ?? `run ${runs}`}:`,
+        styles.join(', '),
+        failed.breach,
+        failed.damage,
+      );
+    }
+  }
+  console.log('Correct programs:', counts);
+}
