@@ -39,6 +39,7 @@ export const errorCodes = [
   'unknown-member',
   'unknown-cluster',
   'no-cluster', // the laptop at that address is in no cluster
+  'invite-only', // the member at that address runs with `--announce`, and takes no requests to join
   'already-asking', // this laptop is already joining a cluster; cancel that first
   'stale-document', // open the note again
   'text-changed', // the text has another hash than `ifTextHash`; nothing was changed

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { listenNowhere } from '../network/transport/addresses.ts';
+import { listenNowhere, parseAnnouncedAddress } from '../network/transport/addresses.ts';
 import { lanTiming } from '../raft/types.ts';
 import { defaultStateDirectory } from '../storage/restore-detector.ts';
 import { defaultDigestPolicy, type DigestPolicy } from './cluster/divergence/divergence.ts';
@@ -35,6 +35,8 @@ In a checkout: npm run member -- [invite | status] --data-dir DIR [OPTIONS]
   --name N              the name of this laptop until a person changes it (default: host name)
   --listen ADDR         host:port or multiaddr to listen on (default: all interfaces); none: use no network at all
   --first-port N        listen on the first free port from N, unless --listen names one (default: 47101)
+  --announce HOST:PORT  tell the group and its invites this address too, such as a forwarded port. Strangers then
+                        learn nothing from this member, and can join through it only with an invite
   --no-mdns             neither announce this member on the network nor look for others
   --metrics-port N      serve metrics for Prometheus at http://127.0.0.1:N/metrics (default: not)
   --votes RULE          choose this rule if the group has none. keep: any majority of the members can commit;
@@ -60,6 +62,7 @@ export function parseMemberCommand(args: string[]): MemberCommand {
       name: { type: 'string' },
       listen: { type: 'string' },
       'first-port': { type: 'string' },
+      announce: { type: 'string' },
       'no-mdns': { type: 'boolean' },
       'snapshot-entries': { type: 'string' },
       'trailing-entries': { type: 'string' },
@@ -77,6 +80,7 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     defaultName: (values.name ?? hostname()).trim().slice(0, 80) || 'Laptop',
     listen: values.listen ?? null,
     firstPort: portNumber('--first-port', values['first-port'], 1),
+    announce: values.announce === undefined ? undefined : parseAnnouncedAddress(values.announce),
     mdns: values['no-mdns'] !== true && values.listen !== listenNowhere,
     snapshots: {
       ...defaultSnapshotPolicy,
@@ -91,6 +95,8 @@ export function parseMemberCommand(args: string[]): MemberCommand {
   const group = groupOption(values.join, values.create?.trim());
   if (group?.type === 'join' && options.listen === listenNowhere)
     throw new Error('--join needs a network. Remove --listen none.');
+  if (options.announce !== undefined && options.listen === listenNowhere)
+    throw new Error('--announce needs a network. Remove --listen none.');
   // The port 0 means any free port.
   const metricsPort = portNumber('--metrics-port', values['metrics-port'], 0) ?? null;
   return { type: 'run', options, metricsPort, group };

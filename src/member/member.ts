@@ -17,6 +17,7 @@ import { ApiError, messageOf } from './errors.ts';
 import { FileWork } from './files/shared/file-work.ts';
 import { MarkdownFolders } from './files/markdown-folders.ts';
 import { Mirror } from './files/mirror/mirror.ts';
+import { AddressFile } from './lifecycle/address-file.ts';
 import type { ClusterPolicies, MemberParts } from './lifecycle/current-cluster.ts';
 import { LastSeen } from './lifecycle/last-seen.ts';
 import { Lifecycle } from './lifecycle/lifecycle.ts';
@@ -46,6 +47,7 @@ export interface MemberOptions extends ClusterPolicies {
   /** See `NetworkOptions`. */
   readonly listen: string | null;
   readonly firstPort?: number | undefined;
+  readonly announce?: string | undefined;
   readonly mdns: boolean;
   readonly logSizes: DataDirectory['logSizes'];
   /** The rule for a cluster in which nobody has chosen one. */
@@ -75,6 +77,7 @@ export class Member {
   readonly #parts: MemberParts;
   readonly #fileWork: FileWork;
   readonly #lastSeen: LastSeen;
+  readonly #addressFile: AddressFile;
   readonly #mdns: boolean;
   #hasAnnouncedSleep = false;
 
@@ -105,11 +108,14 @@ export class Member {
     const { clock, random } = ports;
     const events = new MemberEvents(clock);
     const peers = new PeerHandler(record, events);
+    const addressFile = new AddressFile(clock, directory, record);
     const network = await ports.createNetwork({
       privateKey,
       listen: options.listen,
       firstPort: options.firstPort,
+      announce: options.announce,
       mdns: options.mdns,
+      addressStore: addressFile,
       member: peers,
       invites: peers,
       requests: peers,
@@ -119,7 +125,7 @@ export class Member {
     const starts = new StartCounters(record, privateKey);
     const metrics = new MemberMetrics();
     const parts = { clock, random, directory, record, network, events, starts, foundTextStore, metrics };
-    const member = new Member(options, parts, peers, ports, privateKey);
+    const member = new Member(options, parts, peers, ports, privateKey, addressFile);
     // The cluster applies its committed entries during the start, and can already halt then.
     const failures: ApiError[] = [];
     const stopListening = events.halted.listen((error) => failures.push(error));
@@ -129,6 +135,7 @@ export class Member {
       await member.visits.resume();
     } catch (error) {
       await network.stop();
+      await addressFile.stop();
       throw error;
     }
     stopListening();
@@ -144,9 +151,11 @@ export class Member {
     peers: PeerHandler,
     { createVisitPort }: MemberPorts,
     privateKey: Uint8Array,
+    addressFile: AddressFile,
   ) {
     const { clock, directory, record, network, events, foundTextStore } = parts;
     this.#parts = parts;
+    this.#addressFile = addressFile;
     this.#mdns = options.mdns;
     this.events = events;
     this.nearbyChanged = peers.nearbyChanged;
@@ -230,6 +239,7 @@ export class Member {
     await this.lifecycle.stop();
     await this.#lastSeen.stop();
     await this.#parts.network.stop();
+    await this.#addressFile.stop();
     this.events.stop();
     await this.#parts.directory.release();
   }

@@ -69,6 +69,11 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
     return cluster.parts.admissions.membershipOf(peer, claimed);
   }
 
+  knows(peer: MemberId): boolean {
+    const admissions = this.#cluster?.parts.admissions;
+    return admissions !== undefined && (admissions.membershipOf(peer).type === 'member' || admissions.former.has(peer));
+  }
+
   isSibling(peer: MemberId): boolean {
     return this.#lifecycle?.joining.siblings.hasMember(peer) ?? false;
   }
@@ -141,6 +146,11 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
   onAddresses(): void {
     this.#cluster?.parts.directory.introduceSelf();
     this.#events.updateStatus();
+  }
+
+  onMemberMoved(): void {
+    const parts = this.#cluster?.parts;
+    if (parts?.events.isOver === false) parts.streams.introduceMembers();
   }
 
   onNotice({ type, peer, detail }: Parameters<NetworkObserver['onNotice']>[0]): void {

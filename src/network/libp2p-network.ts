@@ -118,6 +118,14 @@ class LibP2PNetwork implements Network {
     return this.#host.addresses();
   }
 
+  knownAddresses(member: MemberId): readonly string[] {
+    return this.#discovery.knownAddresses(member);
+  }
+
+  takeHints(members: readonly KnownMember[]): void {
+    this.#discovery.takeHints(members);
+  }
+
   async sign(bytes: Uint8Array): Promise<Uint8Array> {
     return await privateKeyFromProtobuf(this.#options.privateKey).sign(bytes);
   }

@@ -18,8 +18,12 @@ import type {
 export interface Network {
   readonly self: MemberId;
   readonly diagnosis: Diagnosis;
-  /** Full multiaddrs with /p2p/ on which this laptop listens. */
+  /** The announced address, then full multiaddrs with /p2p/ on which this laptop listens, best first. */
   addresses(): readonly string[];
+  /** The addresses of a member that are worth passing on. The one that worked last comes first. */
+  knownAddresses(member: MemberId): readonly string[];
+  /** Takes the addresses that a neighbour knows. A wrong one costs only a dial, because the handshake proves the PeerId. */
+  takeHints(members: readonly KnownMember[]): void;
   /**
    * Keeps a raft stream open with each of these members, and closes all others. Maps each member to its last known
    * addresses. Reconnects with backoff.

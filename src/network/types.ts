@@ -66,6 +66,10 @@ export interface HelloInfo {
     readonly isObserver?: true;
   } | null;
 }
+/** All that an announced member tells a stranger. */
+export const blankHello: HelloInfo = { appVersion: '', name: '', cluster: null };
+export const isBlank = ({ appVersion }: HelloInfo): boolean => appVersion === blankHello.appVersion;
+
 /** The start of an epoch: one laptop continued the cluster without a majority. */
 export interface ClusterRecovery {
   /** The epochs before this one, latest first. */
@@ -119,6 +123,29 @@ export interface KnownMember {
   readonly addresses: readonly string[];
 }
 
+/** `worked`: this laptop has reached the member there. `told`: the member named it itself. `hint`: another member named it. */
+export type AddressSource = 'worked' | 'told' | 'hint';
+
+export interface RememberedAddress {
+  /** A multiaddr without /p2p/. */
+  readonly address: string;
+  readonly source: AddressSource;
+  /** The last time that the source confirmed the address, in milliseconds since 1970. May be a day too early. */
+  readonly atMs: number;
+}
+
+export interface RememberedMember {
+  readonly member: MemberId;
+  /** Latest first. */
+  readonly addresses: readonly RememberedAddress[];
+}
+
+/** Keeps the addresses of the members across restarts. A failure loses only addresses, so nothing throws. */
+export interface AddressStore {
+  load(): Promise<readonly RememberedMember[]>;
+  save(members: readonly RememberedMember[]): void;
+}
+
 // --------------------------------------------------------------------------------------------------- between members
 
 /** Messages between members on the raft stream. */
@@ -134,7 +161,8 @@ export type PeerFrame =
     }
   /**
    * The members that the sender knows. Sent when a raft stream opens and when the membership changes. A member that was
-   * away learns this way about newer members, such as a leader that it never met.
+   * away learns this way about newer members, such as a leader that it never met. The addresses are hints for everybody, so
+   * the frame is also sent when a member has a new one.
    */
   | {
       readonly type: 'membership';
@@ -438,7 +466,11 @@ export interface NetworkOptions {
   readonly listen: string | null;
   /** The first TCP port to try if `listen` names none. Default: 47101. */
   readonly firstPort?: number | undefined;
+  /** A multiaddr at which others reach this laptop, such as a forwarded port. Such a laptop tells strangers nothing. */
+  readonly announce?: string | undefined;
   readonly mdns: boolean;
+  /** Absent: a restart forgets the addresses. */
+  readonly addressStore?: AddressStore;
   readonly member: LocalMember;
   /** Absent: this laptop accepts no invites. */
   readonly invites?: InviteRegistry;
@@ -453,6 +485,8 @@ export interface LocalMember {
   hello(): HelloInfo;
   /** Called for each hello and each stream. `cluster`: the cluster that the peer named last. Absent: none yet. */
   membershipOf(peer: MemberId, cluster?: HelloInfo['cluster']): MembershipStatus;
+  /** True for a member, also one of another epoch, and for a laptop that a recovery has left out. */
+  knows(peer: MemberId): boolean;
   /** True for the member of another group in the same app. The two have nothing to tell each other. */
   isSibling(peer: MemberId): boolean;
   /** Proofs that this laptop was admitted, for a member that may not know it yet. */
@@ -503,6 +537,8 @@ export interface NetworkObserver {
   onNearby(peers: readonly NearbyPeer[]): void;
   /** The addresses on which this laptop listens changed. */
   onAddresses(addresses: readonly string[]): void;
+  /** This laptop has learned a new address of a member from that member. */
+  onMemberMoved(): void;
   /** A peer misbehaved and was disconnected. Contains no secrets. */
   onNotice(notice: {
     readonly type: 'bad-frame' | 'stranger-refused';

@@ -40,6 +40,7 @@ export const failuresEn = {
   'unknown-task': 'Someone has just changed or removed this task, so it stays as it is.',
   'unknown-member': 'This laptop is gone. It may have cancelled its request.',
   'unknown-cluster': 'This group is out of sight. Wait until it appears again, or use an invite link.',
+  'invite-only': 'That laptop lets people in only with an invite link. Ask someone in the group for one.',
   'no-cluster': 'That laptop is in no group. Start one here or there first.',
   'already-asking': 'This laptop is already asking to join. Cancel that request first.',
   'text-changed': 'This note has changed meanwhile. Try again.',

@@ -84,7 +84,7 @@ export const networkEn = {
           title: 'Raftpad cannot look for others here',
           text: isMac
             ? 'Allow Raftpad in System Settings, Privacy & Security, Local Network.'
-            : 'A VPN is often the reason. Turn it off for a moment.',
+            : 'A VPN is often the reason. Allow the local network in its settings.',
         };
       case 'multicast-failed':
         return {
@@ -100,11 +100,11 @@ export const networkEn = {
         return finding.othersHeard
           ? {
               title: 'No other Raftpad is on this network',
-              text: 'Open Raftpad on the other laptops, and connect them to this network.',
+              text: 'Open Raftpad on the other laptops. If they are elsewhere, all of you need the same VPN.',
             }
           : {
-              title: 'This network keeps laptops apart',
-              text: 'Use another network, or a phone’s hotspot.',
+              title: 'No other laptop answers on this network',
+              text: 'If the others are elsewhere, all of you need the same VPN. If they are next to you, try a phone’s hotspot.',
             };
       case 'announcements-do-not-pass':
         return {
@@ -134,9 +134,20 @@ export const networkEn = {
               ? 'A router in between changes addresses. This laptop can still connect to the others.'
               : 'This laptop’s firewall blocks Raftpad. Allow it once, in a terminal:',
         };
+      case 'behind-router':
+        return {
+          title: 'This laptop is behind a router',
+          text: `It connects to ${list(finding.names)} by itself, which is enough. Nothing needs to change.`,
+        };
       case 'vpn': {
         const name = finding.product === null ? finding.interface : `${finding.product} (${finding.interface})`;
-        return { title: `A VPN is on: ${name}`, text: 'If you do not find the others, turn it off for a moment.' };
+        return {
+          title: `A VPN is on: ${name}`,
+          text:
+            finding.weight === 'tells'
+              ? 'Leave it on to reach laptops elsewhere that use the same VPN.'
+              : 'It may hide the laptops next to you. Allow the local network in its settings.',
+        };
       }
       case 'port-not-usual':
         return {
@@ -146,7 +157,7 @@ export const networkEn = {
       case 'members-away':
         return {
           title: verb(finding.names, 'is not connected', 'are not connected'),
-          text: 'Closed, asleep, or on another network.',
+          text: 'Closed, asleep, or on another network. If Raftpad is open there, enter its address at “Test an address”.',
         };
       case 'other-versions':
         return {
@@ -156,7 +167,10 @@ export const networkEn = {
       case 'all-well':
         return {
           title: `${count(finding.connected, 'laptop is', 'laptops are')} connected`,
-          text: 'Everything works.',
+          text:
+            finding.away === 0
+              ? 'Everything works.'
+              : `${count(finding.away, 'other laptop is', 'other laptops are')} not.`,
         };
     }
   },
@@ -183,7 +197,7 @@ export const networkEn = {
     testNamed: (name: string): string => `Test the connection to ${name}`,
     cancel: 'Stop the test',
     testAddress: 'Test an address',
-    testAddressHint: 'Another laptop shows its addresses in its settings.',
+    testAddressHint: 'Another laptop shows its addresses in its settings. Raftpad remembers one that works.',
   },
 
   steps: {
@@ -232,6 +246,8 @@ export const networkEn = {
           return 'It has no route to this laptop';
         case 'other-peer':
           return 'Another laptop answers at the address that it knows for this one';
+        case 'behind-router':
+          return 'It sees only the router in front of this laptop';
         case 'busy':
           return 'The other direction was tested too often just now';
         case 'unsupported':
@@ -248,8 +264,9 @@ export const networkEn = {
     works: 'The connection works in both directions.',
     'works-outgoing-only':
       'It cannot reach this laptop, because a firewall here blocks Raftpad. See “Ports and firewall”.',
+    'works-behind-router': 'The connection works. This laptop is behind a router, so it always connects first.',
     'works-incoming-only':
-      'This laptop cannot reach it, because a firewall there blocks Raftpad. Open “Find the others” there.',
+      'It has connected to this laptop, which is enough. A router or a firewall there blocks the other direction.',
     'no-address': 'Its address is not known. That laptop shows it in its settings.',
     refused: 'Raftpad is closed there, or a firewall there blocks it.',
     'no-answer': 'The laptop is closed or on another network, or a firewall blocks the connection.',

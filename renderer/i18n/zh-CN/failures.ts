@@ -39,6 +39,7 @@ export const failuresZhCN: typeof failuresEn = {
   'unknown-task': '有人刚刚修改或删除了这项任务，所以它保持不变。',
   'unknown-member': '这台电脑不在了，可能取消了申请。',
   'unknown-cluster': '现在看不到这个小组。请等它再次出现，或使用邀请链接。',
+  'invite-only': '那台电脑只接受凭邀请链接加入。请向小组里的人要一个。',
   'no-cluster': '那台电脑不在任何小组里。请先在任意一边新建一个。',
   'already-asking': '这台电脑已经在申请加入。请先取消那份申请。',
   'text-changed': '这篇笔记刚刚有变化，请重试。',

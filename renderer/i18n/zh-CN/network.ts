@@ -51,7 +51,7 @@ export const networkZhCN: typeof networkEn = {
           title: 'Raftpad 无法在这里寻找其他人',
           text: isMac
             ? '请在“系统设置”的“隐私与安全性”里，允许 Raftpad 访问“本地网络”。'
-            : '原因往往是 VPN。请暂时关掉它。',
+            : '原因往往是 VPN。请在它的设置里允许访问本地网络。',
         };
       case 'multicast-failed':
         return {
@@ -64,11 +64,11 @@ export const networkZhCN: typeof networkEn = {
         return finding.othersHeard
           ? {
               title: '这个网络里没有别的 Raftpad',
-              text: '请在其他电脑上打开 Raftpad，并连接到这个网络。',
+              text: '请在其他电脑上打开 Raftpad。如果它们在别处，大家需要使用同一个 VPN。',
             }
           : {
-              title: '这个网络把电脑彼此隔开了',
-              text: '请换一个网络，或使用手机热点。',
+              title: '这个网络里没有别的电脑回应',
+              text: '如果其他人在别处，大家需要使用同一个 VPN。如果他们就在旁边，请试试手机热点。',
             };
       case 'announcements-do-not-pass':
         return { title: '新的电脑不会自动出现在这里', text: '请用链接邀请它们。你已认识的电脑都连着。' };
@@ -95,9 +95,20 @@ export const networkZhCN: typeof networkEn = {
               ? '中间有路由器改换了地址。这台电脑仍然可以连接其他人。'
               : '这台电脑的防火墙挡住了 Raftpad。请在终端里允许一次：',
         };
+      case 'behind-router':
+        return {
+          title: '这台电脑在路由器后面',
+          text: `它会自己连接${list(finding.names)}，这就够了。不需要改动什么。`,
+        };
       case 'vpn': {
         const name = finding.product === null ? finding.interface : `${finding.product}（${finding.interface}）`;
-        return { title: `VPN 已打开：${name}`, text: '如果找不到其他人，请暂时关掉它。' };
+        return {
+          title: `VPN 已打开：${name}`,
+          text:
+            finding.weight === 'tells'
+              ? '保持打开，就能连上别处使用同一个 VPN 的电脑。'
+              : '它可能挡住了旁边的电脑。请在它的设置里允许访问本地网络。',
+        };
       }
       case 'port-not-usual':
         return {
@@ -105,14 +116,20 @@ export const networkZhCN: typeof networkEn = {
           text: `其他人会自己找到。防火墙规则里要写端口 ${finding.port}。`,
         };
       case 'members-away':
-        return { title: `没有连上${list(finding.names)}`, text: '关机了、在休眠，或在另一个网络里。' };
+        return {
+          title: `没有连上${list(finding.names)}`,
+          text: '关机了、在休眠，或在另一个网络里。如果那边开着 Raftpad，请在“测试一个地址”里输入它的地址。',
+        };
       case 'other-versions':
         return {
           title: list(finding.peers.map(({ name, appVersion }) => `${name}的 Raftpad 是 ${appVersion}`)),
           text: `这台电脑的是 ${finding.own}。它们可以一起使用。方便时请更新较旧的那台。`,
         };
       case 'all-well':
-        return { title: `已连上 ${number(finding.connected)} 台电脑`, text: '一切正常。' };
+        return {
+          title: `已连上 ${number(finding.connected)} 台电脑`,
+          text: finding.away === 0 ? '一切正常。' : `另有 ${number(finding.away)} 台没有连上。`,
+        };
     }
   },
 
@@ -138,7 +155,7 @@ export const networkZhCN: typeof networkEn = {
     testNamed: (name) => `测试到${name}的连接`,
     cancel: '停止测试',
     testAddress: '测试一个地址',
-    testAddressHint: '其他电脑在自己的设置里显示地址。',
+    testAddressHint: '其他电脑在自己的设置里显示地址。Raftpad 会记住能连上的地址。',
   },
 
   steps: {
@@ -186,6 +203,8 @@ export const networkZhCN: typeof networkEn = {
           return '它没有通往这台电脑的路由';
         case 'other-peer':
           return '它所知道的地址上，回应的是另一台电脑';
+        case 'behind-router':
+          return '它只能看到这台电脑前面的路由器';
         case 'busy':
           return '刚才测试另一个方向过于频繁';
         case 'unsupported':
@@ -201,7 +220,8 @@ export const networkZhCN: typeof networkEn = {
   verdict: {
     works: '双向都能连接。',
     'works-outgoing-only': '它连不上这台电脑，因为这里的防火墙挡住了 Raftpad。请看“端口与防火墙”。',
-    'works-incoming-only': '这台电脑连不上它，因为那边的防火墙挡住了 Raftpad。请在那边打开“找到其他人”。',
+    'works-behind-router': '连接正常。这台电脑在路由器后面，所以总是由它发起连接。',
+    'works-incoming-only': '它已连上这台电脑，这就够了。那边的路由器或防火墙挡住了另一个方向。',
     'no-address': '不知道它的地址。那台电脑在自己的设置里会显示。',
     refused: '那边没有打开 Raftpad，或被那边的防火墙挡住了。',
     'no-answer': '那台电脑关着，或在另一个网络里，或被防火墙挡住了。',

@@ -91,8 +91,8 @@ export type MulticastLine =
 /** The result of an attempt to connect to a TCP port. */
 export type DialOutcome = 'connected' | 'refused' | 'no-answer' | 'no-route' | 'not-allowed' | 'failed';
 
-/** The result of another laptop's attempt to connect to this one. */
-export type ReachOutcome = DialOutcome | 'other-peer' | 'busy' | 'unsupported' | 'silent';
+/** The result of another laptop's attempt to connect to this one. `behind-router`: it sees only the address of a router (NAT). */
+export type ReachOutcome = DialOutcome | 'other-peer' | 'behind-router' | 'busy' | 'unsupported' | 'silent';
 
 export interface PeerLine {
   readonly member: string;
@@ -173,6 +173,8 @@ export type FindingKind =
       readonly port: number;
       readonly outcome: ReachOutcome;
     }
+  /** A router hides this laptop from these ones, as at home. This laptop connects to them, which is enough. */
+  | { readonly type: 'behind-router'; readonly names: readonly string[] }
   | {
       readonly type: 'vpn';
       readonly interface: string;
@@ -187,7 +189,8 @@ export type FindingKind =
       readonly own: string;
       readonly peers: readonly { readonly name: string; readonly appVersion: string }[];
     }
-  | { readonly type: 'all-well'; readonly connected: number };
+  /** `away`: the number of members that are not connected. */
+  | { readonly type: 'all-well'; readonly connected: number; readonly away: number };
 
 /** A test of the connection to one laptop. Events contain the complete object after each step. */
 export interface PeerTestLine {
@@ -246,6 +249,8 @@ export type PeerTestVerdict =
   | 'works'
   /** The other laptop answers, but cannot connect to this one. */
   | 'works-outgoing-only'
+  /** The same because a router hides this laptop, which is no fault. */
+  | 'works-behind-router'
   /** This laptop cannot connect to the other one, which has opened the present connection. */
   | 'works-incoming-only'
   | 'no-address'

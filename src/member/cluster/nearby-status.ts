@@ -1,5 +1,5 @@
 import type { NearbyStatus } from '../../api/contract.ts';
-import type { NearbyPeer } from '../../network/types.ts';
+import { isBlank, type NearbyPeer } from '../../network/types.ts';
 import { fitName } from '../../notes/text/names.ts';
 import { limits } from '../../notes/types.ts';
 import { fingerprint } from '../shared/names.ts';
@@ -12,6 +12,8 @@ export function nearbyStatus(peers: readonly NearbyPeer[]): NearbyStatus {
   const clusters = new Map<string, ClusterWithLaptops>();
   const alone: Laptop[] = [];
   for (const peer of peers) {
+    // An announced member is in a cluster that it does not name.
+    if (isBlank(peer)) continue;
     if (peer.cluster === null) {
       alone.push(laptop(peer));
       continue;

@@ -26,6 +26,22 @@ export const inviteAgesFile = {
   }),
 };
 
+const rememberedAddress = z.object({
+  address: z.string(),
+  source: z.enum(['worked', 'told', 'hint']),
+  atMs: z.number(),
+});
+
+/** See `AddressFile`. */
+export const addressesFile = {
+  name: 'addresses.json',
+  schema: z.object({
+    members: z
+      .array(z.object({ member: z.string().transform(asMemberId), addresses: z.array(rememberedAddress).readonly() }))
+      .readonly(),
+  }),
+};
+
 /** See `FormerNames`. */
 export const formerNamesFile = { name: 'names.json', schema: z.object({ names: z.array(z.string()).readonly() }) };
 

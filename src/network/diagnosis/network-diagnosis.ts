@@ -7,8 +7,9 @@ import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
 import { portsTried } from '../transport/host.ts';
 import type { Host } from '../transport/host.ts';
-import { interfaceFacts } from './interfaces.ts';
-import type { InterfaceFacts } from './interfaces.ts';
+import { isOwnAddress } from '../transport/interface-watch.ts';
+import { interfaceFacts } from '../transport/interfaces.ts';
+import type { InterfaceFacts } from '../transport/interfaces.ts';
 import { mdnsGroup, MulticastProbe } from './multicast-probe.ts';
 import type { MulticastState } from './multicast-probe.ts';
 import { testPeer } from './peer-test.ts';
@@ -17,6 +18,7 @@ import { isReachable } from './reach-protocol.ts';
 import type { Reach, ReachProtocol } from './reach-protocol.ts';
 import { anywhere, routeTo } from './routes.ts';
 import type { Route } from './routes.ts';
+import { isBlank } from '../types.ts';
 import type { NetworkOptions } from '../types.ts';
 
 /** Observations about the network of this laptop. Times are in milliseconds. */
@@ -108,7 +110,7 @@ export class NetworkDiagnosis implements Diagnosis {
 
   constructor(parts: DiagnosisParts) {
     this.#parts = parts;
-    this.#probe = new MulticastProbe({ interfaces: ownIPv4Addresses, isOwn });
+    this.#probe = new MulticastProbe({ interfaces: ownIPv4Addresses, isOwn: isOwnAddress });
   }
 
   facts(): NetworkFacts {
@@ -243,7 +245,7 @@ export class NetworkDiagnosis implements Diagnosis {
     return {
       peer,
       name: contact.hello?.name ?? null,
-      appVersion: contact.hello?.appVersion ?? null,
+      appVersion: contact.hello === null || isBlank(contact.hello) ? null : contact.hello.appVersion,
       addresses: [...discovery.addressesOf(peer)].slice(0, 16),
       connection:
         connection === null
@@ -272,8 +274,8 @@ function ago(atMs: number | null, nowMs: number): number | null {
 }
 
 function ownPort(host: Host): number | null {
-  for (const address of host.addresses()) {
-    const port = Number(address.split('/')[4]);
+  for (const address of host.libp2p.getMultiaddrs()) {
+    const port = Number(address.toString().split('/')[4]);
     if (port > 0) return port;
   }
   return null;
@@ -297,9 +299,4 @@ function placeText(connection: Connection): string {
 function ownIPv4Addresses(): readonly string[] {
   const firsts = Object.values(networkInterfaces()).map((infos = []) => infos.find(({ family }) => family === 'IPv4'));
   return firsts.flatMap((info) => (info === undefined ? [] : [info.address]));
-}
-
-function isOwn(address: string): boolean {
-  if (address.startsWith('127.')) return true;
-  return Object.values(networkInterfaces()).some((infos = []) => infos.some((info) => info.address === address));
 }

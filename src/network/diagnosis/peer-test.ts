@@ -3,6 +3,7 @@ import type { Connection } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
+import { bestFirst } from '../transport/address-order.ts';
 import { dialableAddresses, listenMultiaddr, parseAddress } from '../transport/addresses.ts';
 import { probePort } from './dial-probe.ts';
 import type { DialResult } from './dial-probe.ts';
@@ -109,9 +110,11 @@ class PeerTest {
     }
   }
 
-  /** Keeps the test's connection if the app had none with this peer, and closes it otherwise. */
+  /** Keeps the test's connection if the app had none with this member or chosen peer, and closes it otherwise. */
   #release(connection: Connection): void {
-    const isNeeded = 'peer' in this.#target && this.#parts.connection(this.#target.peer) === null;
+    const peer = asMemberId(connection.remotePeer.toString());
+    const isWanted = 'peer' in this.#target || this.#parts.discovery.membershipOf(peer).type === 'member';
+    const isNeeded = isWanted && this.#parts.connection(peer) === null;
     if (isNeeded && !this.#signal.aborted) this.#parts.host.share(connection);
     else connection.abort(new Error('done'));
   }
@@ -121,7 +124,8 @@ class PeerTest {
     const { peer } = this.#target;
     // An incoming connection comes from a port on which the peer does not listen.
     const current = open?.direction === 'outbound' ? [open.remoteAddr.toString()] : [];
-    const addresses = new Set([...current, ...this.#parts.discovery.addressesOf(peer)]);
+    // Other devices may have the earlier addresses by now, and their answers would give a wrong verdict.
+    const addresses = new Set([...current, ...bestFirst(this.#parts.discovery.presentAddresses(peer), [])]);
     const places = dialableAddresses(addresses, peer)
       .map((address) => placeOf(address.toString()))
       .filter(isPlace);

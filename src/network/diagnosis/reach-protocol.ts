@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
@@ -7,6 +8,7 @@ import { probePort } from './dial-probe.ts';
 import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
 import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
+import { isOwnAddress } from '../transport/interface-watch.ts';
 import type { Notices } from '../shared/notices.ts';
 import { isUnsupported } from '../shared/protocol-versions.ts';
 import { RateLimit } from '../shared/rate-limit.ts';
@@ -18,6 +20,8 @@ import type { PeerDirectory } from '../types.ts';
 
 export type Reach =
   | ReachAnswer
+  /** The peer dialed in vain, at the address of a router that hides this laptop (NAT). */
+  | { readonly outcome: 'behind-router'; readonly tookMs: number; readonly host: string }
   /** The peer's version cannot dial back, or the peer did not answer in time. */
   | { readonly outcome: 'unsupported' | 'silent'; readonly tookMs: number; readonly host: string };
 
@@ -30,8 +34,9 @@ const maxDials = 4;
  * `/raftpad/reach/1`: a peer dials back on a new connection and reports the result. This detects a firewall on this laptop
  * that blocks incoming connections, because outgoing ones work all the same.
  *
- * Anyone may ask, because laptops without a cluster need this most. Nobody can use it to scan other hosts or ports: the
- * peer dials only the address of the existing connection, which the TCP handshake has proved, and only ports above the
+ * Anyone may ask, because laptops without a cluster need this most. An announced member serves only members.
+ *
+ * Nobody can use it to scan other hosts or ports: the peer dials only the address of the existing connection, which the TCP handshake has proved, and only ports above the
  * well-known ones. Dials are rate-limited. The answer only tells if the asker or somebody else listens there.
  */
 export class ReachProtocol {
@@ -62,7 +67,8 @@ export class ReachProtocol {
       const stream = await connection.newStream(protocols.reach, { signal: timed.signal });
       const request = encodeReachAsk({ port });
       const frame = await exchangeLastFrames(stream, request, networkLimits.publicFrameBytes, timed.signal);
-      return decodeReachAnswer(frame);
+      const answer = decodeReachAnswer(frame);
+      return isBehindRouter(answer) ? { ...answer, outcome: 'behind-router' } : answer;
     } catch (error) {
       if (signal.aborted) throw new UnreachableError('cancelled');
       if (error instanceof DecodeError) {
@@ -95,8 +101,9 @@ export class ReachProtocol {
   async #dialBack(peer: MemberId, host: string | null, port: number, signal: AbortSignal): Promise<ReachAnswer> {
     if (host === null) return { outcome: 'failed', tookMs: 0, host: '' };
     const nowMs = performance.now();
+    const membership = this.#directory.membershipOf(peer).type;
     const isAllowed =
-      this.#directory.membershipOf(peer).type !== 'removed' &&
+      (membership === 'member' || (membership === 'stranger' && !this.#host.isAnnounced)) &&
       this.#dialing.size < maxDials &&
       !this.#dialing.has(peer) &&
       this.#perPeer.take(peer, nowMs) &&
@@ -127,6 +134,11 @@ export class ReachProtocol {
       timed.clear();
     }
   }
+}
+
+function isBehindRouter({ outcome, host }: ReachAnswer): boolean {
+  const hasFailed = ['no-answer', 'refused', 'no-route', 'other-peer'].includes(outcome);
+  return hasFailed && isIP(host) !== 0 && !isOwnAddress(host);
 }
 
 /** Tells if peers dial back to this port. */

@@ -12,7 +12,7 @@ import { timeout } from '../shared/timeout.ts';
 import { parseAddress } from '../transport/addresses.ts';
 import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { blankHello, networkLimits, protocols } from '../types.ts';
 import type { LocalMember, MembershipStatus, NearbyPeer, PeerListener } from '../types.ts';
 
 export interface HelloListener {
@@ -53,6 +53,11 @@ export class HelloProtocol {
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => void this.#answer(stream, connection);
     await this.#host.libp2p.handle(protocols.hello, handler, { maxInboundStreams: 4, maxOutboundStreams: 4 });
+  }
+
+  /** True if `peer` gets a blank hello, because this laptop is announced and does not know the peer. */
+  isHiddenFrom(peer: MemberId): boolean {
+    return this.#host.isAnnounced && !this.#member.knows(peer);
   }
 
   /** Says hello at an address that a person typed. Throws BadAddressError, UnreachableError, IncompatibleVersionError. */
@@ -125,10 +130,7 @@ export class HelloProtocol {
     const peer = asMemberId(connection.remotePeer.toString());
     const timed = timeout(null, networkLimits.helloTimeoutMs);
     try {
-      const nowMs = performance.now();
-      if (!this.#perPeer.take(peer, nowMs) || !this.#perAddress.take(remoteHost(connection), nowMs)) {
-        throw new UnreachableError('too many hellos');
-      }
+      if (!this.#mayAnswer(peer, remoteHost(connection))) throw new UnreachableError('too many hellos');
       const hello = decodeHello(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
       this.#reportAdmissions(peer, hello);
       const ownHello = this.#ownHello(peer, this.#member.membershipOf(peer, hello.info.cluster));
@@ -145,11 +147,19 @@ export class HelloProtocol {
     }
   }
 
+  /** Strangers at the address of a member must not use up its hellos. */
+  #mayAnswer(peer: MemberId, address: string): boolean {
+    const nowMs = performance.now();
+    return this.#perPeer.take(peer, nowMs) && (this.#member.knows(peer) || this.#perAddress.take(address, nowMs));
+  }
+
   #reportAdmissions(peer: MemberId, { admissions }: HelloMessage): void {
     if (admissions.length > 0) this.#peers.onAdmissions(peer, admissions);
   }
 
   #ownHello(peer: MemberId, membership: MembershipStatus): HelloMessage {
+    // A removed laptop still learns of its removal.
+    if (this.isHiddenFrom(peer)) return { info: blankHello, addresses: [], admissions: [], membership };
     const addresses = this.#listener.ownAddresses();
     const admissions = this.#member.admissionsFor(peer).slice(0, fieldLimits.admissions);
     return { info: this.#member.hello(), addresses, admissions, membership };

@@ -8,10 +8,12 @@ import type { Notices } from '../shared/notices.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
 import { timeout } from '../shared/timeout.ts';
 import { dialOrder } from '../transport/address-order.ts';
+import { placeOf } from '../transport/addresses.ts';
 import type { Host } from '../transport/host.ts';
 import type { InterfaceWatch } from '../transport/interface-watch.ts';
-import { networkLimits } from '../types.ts';
-import type { MembershipStatus, NearbyPeer, NetworkOptions, PeerDirectory } from '../types.ts';
+import { blankHello, networkLimits } from '../types.ts';
+import type { KnownMember, MembershipStatus, NearbyPeer, NetworkOptions, PeerDirectory } from '../types.ts';
+import { AddressBook } from './address-book.ts';
 import { Greetings } from './greetings.ts';
 import { HelloProtocol } from './hello-protocol.ts';
 import type { HelloListener } from './hello-protocol.ts';
@@ -52,6 +54,8 @@ interface HelloSummary {
   readonly cluster: string;
 }
 
+const blankSummary = summaryOf({ info: blankHello, addresses: [] });
+
 /** Finds the apps nearby: mDNS announces their addresses, and a hello tells their names, clusters and memberships. */
 export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener {
   readonly hello: HelloProtocol;
@@ -60,6 +64,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
   readonly #host: Host;
   readonly #options: NetworkOptions;
   readonly #interfaces: Pick<InterfaceWatch, 'addresses'>;
+  readonly #book: AddressBook;
   /** The addresses in the latest mDNS answer of each peer. */
   readonly #announcements = new Map<MemberId, readonly string[]>();
   /** The hello that each peer nearby received last. */
@@ -81,12 +86,14 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     this.#host = host;
     this.#options = options;
     this.#interfaces = interfaces;
+    this.#book = new AddressBook(options.addressStore);
     this.nearby = new NearbyPeers(options.observer);
     this.hello = new HelloProtocol(host, options.member, options.peers, notices, this);
   }
 
   async start(reconnector: Reconnector): Promise<void> {
     this.#reconnector = reconnector;
+    await this.#book.load();
     this.#host.libp2p.addEventListener('connection:close', ({ detail }) => {
       const peer = asMemberId(detail.remotePeer.toString());
       if (this.#host.connection(peer) === null) this.#onDisconnected(peer);
@@ -117,20 +124,64 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
   setMembers(members: ReadonlyMap<MemberId, readonly string[]>): void {
     const previous = [...this.#members.keys()];
     this.#members = members;
+    for (const [member, addresses] of members) {
+      // A newcomer has reached its first member while they were strangers, perhaps at an address that only a person knew.
+      this.#rememberAddresses(member, addresses, previous.includes(member) ? null : this.#host.connection(member));
+    }
+    // A laptop has no members while it is repaired, and needs their addresses for that.
+    if (members.size > 0) this.#book.expire((peer) => members.has(peer));
     for (const peer of previous) {
       const isRemoved = !members.has(peer) && this.#options.member.membershipOf(peer).type === 'removed';
       if (isRemoved) this.#greetings.request(peer);
     }
   }
 
-  /** Latest information first: mDNS and the hello, then the last known address of a member. */
+  /** Within each rank, the latest information comes first, and hints last. */
   addressesOf(peer: MemberId): ReadonlySet<string> {
+    const earlier = [...this.#earlierAddresses(peer), ...this.#book.of(peer, 'hint')];
+    return new Set(this.#inDialOrder([...this.presentAddresses(peer), ...earlier]));
+  }
+
+  /** The addresses that the peer probably has now: those of mDNS and the hello, the one that worked last, and those in the log. */
+  presentAddresses(peer: MemberId): readonly string[] {
     const { announcedAtMs, helloAtMs } = this.contacts.of(peer);
     const heard = [this.#announcements.get(peer), this.nearby.get(peer)?.addresses];
     if ((helloAtMs ?? -Infinity) > (announcedAtMs ?? -Infinity)) heard.reverse();
-    const known = [...heard, this.#members.get(peer)];
-    const { addresses } = this.#interfaces;
-    return new Set(known.flatMap((each) => dialOrder(each ?? [], addresses, this.#host.addresses())));
+    const known = [...heard, this.#book.of(peer, 'worked').slice(0, 1), this.#members.get(peer)];
+    return known.flatMap((each) => each ?? []);
+  }
+
+  /** Omits mDNS, which anyone can forge, and hints: members that passed them on would keep each other from forgetting one. */
+  knownAddresses(member: MemberId): readonly string[] {
+    const lastWorked = this.#book.of(member, 'worked').slice(0, 1);
+    const told = [...(this.nearby.get(member)?.addresses ?? []), ...(this.#members.get(member) ?? [])];
+    const others = this.#inDialOrder([...told, ...this.#earlierAddresses(member)]).map(placeOf);
+    return [...new Set([...lastWorked, ...others])].slice(0, fieldLimits.addresses);
+  }
+
+  takeHints(members: readonly KnownMember[]): void {
+    for (const { member, addresses } of members) {
+      if (this.#members.has(member) && this.#book.add(member, 'hint', addresses))
+        this.#reconnector?.onAnnounced(member);
+    }
+  }
+
+  #earlierAddresses(peer: MemberId): string[] {
+    return [...this.#book.of(peer, 'worked'), ...this.#book.of(peer, 'told')];
+  }
+
+  #inDialOrder(addresses: readonly string[]): string[] {
+    return dialOrder(addresses, this.#interfaces.addresses, this.ownAddresses());
+  }
+
+  /** Returns true if an address was new. The address of an incoming connection has a port on which the member does not listen. */
+  #rememberAddresses(member: MemberId, told: readonly string[], connection: Connection | null): boolean {
+    const isDialed = connection?.direction === 'outbound' && connection.direct;
+    const dialed = isDialed ? placeOf(connection.remoteAddr.toString()) : null;
+    const isUntold = dialed !== null && !told.map(placeOf).includes(dialed);
+    const hasToldNews = this.#book.add(member, 'told', told);
+    const hasWorkedFirst = dialed !== null && this.#book.add(member, 'worked', [dialed]);
+    return hasToldNews || (hasWorkedFirst && isUntold);
   }
 
   /** Returns the addresses for a hello. Asks the system only after a change of the interfaces, to save energy. */
@@ -200,13 +251,18 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
 
   onHello(peer: NearbyPeer, sent: HelloMessage, connection: Connection, roundTripMs: number | null): void {
     if (this.#stopped) return;
+    const isHidden = this.hello.isHiddenFrom(peer.peer);
+    // Strangers from the internet are not nearby, and would crowd the members out of these lists.
+    if (isHidden && roundTripMs === null && this.#options.member.hello().cluster !== null) return;
     this.contacts.helloExchanged(peer, roundTripMs, performance.now());
     this.#greetings.exchanged(peer.peer);
-    const [told, own] = [summaryOf(sent), this.#ownSummary()];
+    const [told, own] = [summaryOf(sent), isHidden ? blankSummary : this.#ownSummary()];
     this.#told.set(peer.peer, told);
     this.nearby.helloExchanged(peer, performance.now());
     // Our hello may have changed during the exchange.
     if (told.laptop !== own.laptop || told.cluster !== own.cluster) this.announce();
+    const hasMoved = this.#members.has(peer.peer) && this.#rememberAddresses(peer.peer, peer.addresses, connection);
+    if (hasMoved) this.#options.observer.onMemberMoved();
     if (peer.membership.type === 'removed') this.#options.peers.onRemoved(peer.peer, peer.membership);
     if (roundTripMs === null) this.#reconnector?.onHelloFrom(peer.peer, connection);
   }
@@ -266,6 +322,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
       const isMember = this.#members.has(peer);
       // `PeerLink` says hello until the stream is open.
       if (isMember && !this.#hasStream(peer)) continue;
+      if (this.hello.isHiddenFrom(peer)) continue;
       const told = this.#told.get(peer);
       if (told?.laptop !== own.laptop) {
         this.#greetings.request(peer);

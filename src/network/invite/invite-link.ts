@@ -7,15 +7,16 @@
  * or made by a newer Raftpad. Never log a link: anyone who has it can join.
  */
 import { createHash } from 'node:crypto';
-import { isIPv4 } from 'node:net';
 import { publicKeyFromRaw } from '@libp2p/crypto/keys';
 import { peerIdFromPublicKey, peerIdFromString } from '@libp2p/peer-id';
 import { multiaddr } from '@multiformats/multiaddr';
+import type { Multiaddr } from '@multiformats/multiaddr';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { DecodeError, decoding, required, text } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { dialableAddresses } from '../transport/addresses.ts';
+import { addressesToTell } from '../transport/address-order.ts';
+import { dialableAddresses, hostOf, isHostName, portOf } from '../transport/addresses.ts';
 import { isPeerId } from '../codec/entry-codec.ts';
 import { fieldLimits } from '../codec/frame-codec.ts';
 import { inviteBytes } from './invite-proof.ts';
@@ -50,7 +51,7 @@ const checkBytes = 4;
 const clusterIdBytes = 16;
 const maxBodyBytes = 1_024;
 const maxOthers = 2;
-const maxAddresses = { inviter: 4, other: 2 } as const;
+const maxAddresses = { inviter: 4, other: 3 } as const;
 /** In characters, with everything that a mail program adds. */
 const maxLinkLength = 4_096;
 
@@ -64,7 +65,7 @@ export function encodeInviteLink(invitation: Invitation, featureLevel = 1): stri
     const publicKey = rawKeyOf(other.member);
     return publicKey === null ? [] : [laptopToWire(publicKey, { ...other, name: '' }, maxAddresses.other)];
   });
-  const body = raftpad.InviteLink.encode({
+  const wire = {
     clusterId: Buffer.from(clusterId, 'hex'),
     clusterName,
     secret,
@@ -72,7 +73,10 @@ export function encodeInviteLink(invitation: Invitation, featureLevel = 1): stri
     others: named.slice(0, maxOthers),
     ...(isForRoom ? { isForRoom } : {}),
     ...(isForObservers ? { isForObservers } : {}),
-  });
+  };
+  // Long host names may leave no room for all members.
+  while (wire.others.length > 0 && raftpad.InviteLink.encode(wire).byteLength > maxBodyBytes) wire.others.pop();
+  const body = raftpad.InviteLink.encode(wire);
   const header = Buffer.from([featureLevel, body.byteLength >> 8, body.byteLength & 255]);
   const checked = Buffer.concat([header, body]);
   return linkStart + Buffer.concat([checked, checkOf(checked)]).toString('base64url');
@@ -118,11 +122,8 @@ function bytesOf(pasted: string): Buffer {
 }
 
 function invitationFromWire(body: Uint8Array): Invitation {
-  const limits = {
-    inviter: { addresses: fieldLimits.addresses },
-    others: fieldLimits.addresses,
-    others$: { addresses: fieldLimits.addresses },
-  };
+  const laptopLimits = { addresses: fieldLimits.addresses, hosts: fieldLimits.addresses };
+  const limits = { inviter: laptopLimits, others: fieldLimits.addresses, others$: laptopLimits };
   const wire = raftpad.InviteLink.decode(body, { limits });
   const clusterId = ofLength(wire.clusterId, clusterIdBytes, 'clusterId');
   return {
@@ -140,11 +141,14 @@ function laptopFromWire(wire: raftpad.InviteLink.Laptop): KnownMember {
   const key = publicKeyFromRaw(ofLength(wire.publicKey, inviteBytes.publicKey, 'publicKey'));
   const member = asMemberId(peerIdFromPublicKey(key).toString());
   const name = text(wire.name, fieldLimits.nameLength, 'name');
-  return { member, name, addresses: wire.addresses.flatMap((bytes) => addressFromBytes(bytes) ?? []) };
+  const addresses = [...wire.hosts.map(addressFromText), ...wire.addresses.map(addressFromBytes)];
+  return { member, name, addresses: addresses.filter((address) => address !== null) };
 }
 
 function laptopToWire(publicKey: Uint8Array, laptop: KnownMember, most: number): raftpad.InviteLink.Laptop {
-  return { publicKey, name: laptop.name, addresses: addressesToWire(laptop, most) };
+  const best = bestAddresses(laptop).slice(0, most);
+  const hosts = best.filter((address) => !isIP(address)).map((address) => `${hostOf(address)}:${portOf(address)}`);
+  return { publicKey, name: laptop.name, addresses: best.filter(isIP).map(addressToBytes), hosts };
 }
 
 /** Returns null if `member` is not a PeerId with an Ed25519 key. */
@@ -153,38 +157,29 @@ function rawKeyOf(member: MemberId): Uint8Array | null {
   return publicKey?.type === 'Ed25519' ? publicKey.raw : null;
 }
 
-/** Encodes the addresses that others can probably reach, best first. Includes loopback only if there is nothing else. */
-function addressesToWire({ member, addresses }: KnownMember, most: number): Uint8Array[] {
-  const found = new Map<string, { readonly bytes: Uint8Array; readonly rank: number }>();
-  for (const address of dialableAddresses(addresses, member)) {
-    const [host, tcp] = address.getComponents();
-    const port = Number(tcp?.value);
-    if (host?.value === undefined || tcp?.name !== 'tcp' || !(port > 0)) continue;
-    const rank = rankOf(host.value);
-    const ip = host.name === 'ip4' || host.name === 'ip6' ? ipBytes(host.name, host.value) : null;
-    if (ip === null || rank === null) continue;
-    found.set(`${host.value} ${port}`, { bytes: Buffer.concat([ip, Buffer.from([port >> 8, port & 255])]), rank });
-  }
-  const usable = [...found.values()].sort((a, b) => a.rank - b.rank);
-  const reachable = usable.filter(({ rank }) => rank < loopbackRank);
-  return (reachable.length > 0 ? reachable : usable).slice(0, most).map(({ bytes }) => bytes);
+/**
+ * The newcomer may be on any network, so the interfaces of this laptop say nothing. Each laptop has sorted its own addresses.
+ * An IPv6 link-local address would mean another link on another laptop.
+ */
+function bestAddresses({ member, addresses }: KnownMember): Multiaddr[] {
+  const usable = dialableAddresses(addresses, member).filter(
+    (address) => portOf(address) > 0 && !/^\/ip6\/fe[89ab]/i.test(address.toString()),
+  );
+  return addressesToTell(usable, []);
 }
 
-const loopbackRank = 9;
+const isIP = (address: Multiaddr): boolean => address.toString().startsWith('/ip');
 
-/** Returns null for IPv6 link-local addresses, which mean another link on another laptop. */
-function rankOf(host: string): number | null {
-  if (host === '::1' || host.startsWith('127.')) return loopbackRank;
-  if (/^fe[89ab]/i.test(host)) return null;
-  if (host.startsWith('169.254.')) return 3;
-  if (/^(?:10\.|192\.168\.|172\.(?:1[6-9]|2\d|3[01])\.)/.test(host)) return 0;
-  return isIPv4(host) ? 1 : 2;
-}
-
-function ipBytes(kind: 'ip4' | 'ip6', host: string): Uint8Array | null {
+function addressToBytes(address: Multiaddr): Uint8Array {
   // The first byte is the protocol code.
-  const bytes = multiaddr(`/${kind}/${host}`).bytes.subarray(1);
-  return bytes.byteLength === (kind === 'ip4' ? 4 : 16) ? bytes : null;
+  const ip = multiaddr(address.getComponents().slice(0, 1)).bytes.subarray(1);
+  return Buffer.concat([ip, Buffer.of(portOf(address) >> 8, portOf(address) & 255)]);
+}
+
+/** Returns null unless the text is a host name and a port. */
+function addressFromText(hostAndPort: string): string | null {
+  const [, host = '', port] = /^(.*):(\d{1,5})$/.exec(hostAndPort) ?? [];
+  return isHostName(host) ? `/dns/${host}/tcp/${port}` : null;
 }
 
 /** Returns null for a kind of address that this version does not know. */

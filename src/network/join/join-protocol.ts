@@ -43,7 +43,7 @@ export class JoinProtocol {
     this.#host = host;
     this.#member = member;
     this.#notices = notices;
-    this.#responder = new JoinResponder(host.self, member, requests, notices);
+    this.#responder = new JoinResponder(host, member, requests, notices);
   }
 
   async start(): Promise<void> {

@@ -8,6 +8,7 @@ import { FrameConversation } from '../transport/frame-conversation.ts';
 import { nonceBytes, decodeJoinAsk, decodeJoinReveal, encodeJoinReply, type JoinAsk } from '../codec/frame-codec.ts';
 import { commitmentTo, isCommittedTo, joinCode } from './verification-code.ts';
 import { closeAfterLastFrame } from '../transport/framing.ts';
+import type { Host } from '../transport/host.ts';
 import { approvalBytes, encodeFitting } from '../shared/approval-size.ts';
 import type { Notices } from '../shared/notices.ts';
 import { OpenRequestLimit, RateLimit, remoteHost } from '../shared/rate-limit.ts';
@@ -32,7 +33,7 @@ const membersInPublicFrame = 9;
  * each exchange of digits is one attempt for a machine in the middle.
  */
 export class JoinResponder {
-  readonly #self: MemberId;
+  readonly #host: Pick<Host, 'self' | 'isAnnounced'>;
   readonly #member: Pick<LocalMember, 'membershipOf'>;
   readonly #requests: Pick<RequestHandler, 'onJoinRequest'>;
   readonly #notices: Notices;
@@ -48,12 +49,12 @@ export class JoinResponder {
   readonly #waiting = new Set<AbortController>();
 
   constructor(
-    self: MemberId,
+    host: Pick<Host, 'self' | 'isAnnounced'>,
     member: Pick<LocalMember, 'membershipOf'>,
     requests: Pick<RequestHandler, 'onJoinRequest'>,
     notices: Notices,
   ) {
-    this.#self = self;
+    this.#host = host;
     this.#member = member;
     this.#requests = requests;
     this.#notices = notices;
@@ -93,6 +94,8 @@ export class JoinResponder {
     try {
       const ask = decodeJoinAsk(await nextFrame(asker.conversation));
       if (ask.isRepair) return await this.#decision(asker, ask, null);
+      // One careless approval would give a stranger on the internet all notes. After this answer, a laptop asks another member.
+      if (this.#host.isAnnounced) return busy;
       if (!this.#codesPerAddress.take(address, nowMs) || !this.#codes.take('', nowMs)) return busy;
       return await this.#decision(asker, ask, await this.#agreeOnCode(asker, ask));
     } finally {
@@ -103,7 +106,7 @@ export class JoinResponder {
   /** Returns the six digits. The asker's screen shows the same ones, unless there is a machine in the middle. */
   async #agreeOnCode({ peer, conversation }: Asker, { clusterId, commitment }: JoinAsk): Promise<string> {
     if (commitment === null) throw new DecodeError('commitment is missing');
-    const parties = { clusterId, asker: peer, member: this.#self };
+    const parties = { clusterId, asker: peer, member: this.#host.self };
     const nonce = randomBytes(nonceBytes);
     conversation.send(encodeJoinReply({ type: 'commitment', commitment: commitmentTo(nonce, 'member', parties) }));
     const revealed = decodeJoinReveal(await nextFrame(conversation));

@@ -35,6 +35,20 @@ export function parseAddress(text: string): string {
   return parsed.toString();
 }
 
+/**
+ * Returns the multiaddr for `--announce`. Unlike the addresses of interfaces it has no `/p2p/…`, and other members recognise it by that.
+ * @throws BadAddressError
+ */
+export function parseAnnouncedAddress(text: string): string {
+  return placeOf(parseAddress(text));
+}
+
+/** True for an address in the log that came from `--announce`. */
+export const isAnnouncedAddress = (address: string): boolean => address === placeOf(address);
+
+/** Returns a multiaddr without its `/p2p/…`. */
+export const placeOf = (address: string): string => address.replace(/\/p2p\/.*/, '');
+
 export interface ListenAddress {
   readonly hosts: readonly string[];
   /** null: not specified. 0: any free port. */
@@ -116,7 +130,7 @@ function parsePort(text: string | undefined, address: string): number | null {
 }
 
 /** RFC 1123. Also allows underscores, which some home routers put into host names. */
-function isHostName(text: string): boolean {
+export function isHostName(text: string): boolean {
   return text.length <= 253 && /^(?!-)[\w-]{1,63}(?<!-)(?:\.(?!-)[\w-]{1,63}(?<!-))*\.?$/.test(text);
 }
 
@@ -148,7 +162,7 @@ function isTcp(address: Multiaddr): boolean {
   return /^(?:ip4|ip6|dns|dns4|dns6),tcp(?:,p2p)?$/.test(shape.join());
 }
 
-function portOf(address: Multiaddr): number {
+export function portOf(address: Multiaddr): number {
   return Number(address.getComponents().find((component) => component.name === 'tcp')?.value);
 }
 

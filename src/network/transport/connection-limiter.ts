@@ -12,11 +12,14 @@ export const connectionLimits = {
   perRemoved: 1,
   /** Pending handshakes with one address. Each costs some milliseconds, or five seconds of waiting. */
   handshakes: 16,
+  /** Pending handshakes with all addresses. A further one ends the oldest of the address that has the most. */
+  allHandshakes: 200,
 } as const;
 const idleMs = 30_000;
 /** A peer that opened too many streams cannot connect for this time. */
 const banMs = 30_000;
 const maxBanned = 1_000;
+const maxMemberAddresses = 200;
 /** Connections that the address of a banned peer loses from its rate limit. */
 const addressPenalty = 50;
 
@@ -26,6 +29,8 @@ interface ConnectionLimiterOptions {
   readonly connections: () => readonly Connection[];
   /** Monotonic, in milliseconds. */
   readonly clock: () => number;
+  /** See `Host`. */
+  readonly isAnnounced?: boolean;
 }
 
 /**
@@ -44,9 +49,13 @@ export class ConnectionLimiter implements ConnectionGater {
   readonly #streamsPerAddress = new RateLimit({ burst: 300, perSecond: 20 });
   readonly #bannedUntil = new Map<MemberId, number>();
   readonly #perRemoved = new RateLimit({ burst: 4, perSecond: 0.2 });
-  /** Pending handshakes of each address. */
-  readonly #handshakes = new Map<string, number>();
-  readonly #endHandshake = new WeakMap<MultiaddrConnection, () => void>();
+  /** Pending handshakes and their addresses, oldest first. */
+  readonly #handshakes = new Map<MultiaddrConnection, string>();
+  /**
+   * The addresses from which members have reached an announced member. They are free of the limits before the handshake, because
+   * a router can give a member and many strangers the same address.
+   */
+  readonly #memberAddresses = new Set<string>();
   readonly #idleSince = new Map<Connection, number>();
 
   constructor(options: ConnectionLimiterOptions) {
@@ -69,28 +78,51 @@ export class ConnectionLimiter implements ConnectionGater {
   denyInboundConnection(connection: MultiaddrConnection): boolean {
     if (this.isUnplugged) return true;
     const address = remoteHost(connection);
-    const count = this.#handshakes.get(address) ?? 0;
-    if (count >= connectionLimits.handshakes || !this.#perAddress.take(address, this.#options.clock())) return true;
-    this.#handshakes.set(address, count + 1);
-    let hasEnded = false;
-    const end = (): void => {
-      if (hasEnded) return;
-      hasEnded = true;
-      const left = (this.#handshakes.get(address) ?? 1) - 1;
-      if (left === 0) this.#handshakes.delete(address);
-      else this.#handshakes.set(address, left);
-    };
-    this.#endHandshake.set(connection, end);
-    connection.addEventListener('close', end);
+    if (!this.#memberAddresses.has(address) && !this.#mayBeginHandshake(address)) return true;
+    if (this.#handshakes.size >= connectionLimits.allHandshakes) this.#endOneHandshake();
+    this.#handshakes.set(connection, address);
+    connection.addEventListener('close', () => this.#handshakes.delete(connection));
     return false;
+  }
+
+  #mayBeginHandshake(address: string): boolean {
+    const pending = [...this.#handshakes.values()].filter((each) => each === address);
+    return pending.length < connectionLimits.handshakes && this.#perAddress.take(address, this.#options.clock());
+  }
+
+  /** Makes room instead of rejecting the next connection, which may be a member's. Silent strangers would hold every place. */
+  #endOneHandshake(): void {
+    const loads = new Map<string, number>();
+    for (const address of this.#handshakes.values()) {
+      const allowance = this.#memberAddresses.has(address) ? connectionLimits.handshakes : 0;
+      loads.set(address, (loads.get(address) ?? -allowance) + 1);
+    }
+    const highest = Math.max(...loads.values());
+    const [oldest] = [...this.#handshakes].find(([, address]) => loads.get(address) === highest) ?? [];
+    if (oldest === undefined) return;
+    this.#handshakes.delete(oldest);
+    oldest.abort(new Error('too many handshakes'));
+  }
+
+  #rememberMemberAt(connection: Connection | MultiaddrConnection): void {
+    if (this.#options.isAnnounced !== true) return;
+    this.#memberAddresses.delete(remoteHost(connection));
+    this.#memberAddresses.add(remoteHost(connection));
+    for (const oldest of this.#memberAddresses) {
+      if (this.#memberAddresses.size <= maxMemberAddresses) break;
+      this.#memberAddresses.delete(oldest);
+    }
   }
 
   /** Called after the handshake, which proves the PeerId. */
   denyInboundEncryptedConnection(peerId: PeerId, connection: MultiaddrConnection): boolean {
-    this.#endHandshake.get(connection)?.();
+    this.#handshakes.delete(connection);
     const peer = asMemberId(peerId.toString());
     const membership = this.#options.membershipOf(peer).type;
-    if (membership === 'member') return false;
+    if (membership === 'member') {
+      this.#rememberMemberAt(connection);
+      return false;
+    }
     if ((this.#bannedUntil.get(peer) ?? 0) > this.#options.clock()) return true;
     if (membership === 'removed' && !this.#perRemoved.take(peer, this.#options.clock())) return true;
     const address = remoteHost(connection);
@@ -142,6 +174,8 @@ export class ConnectionLimiter implements ConnectionGater {
     for (const connection of this.#idleSince.keys()) if (!open.includes(connection)) this.#idleSince.delete(connection);
     for (const connection of open) {
       const isStranger = this.#options.membershipOf(asMemberId(connection.remotePeer.toString())).type !== 'member';
+      // A newcomer was still a stranger at its handshake.
+      if (!isStranger) this.#rememberMemberAt(connection);
       if (!isStranger || connection.direction !== 'inbound' || connection.streams.length > 0) {
         this.#idleSince.delete(connection);
         continue;

@@ -2,12 +2,12 @@ import { reasonOf, UnreachableError } from '../errors.ts';
 import { timeout } from '../shared/timeout.ts';
 
 export interface DialTimeouts {
-  /** Time for each address, one number for each round. Only addresses that timed out are dialed again. */
+  /** Time for each address, one number for each round. Only an address that timed out is dialed again. */
   readonly eachMs: readonly number[];
   readonly totalMs: number;
 }
 
-/** For dials that are repeated soon. A dead address must not use up the time for the others. */
+/** For dials that are repeated soon. */
 export const shortDial: DialTimeouts = { eachMs: [1_000], totalMs: 5_000 };
 
 /** For dials that a person waits for. TCP sends a lost packet again after a second, and a busy laptop takes longer. */
@@ -16,40 +16,114 @@ export const longDial: DialTimeouts = { eachMs: [1_000, 4_000], totalMs: 9_000 }
 /** The time for the handshake once TCP has connected. A busy laptop would only get busier if the dial began again. */
 const handshakeMs = 4_000;
 
-/**
- * Dials the addresses one after the other and returns the first connection.
- *
- * @param dial calls `onReached` when TCP has connected
- * @throws UnreachableError with the reasons of all addresses
- */
-export async function dialEach<Address, Connection>(
-  addresses: readonly Address[],
-  dial: (address: Address, signal: AbortSignal, onReached: () => void) => Promise<Connection>,
+/** The pause before the next address is dialed. A failure ends the pause. */
+const pausesMs = {
+  /** The best address usually works, and then no other one is dialed. */
+  afterFirst: 200,
+  afterOthers: 50,
+  /** The handshake will probably succeed, but some firewalls accept every connection and stay silent. */
+  afterReached: 500,
+} as const;
+
+/** Dials one address. Calls `onReached` when TCP has connected. */
+type DialOne<Address, Connection> = (
+  address: Address,
   signal: AbortSignal,
-  { eachMs, totalMs }: DialTimeouts,
-): Promise<Connection> {
-  const all = timeout(signal, totalMs);
-  const reasons = new Set<string>();
-  try {
-    let remaining = addresses;
-    for (const limitMs of eachMs) {
-      const timedOut: Address[] = [];
-      for (const address of remaining) {
-        if (all.signal.aborted) break;
-        const one = timeout(all.signal, limitMs);
-        try {
-          return await dial(address, one.signal, () => one.restart(handshakeMs));
-        } catch (error) {
-          if (one.signal.aborted) timedOut.push(address);
-          reasons.add(one.signal.aborted && !signal.aborted ? 'no answer in time' : reasonOf(error));
-        } finally {
-          one.clear();
-        }
-      }
-      remaining = timedOut;
-    }
-  } finally {
-    all.clear();
+  onReached: () => void,
+) => Promise<Connection>;
+
+interface DialAttempt {
+  readonly cancel: AbortController;
+  isReached: boolean;
+}
+
+/** Dials the addresses of one peer side by side, each a moment after the one before, like Happy Eyeballs (RFC 8305). */
+export class DialRace<Address, Connection> {
+  readonly #waiting: Address[];
+  readonly #dial: DialOne<Address, Connection>;
+  readonly #timeouts: DialTimeouts;
+  readonly #running = new Set<DialAttempt>();
+  readonly #reasons = new Set<string>();
+  #pause: NodeJS.Timeout | undefined;
+  #finish: (connection: Connection | null) => void = () => undefined;
+
+  /** @param addresses best first */
+  constructor(addresses: readonly Address[], dial: DialOne<Address, Connection>, timeouts: DialTimeouts) {
+    this.#waiting = [...addresses];
+    this.#dial = dial;
+    this.#timeouts = timeouts;
   }
-  throw new UnreachableError([...reasons].join('; ') || 'no answer');
+
+  /**
+   * Returns the first connection, and cancels the other dials.
+   *
+   * @throws UnreachableError with the reasons of all addresses
+   */
+  async run(signal: AbortSignal): Promise<Connection> {
+    if (signal.aborted) throw new UnreachableError('no answer');
+    const all = timeout(signal, this.#timeouts.totalMs);
+    all.signal.addEventListener('abort', () => this.#cancel(this.#running));
+    const connection = await new Promise<Connection | null>((resolve) => {
+      this.#finish = resolve;
+      this.#startNext(pausesMs.afterFirst);
+    });
+    all.clear();
+    this.#cancel(this.#running);
+    if (connection === null) throw new UnreachableError([...this.#reasons].join('; ') || 'no answer');
+    return connection;
+  }
+
+  /**
+   * The peer has connected by itself, so silent addresses need no more time. Handshakes continue: if both sides ended theirs, no
+   * connection might be left.
+   */
+  giveWay(): void {
+    this.#cancel([...this.#running].filter(({ isReached }) => !isReached));
+  }
+
+  #cancel(attempts: Iterable<DialAttempt>): void {
+    clearTimeout(this.#pause);
+    this.#waiting.length = 0;
+    for (const { cancel } of attempts) cancel.abort();
+  }
+
+  #startNext(pauseMs: number = pausesMs.afterOthers): void {
+    const address = this.#waiting.shift();
+    this.#pauseFor(pauseMs);
+    if (address !== undefined) void this.#attempt(address);
+    else if (this.#running.size === 0) this.#finish(null);
+  }
+
+  #pauseFor(pauseMs: number): void {
+    clearTimeout(this.#pause);
+    if (this.#waiting.length > 0) this.#pause = setTimeout(() => this.#startNext(), pauseMs);
+  }
+
+  async #attempt(address: Address): Promise<void> {
+    const attempt: DialAttempt = { cancel: new AbortController(), isReached: false };
+    this.#running.add(attempt);
+    const connection = await this.#dialInRounds(address, attempt);
+    this.#running.delete(attempt);
+    if (connection === null) this.#startNext();
+    else this.#finish(connection);
+  }
+
+  async #dialInRounds(address: Address, attempt: DialAttempt): Promise<Connection | null> {
+    for (const limitMs of this.#timeouts.eachMs) {
+      const timed = timeout(attempt.cancel.signal, limitMs);
+      try {
+        return await this.#dial(address, timed.signal, () => {
+          attempt.isReached = true;
+          timed.restart(handshakeMs);
+          this.#pauseFor(pausesMs.afterReached);
+        });
+      } catch (error) {
+        this.#reasons.add(timed.signal.aborted ? 'no answer in time' : reasonOf(error));
+        if (!timed.signal.aborted || attempt.cancel.signal.aborted) break;
+      } finally {
+        timed.clear();
+      }
+    }
+    return null;
+  }
 }

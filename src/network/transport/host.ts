@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 import { noise } from '@chainsafe/libp2p-noise';
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
-import type { Connection, Libp2p, PeerId } from '@libp2p/interface';
+import type { Connection, DialOptions, Libp2p, PeerId } from '@libp2p/interface';
 import type { MulticastDNSComponents } from '@libp2p/mdns';
 import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
@@ -10,7 +10,7 @@ import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { announcedAddresses } from './address-order.ts';
+import { addressesToTell } from './address-order.ts';
 import {
   defaultPort,
   dialableAddresses,
@@ -20,16 +20,18 @@ import {
   parseListenAddress,
 } from './addresses.ts';
 import type { ListenAddress } from './addresses.ts';
-import { dialEach, longDial, shortDial, type DialTimeouts } from './dialing.ts';
+import { DialRace, longDial, shortDial, type DialTimeouts } from './dialing.ts';
 import { ListenError, reasonOf, UnreachableError } from '../errors.ts';
-import { ConnectionLimiter } from './connection-limiter.ts';
+import { ConnectionLimiter, connectionLimits } from './connection-limiter.ts';
 import type { InterfaceChange } from './interface-watch.ts';
-import { isInSubnet } from './interface-watch.ts';
+import { interfaceAddresses, isInSubnet } from './interface-watch.ts';
 import type { NetworkOptions } from '../types.ts';
 import { patchNoise } from './libp2p-patches.ts';
 
-/** The components of libp2p that mDNS needs. */
-export type HostInternals = MulticastDNSComponents;
+/** The components of libp2p that mDNS and dialing need. */
+export type HostInternals = MulticastDNSComponents & {
+  readonly transportManager: { readonly dial: (address: Multiaddr, options: DialOptions) => Promise<Connection> };
+};
 
 /** The libp2p host of this laptop. */
 export interface Host {
@@ -37,12 +39,14 @@ export interface Host {
   readonly libp2p: Libp2p;
   readonly internals: HostInternals;
   readonly limiter: Pick<ConnectionLimiter, 'closeIdle' | 'isUnplugged'>;
-  /** Full multiaddrs with /p2p/ on which this laptop listens. */
+  /** True if this laptop has an address from `--announce`. Its port may then face the internet. */
+  readonly isAnnounced: boolean;
+  /** The announced address, then full multiaddrs with /p2p/ on which this laptop listens, best first. */
   addresses(): readonly string[];
   /** Returns an open shared connection, or null. */
   connection(peer: MemberId): Connection | null;
   /**
-   * Returns an open shared connection, or dials the addresses in turn. Throws UnreachableError.
+   * Returns an open shared connection, or dials the addresses side by side. Throws UnreachableError.
    *
    * @param timeouts default: `shortDial`
    */
@@ -79,8 +83,10 @@ type Use = 'shared' | 'dedicated';
 export const portsTried = 50;
 /** The peers in libp2p's memory. More than the peers that can be connected at the same time. */
 export const maxStoredPeers = 300;
+/** All that `AddressBook` keeps of one member. */
+const maxDialedAddresses = 48;
 
-type HostOptions = Pick<NetworkOptions, 'privateKey' | 'listen' | 'firstPort'> & {
+type HostOptions = Pick<NetworkOptions, 'privateKey' | 'listen' | 'firstPort' | 'announce'> & {
   readonly member: Pick<NetworkOptions['member'], 'membershipOf'>;
 };
 
@@ -106,19 +112,21 @@ export async function startHost(options: HostOptions): Promise<Host> {
   return startAt(options, wanted.hosts, 0);
 }
 
-async function startAt({ privateKey, member }: HostOptions, hosts: readonly string[], port: number): Promise<Host> {
+async function startAt(options: HostOptions, hosts: readonly string[], port: number): Promise<Host> {
+  const { privateKey, member, announce } = options;
   const captured: { internals: HostInternals | null } = { internals: null };
   const limiter = new ConnectionLimiter({
     membershipOf: (peer) => member.membershipOf(peer),
     connections: () => libp2p.getConnections(),
     clock: () => performance.now(),
+    isAnnounced: announce !== undefined,
   });
   const libp2p: Libp2p<{ internals: object }> = await createLibp2p({
     privateKey: privateKeyFromProtobuf(privateKey),
     start: false,
     addresses: {
       listen: hosts.map((host) => listenMultiaddr(host, port)),
-      announceFilter: (own) => announcedAddresses(own),
+      announceFilter: (own) => addressesToTell(own, interfaceAddresses()),
     },
     transports: [tcp()],
     connectionEncrypters: [(components) => patchNoise(noise()(components))],
@@ -136,11 +144,11 @@ async function startAt({ privateKey, member }: HostOptions, hosts: readonly stri
     ],
     connectionGater: limiter,
     connectionManager: {
-      // For many members on one machine, and for all members at once after a power cut.
-      inboundConnectionThreshold: 100,
-      maxIncomingPendingConnections: 50,
+      // `ConnectionLimiter` has stricter limits. Those of libp2p would turn members away too.
+      inboundConnectionThreshold: Number.MAX_SAFE_INTEGER,
+      maxIncomingPendingConnections: 2 * connectionLimits.allHandshakes,
       maxConnections: 300,
-      // `dialEach` has shorter timeouts.
+      // `DialRace` has shorter timeouts.
       addressDialTimeout: 10_000,
       dialTimeout: 10_000,
       inboundUpgradeTimeout: 5_000,
@@ -166,7 +174,7 @@ async function startAt({ privateKey, member }: HostOptions, hosts: readonly stri
     throw new ListenError(await listenErrorMessage(hosts, port, error));
   }
   if (captured.internals === null) throw new Error('libp2p did not create its services');
-  return new LibP2PHost(libp2p, captured.internals, limiter);
+  return new LibP2PHost(libp2p, captured.internals, limiter, announce);
 }
 
 /**
@@ -194,17 +202,29 @@ class LibP2PHost implements Host {
   readonly libp2p: Libp2p;
   readonly internals: HostInternals;
   readonly limiter: ConnectionLimiter;
+  readonly #announced: readonly string[];
   readonly #uses = new WeakMap<Connection, Use>();
+  /** The running dials of `connect`, and their peers. */
+  readonly #races = new Map<DialRace<Multiaddr, Connection>, string>();
 
-  constructor(libp2p: Libp2p, internals: HostInternals, limiter: ConnectionLimiter) {
+  constructor(libp2p: Libp2p, internals: HostInternals, limiter: ConnectionLimiter, announce: string | undefined) {
     this.limiter = limiter;
     this.self = asMemberId(libp2p.peerId.toString());
     this.libp2p = libp2p;
     this.internals = internals;
+    this.#announced = announce === undefined ? [] : [announce];
+    libp2p.addEventListener('connection:open', ({ detail: { direction, direct, remotePeer } }) => {
+      if (direction !== 'inbound' || !direct) return;
+      for (const [race, peer] of this.#races) if (peer === remotePeer.toString()) race.giveWay();
+    });
+  }
+
+  get isAnnounced(): boolean {
+    return this.#announced.length > 0;
   }
 
   addresses(): readonly string[] {
-    return this.libp2p.getMultiaddrs().map(String);
+    return [...this.#announced, ...this.libp2p.getMultiaddrs().map(String)];
   }
 
   connection(peer: MemberId): Connection | null {
@@ -223,7 +243,17 @@ class LibP2PHost implements Host {
   ): Promise<Connection> {
     const open = this.connection(peer);
     if (open !== null) return open;
-    return this.#dial(candidates(addresses, peer), 'shared', signal, timeouts);
+    const race = this.#race(candidates(addresses, peer), 'shared', timeouts);
+    this.#races.set(race, peer);
+    try {
+      return await race.run(signal);
+    } catch (error) {
+      const incoming = signal.aborted ? null : this.connection(peer);
+      if (incoming === null) throw error;
+      return incoming;
+    } finally {
+      this.#races.delete(race);
+    }
   }
 
   async connectDedicated(peer: MemberId, addresses: Iterable<string>, signal: AbortSignal): Promise<Connection> {
@@ -279,24 +309,41 @@ class LibP2PHost implements Host {
   }
 
   #dial(addresses: Multiaddr[], use: Use, signal: AbortSignal, timeouts = shortDial): Promise<Connection> {
-    return dialEach(
-      addresses,
-      (address, until, onReached) => this.#dialOne(address, use, until, onReached),
-      signal,
-      timeouts,
-    );
+    return this.#race(addresses, use, timeouts).run(signal);
+  }
+
+  /**
+   * The best address goes through the queue of libp2p, which joins simultaneous dials to one peer. The others pass the queue by,
+   * because it would dial them in turn.
+   */
+  #race(addresses: Multiaddr[], use: Use, timeouts: DialTimeouts): DialRace<Multiaddr, Connection> {
+    const dial = async (address: Multiaddr, signal: AbortSignal, onReached: () => void): Promise<Connection> => {
+      if (this.limiter.isUnplugged) throw new UnreachableError('this laptop is unplugged');
+      const dialer = address === addresses[0] ? this.libp2p : this.internals.transportManager;
+      const connection = await this.#dialOne(dialer, address, use, signal, onReached);
+      // Another address was faster, and nobody would close this connection.
+      if (signal.aborted && use === 'dedicated') connection.abort(new Error('no longer needed'));
+      return connection;
+    };
+    return new DialRace(addresses, dial, timeouts);
   }
 
   /**
    * Dials until the connection has the wanted use. Even with `force`, libp2p can return the connection of a pending dial to
    * the same peer. The first caller decides how that connection is used, so the second one must dial again.
    */
-  async #dialOne(address: Multiaddr, use: Use, signal: AbortSignal, onReached: () => void): Promise<Connection> {
+  async #dialOne(
+    dialer: HostInternals['transportManager'],
+    address: Multiaddr,
+    use: Use,
+    signal: AbortSignal,
+    onReached: () => void,
+  ): Promise<Connection> {
     const onProgress = ({ type }: { readonly type: string }): void => {
       if (type === 'upgrader:encrypt-outbound-connection') onReached();
     };
     for (let force = use === 'dedicated'; ; force = true) {
-      const connection = await this.libp2p.dial(address, { signal, force, onProgress });
+      const connection = await dialer.dial(address, { signal, force, onProgress });
       const actualUse = this.#uses.get(connection) ?? use;
       this.#uses.set(connection, actualUse);
       if (actualUse === use) return connection;
@@ -307,7 +354,7 @@ class LibP2PHost implements Host {
 function candidates(addresses: Iterable<string>, peer: MemberId): Multiaddr[] {
   const dialable = dialableAddresses(addresses, peer);
   if (dialable.length === 0) throw new UnreachableError('no address is known');
-  return dialable.slice(0, 16);
+  return dialable.slice(0, maxDialedAddresses);
 }
 
 async function listenErrorMessage(hosts: readonly string[], port: number, error: unknown): Promise<string> {

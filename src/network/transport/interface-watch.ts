@@ -26,6 +26,10 @@ export function interfaceAddresses(interfaces = networkInterfaces()): InterfaceA
   );
 }
 
+export function isOwnAddress(host: string): boolean {
+  return host.startsWith('127.') || interfaceAddresses().some(({ address }) => address === host);
+}
+
 /** Tells if `host`, an IP address, can be reached through this interface without a router. */
 export function isInSubnet(host: string, { address, prefixLength, family }: InterfaceAddress): boolean {
   if (prefixLength === 0 || isIP(host) !== (family === 'IPv6' ? 6 : 4)) return false;

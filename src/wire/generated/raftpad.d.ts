@@ -1093,6 +1093,7 @@ export declare namespace raftpad {
             publicKey?: Uint8Array;
             name?: string;
             addresses: Uint8Array[];
+            hosts: string[];
         }
         namespace Laptop {
             const codec: () => Codec<Laptop>;

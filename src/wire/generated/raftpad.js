@@ -6979,12 +6979,19 @@ export var raftpad;
                                 w.bytes(value);
                             }
                         }
+                        if (obj.hosts != null && obj.hosts.length > 0) {
+                            for (const value of obj.hosts) {
+                                w.uint32(34);
+                                w.string(value);
+                            }
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
                     }, (reader, length, opts = {}) => {
                         const obj = {
-                            addresses: []
+                            addresses: [],
+                            hosts: []
                         };
                         const end = length == null ? reader.len : reader.pos + length;
                         while (reader.pos < end) {
@@ -7003,6 +7010,13 @@ export var raftpad;
                                         throw new MaxLengthError('Decode error - repeated field "addresses" had too many elements');
                                     }
                                     obj.addresses.push(reader.bytes());
+                                    break;
+                                }
+                                case 4: {
+                                    if (opts.limits?.hosts != null && obj.hosts.length === opts.limits.hosts) {
+                                        throw new MaxLengthError('Decode error - repeated field "hosts" had too many elements');
+                                    }
+                                    obj.hosts.push(reader.string());
                                     break;
                                 }
                                 default: {

@@ -94,6 +94,14 @@ class Endpoint implements Network {
     return null;
   }
 
+  knownAddresses(): readonly string[] {
+    return [];
+  }
+
+  takeHints(): void {
+    // This network has no addresses.
+  }
+
   hasMember(peer: MemberId): boolean {
     return this.#members.has(peer);
   }

@@ -113,6 +113,8 @@ export interface MemberOptions {
   readonly bundle?: string;
   /** Null: all interfaces and the first free port, as in the app. */
   readonly listen?: string | null;
+  /** `host:port` for `--announce`. */
+  readonly announce?: string;
   /** A command that starts the member's command from its last arguments, for example in another network. */
   readonly within?: readonly string[];
   /** The interval between snapshots, and the number of log entries before a snapshot. */
@@ -168,6 +170,7 @@ export class MemberProcess {
       '--name',
       name,
       ...(listen === null ? [] : ['--listen', listen]),
+      ...(this.options.announce === undefined ? [] : ['--announce', this.options.announce]),
       ...(mdns ? [] : ['--no-mdns']),
       ...(snapshotEntries === undefined ? [] : ['--snapshot-entries', String(snapshotEntries)]),
       ...(trailingEntries === undefined ? [] : ['--trailing-entries', String(trailingEntries)]),

@@ -57,9 +57,21 @@ test('a link contains reachable addresses, and loopback only if there is nothing
       .addresses;
   const p2p = `/p2p/${ana}`;
   expect(
-    addressesOf(`/ip4/127.0.0.1/tcp/1${p2p}`, `/ip6/2001:db8::1/tcp/3${p2p}`, `/ip4/10.0.0.7/tcp/2${p2p}`),
+    addressesOf(`/ip4/127.0.0.1/tcp/1${p2p}`, `/ip4/10.0.0.7/tcp/2${p2p}`, `/ip6/2001:db8::1/tcp/3${p2p}`),
   ).toEqual(['/ip4/10.0.0.7/tcp/2', '/ip6/2001:db8::1/tcp/3']);
   expect(addressesOf('/ip4/127.0.0.1/tcp/1', '/ip6/fe80::1/tcp/2')).toEqual(['/ip4/127.0.0.1/tcp/1']);
+  const containers = [17, 18, 19, 20].map((network) => `/ip4/172.${network}.0.1/tcp/1`);
+  expect(addressesOf(...containers, '/ip4/100.64.0.7/tcp/1')[0]).toBe('/ip4/100.64.0.7/tcp/1');
+});
+
+test('a link contains host names, and omits other members if their names are too long for it', () => {
+  const addresses = [`/dns/${`${'a'.repeat(60)}.`.repeat(4)}example/tcp/4000`];
+  const inviter = { member: ana, name: '名'.repeat(80), addresses };
+  const others = [bo, chen].map((member) => ({ member, name: '', addresses }));
+  expect(parseInviteLink(encodeInviteLink({ ...invitation, inviter, others }))).toMatchObject({
+    inviter,
+    others: others.slice(0, 1),
+  });
 });
 
 test('a link omits members and addresses that nobody can dial', () => {

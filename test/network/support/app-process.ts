@@ -22,6 +22,7 @@ const network = await createNetwork({
   member: {
     hello: () => ({ appVersion: '1.0.0', name, cluster: null }),
     membershipOf: () => ({ type: 'member' }),
+    knows: () => true,
     isSibling: () => false,
     admissionsFor: () => [],
   },
@@ -45,6 +46,7 @@ const network = await createNetwork({
   observer: {
     onNearby: (peers) => print({ event: 'nearby', names: peers.map((peer) => peer.name) }),
     onAddresses: () => undefined,
+    onMemberMoved: () => undefined,
     onNotice: (notice) => print({ event: 'notice', ...notice }),
   },
 });

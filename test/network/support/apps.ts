@@ -49,6 +49,7 @@ export interface AppOptions {
   readonly listen?: string | null;
   readonly privateKey?: Uint8Array;
   readonly invites?: InviteRegistry;
+  readonly announce?: string;
 }
 
 /** Long, because the machine may be slow. */
@@ -102,10 +103,12 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   const network = await createNetwork({
     privateKey: options.privateKey ?? (await newKey()),
     listen: options.listen === undefined ? '127.0.0.1:0' : options.listen,
+    announce: options.announce,
     mdns: options.mdns ?? false,
     member: {
       hello: () => app.info,
       membershipOf: (peer) => app.memberships.get(peer) ?? { type: 'stranger' },
+      knows: (peer) => app.memberships.get(peer)?.type === 'member',
       isSibling: (peer) => app.siblings.has(peer),
       admissionsFor: () => app.ownAdmissions,
     },
@@ -130,6 +133,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
         changed();
       },
       onAddresses: changed,
+      onMemberMoved: changed,
       onNotice: (notice) => record(app.notices, notice),
     },
   });

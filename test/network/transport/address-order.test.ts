@@ -1,6 +1,6 @@
 import { multiaddr } from '@multiformats/multiaddr';
 import { expect, test } from 'vitest';
-import { announcedAddresses, dialOrder } from '../../../src/network/transport/address-order.ts';
+import { addressesToTell, bestFirst, dialOrder } from '../../../src/network/transport/address-order.ts';
 import {
   isInSubnet,
   multicastAddresses,
@@ -18,7 +18,11 @@ const at = (name: string, address: string, prefixLength: number, isLoopback = fa
 const lo = at('lo', '127.0.0.1', 8, true);
 const wifi = at('wlan0', '192.168.1.7', 24);
 const cable = at('eth0', 'fd00:1::7', 64);
-const announced = (...own: string[]): string[] => announcedAddresses(own.map((each) => multiaddr(each))).map(String);
+const announced = (...own: string[]): string[] =>
+  addressesToTell(
+    own.map((each) => multiaddr(each)),
+    [],
+  ).map(String);
 
 test('loopback is announced only if there is no other address', () => {
   expect(announced('/ip4/127.0.0.1/tcp/1', '/ip4/192.168.1.7/tcp/1', '/ip6/::1/tcp/1')).toEqual([
@@ -27,19 +31,31 @@ test('loopback is announced only if there is no other address', () => {
   expect(announced('/ip6/::1/tcp/1', '/ip4/127.0.0.1/tcp/1')).toEqual(['/ip4/127.0.0.1/tcp/1', '/ip6/::1/tcp/1']);
 });
 
-test('addresses in own subnets are dialed first, and loopback last', () => {
+test('real networks and VPNs come before IPv6, containers and virtual machines', () => {
+  const best = [wifi, at('tailscale0', '100.64.0.7', 32), cable, at('podman0', '10.88.0.1', 16)];
+  const machines = at('virbr0', '192.168.122.1', 24);
+  const interfaces = [lo, at('eth1', '169.254.0.9', 16), ...[...best].reverse(), machines];
+  const hosts = interfaces.map(({ address }) => address);
+  const expected = [...best, machines].map(({ address }) => address);
+  expect(bestFirst(hosts, interfaces)).toEqual([...expected, '169.254.0.9', '127.0.0.1']);
+});
+
+test('addresses in own subnets are dialed first, and the bridges of Docker and loopback last', () => {
   const addresses = [
     '/ip4/127.0.0.1/tcp/1',
+    '/ip4/172.18.0.1/tcp/1',
+    '/ip4/10.8.0.2/tcp/1',
     '/ip4/10.8.0.2/tcp/1',
     '/dns/bo.local/tcp/1',
     '/ip6/fd00:1::8/tcp/1',
     '/ip4/192.168.1.8/tcp/1',
   ];
   expect(dialOrder(addresses, [lo, wifi, cable], [])).toEqual([
-    '/ip6/fd00:1::8/tcp/1',
     '/ip4/192.168.1.8/tcp/1',
     '/ip4/10.8.0.2/tcp/1',
     '/dns/bo.local/tcp/1',
+    '/ip6/fd00:1::8/tcp/1',
+    '/ip4/172.18.0.1/tcp/1',
     '/ip4/127.0.0.1/tcp/1',
   ]);
 });
@@ -47,7 +63,7 @@ test('addresses in own subnets are dialed first, and loopback last', () => {
 test('own addresses are never dialed for a peer', () => {
   const own = ['/ip4/172.17.0.1/tcp/47101/p2p/12D3KooWQnwEGNqcM2nAcPtRR9rAX8Hrg4k9kJLCHoTR5chJfz6d'];
   const addresses = ['/ip4/172.17.0.1/tcp/47101', '/ip4/172.17.0.1/tcp/47102', 'no address'];
-  expect(dialOrder(addresses, [], own)).toEqual(['/ip4/172.17.0.1/tcp/47102', 'no address']);
+  expect(dialOrder(addresses, [], own)).toEqual(['no address', '/ip4/172.17.0.1/tcp/47102']);
 });
 
 test.each([

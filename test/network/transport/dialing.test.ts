@@ -1,11 +1,12 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { afterEach, expect, test } from 'vitest';
-import { dialEach } from '../../../src/network/transport/dialing.ts';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { DialRace, shortDial } from '../../../src/network/transport/dialing.ts';
 import { startPair, stopAllApps } from '../support/apps.ts';
 
 const servers: Server[] = [];
 afterEach(async () => {
+  vi.useRealTimers();
   await stopAllApps();
   for (const server of servers.splice(0)) server.close();
 });
@@ -37,27 +38,60 @@ test('an address that timed out is dialed again with a longer timeout', async ()
   expect(slow.dials()).toBe(2);
 });
 
-test('addresses are dialed in order, and only those that timed out are dialed again', async () => {
-  const dialed: string[] = [];
-  const dial = (address: string, signal: AbortSignal): Promise<string> => {
-    dialed.push(address);
-    if (address === 'refuses') return Promise.reject(new Error('connection refused'));
-    if (dialed.length > 4) return Promise.resolve(address);
-    return new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('aborted'))));
-  };
-  const all = dialEach(['refuses', 'silent', 'slow'], dial, never, { eachMs: [20, 20], totalMs: 1_000 });
-  expect(await all).toBe('slow');
-  expect(dialed).toEqual(['refuses', 'silent', 'slow', 'silent', 'slow']);
+test('a member is reached behind many addresses that accept a connection and stay silent', async () => {
+  const [a, b] = await startPair();
+  const silent = await Promise.all([1, 2].map(() => silentAtFirst(Infinity, 0)));
+  const addresses = [...silent.map(({ port }) => `/ip4/127.0.0.1/tcp/${port}`), ...b.network.addresses()];
+  b.onJoin = () => Promise.resolve({ type: 'refused', by: 'b' });
+  const answer = await a.network.askForRepair({ member: b.self, name: 'b', addresses }, 'c', never);
+  expect(answer.type).toBe('refused');
+  expect(silent.map((each) => each.dials())).toEqual([1, 1]);
 });
 
-test('the error contains the reasons of all addresses, and the total time is limited', async () => {
-  const dialed: string[] = [];
-  const dial = (address: string, signal: AbortSignal): Promise<string> => {
-    dialed.push(address);
-    if (address === 'refuses') return Promise.reject(new Error('connection refused'));
-    return new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('aborted'))));
-  };
-  const all = dialEach(['refuses', 'silent', 'never tried'], dial, never, { eachMs: [60_000], totalMs: 20 });
-  await expect(all).rejects.toThrow('connection refused; no answer in time');
-  expect(dialed).toEqual(['refuses', 'silent']);
+describe('a race of addresses', () => {
+  /** Each address behaves as its name says. `works` accepts the connection at once, and needs 300 ms for the handshake. */
+  function raceOf(addresses: readonly string[], timeouts = shortDial) {
+    vi.useFakeTimers();
+    const signals = new Map<string, AbortSignal>();
+    const dial = (address: string, signal: AbortSignal, onReached: () => void): Promise<string> =>
+      new Promise((resolve, reject) => {
+        signals.set(address, signal);
+        signal.addEventListener('abort', () => reject(new Error('aborted')));
+        if (address === 'refuses') reject(new Error('connection refused'));
+        if (address !== 'works') return;
+        onReached();
+        setTimeout(() => resolve(address), 300);
+      });
+    const race = new DialRace(addresses, dial, timeouts);
+    const ending = race.run(never).catch((error: Error) => error.message);
+    const resultAfter = async (ms: number): Promise<string> => {
+      await vi.advanceTimersByTimeAsync(ms);
+      return await Promise.race([ending, Promise.resolve('running')]);
+    };
+    return { race, signals, resultAfter };
+  }
+
+  test('dials no other address if the first one works', async () => {
+    const { signals, resultAfter } = raceOf(['works', 'silent']);
+    expect(await resultAfter(5_000)).toBe('works');
+    expect([...signals.keys()]).toEqual(['works']);
+  });
+
+  test('reaches the tenth address within a second, and cancels the silent ones', async () => {
+    const { signals, resultAfter } = raceOf([...Array.from({ length: 9 }, (_, n) => `silent ${n}`), 'works']);
+    expect(await resultAfter(999)).toBe('works');
+    expect([...signals].filter(([, { aborted }]) => !aborted).map(([address]) => address)).toEqual(['works']);
+  });
+
+  test('fails with the reasons of all addresses, at the latest after its total time', async () => {
+    const { resultAfter } = raceOf(['refuses', 'silent'], { eachMs: [60_000], totalMs: 20 });
+    expect(await resultAfter(20)).toBe('connection refused; no answer in time');
+  });
+
+  test('gives way to an incoming connection, but finishes a handshake', async () => {
+    const [silent, lucky] = [raceOf(['silent', 'works']), raceOf(['works'])];
+    for (const { race } of [silent, lucky]) race.giveWay();
+    expect(await silent.resultAfter(0)).toBe('no answer in time');
+    expect(await lucky.resultAfter(300)).toBe('works');
+  });
 });

@@ -69,6 +69,7 @@ const never = <T>(): Promise<T> => new Promise(() => undefined);
 const localMember = (membership: 'stranger' | 'member'): LocalMember => ({
   hello: () => ({ appVersion: '1', name: 'Ana', cluster: null }),
   membershipOf: () => ({ type: membership }),
+  knows: () => membership === 'member',
   isSibling: () => false,
   admissionsFor: () => [],
 });
@@ -137,7 +138,12 @@ describe('hellos are answered', () => {
 
 describe('join requests are accepted', () => {
   const admittedOf = async (crowd: Crowd, membership: 'stranger' | 'member', asks: boolean): Promise<number> => {
-    const responder = new JoinResponder(self, localMember(membership), { onJoinRequest: never }, notices);
+    const responder = new JoinResponder(
+      { self, isAnnounced: false },
+      localMember(membership),
+      { onJoinRequest: never },
+      notices,
+    );
     const request = { clusterId: 'c', name: 'n', addresses: [], isRepair: false, commitment: new Uint8Array(32) };
     const handler: Handler = (stream, connection) => {
       void responder.serve(stream, connection);
@@ -259,7 +265,14 @@ describe('the connection limiter', () => {
   };
 
   test('limits the connections of all strangers, of one address, and of one peer', () => {
-    expect(connectionLimits).toEqual({ strangers: 150, perAddress: 32, perStranger: 4, perRemoved: 1, handshakes: 16 });
+    expect(connectionLimits).toEqual({
+      strangers: 150,
+      perAddress: 32,
+      perStranger: 4,
+      perRemoved: 1,
+      handshakes: 16,
+      allHandshakes: 200,
+    });
     expect(keep(limiterFor('stranger'), everywhere)).toBe(150);
     expect(keep(limiterFor('stranger'), oneHost)).toBe(32);
     expect(keep(limiterFor('stranger'), onePeer)).toBe(4);

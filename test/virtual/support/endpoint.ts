@@ -30,7 +30,7 @@ export class Endpoint implements Network, NetworkHost {
   readonly streams = new Map<MemberId, StreamEnd>();
   readonly diagnosis: Network['diagnosis'] = { facts: notSimulated, knows: () => false, test: notSimulated };
   readonly #network: MemoryNetwork;
-  #members: ReadonlySet<MemberId> = new Set();
+  #members: ReadonlyMap<MemberId, readonly string[]> = new Map();
   #isUnplugged = false;
 
   constructor(network: MemoryNetwork, name: string, clock: ProcessClock, options: NetworkOptions) {
@@ -52,7 +52,15 @@ export class Endpoint implements Network, NetworkHost {
   }
 
   setMembers(members: ReadonlyMap<MemberId, readonly string[]>): void {
-    this.#members = new Set(members.keys());
+    this.#members = members;
+  }
+
+  knownAddresses(member: MemberId): readonly string[] {
+    return this.#members.get(member) ?? [];
+  }
+
+  takeHints(): void {
+    // Rooms decide who reaches whom.
   }
 
   setUnplugged(isUnplugged: boolean): void {
@@ -147,7 +155,7 @@ export class Endpoint implements Network, NetworkHost {
   }
 
   async stop(): Promise<void> {
-    this.#members = new Set();
+    this.#members = new Map();
   }
 
   readonly watch = unreachable;

@@ -137,6 +137,7 @@ export class Admissions {
         return;
       case 'membership':
         if (!trusted.isObserver(from) && trusted.introduced(frame)) streams.update();
+        network.takeHints(frame.members);
         return newcomers.received(from, frame);
       default:
         frame satisfies never;

@@ -1,7 +1,7 @@
 import type { Phase } from '../../../api/contract.ts';
 import { BadAddressError, IncompatibleVersionError, UnreachableError } from '../../../network/errors.ts';
 import type { Network } from '../../../network/network.ts';
-import type { JoinAnswer, NearbyPeer } from '../../../network/types.ts';
+import { isBlank, type JoinAnswer, type NearbyPeer } from '../../../network/types.ts';
 import { fitName } from '../../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
@@ -156,13 +156,16 @@ const helloTimeoutMs = 10_000;
 /**
  * Finds a laptop of the chosen cluster.
  *
- * @throws ApiError `bad-address`, `unreachable`, `other-version`, `newer-version`, `no-cluster`, `unknown-cluster`
+ * @throws ApiError `bad-address`, `unreachable`, `other-version`, `newer-version`, `invite-only`, `no-cluster`, `unknown-cluster`
  */
 export async function findCluster(
   network: Network,
   target: JoinTarget,
 ): Promise<{ readonly via: NearbyPeer; readonly cluster: NonNullable<NearbyPeer['cluster']> }> {
   const via = 'address' in target ? await helloAt(network, target.address) : nearbyOf(network, target);
+  if (isBlank(via)) {
+    throw new ApiError('invite-only', 'That member takes no requests to join. Ask someone in its group for an invite.');
+  }
   if (via.cluster === null) {
     const who = fitName(via.name, fingerprint(via.peer));
     throw new ApiError('no-cluster', `${who} is in no cluster. Create one there first.`);

@@ -145,6 +145,9 @@ function aboutOthers({ peers, port }: ReportFacts): NetworkFinding[] {
     found.push({ weight: 'hinders', type: 'incoming-blocked', names, port: port.number, outcome: first.reach.outcome });
   }
 
+  const outside = peers.filter(({ reach }) => reach?.outcome === 'behind-router');
+  if (outside.length > 0) found.push({ weight: 'tells', type: 'behind-router', names: outside.map(nameOf) });
+
   const away = peers.filter((peer) => peer.isMember && peer.connection === null && !silent.includes(peer));
   if (away.length > 0) found.push({ weight: 'tells', type: 'members-away', names: away.map(nameOf) });
   return found;
@@ -178,7 +181,8 @@ function aboutVersions({ peers }: ReportFacts, own: string): NetworkFinding[] {
 
 function allWell({ peers }: ReportFacts): NetworkFinding[] {
   const count = connected(peers).length;
-  return count === 0 ? [] : [{ weight: 'fine', type: 'all-well', connected: count }];
+  const away = peers.filter(({ isMember, connection }) => isMember && connection === null).length;
+  return count === 0 ? [] : [{ weight: 'fine', type: 'all-well', connected: count, away }];
 }
 
 const connected = (peers: readonly PeerLine[]): readonly PeerLine[] =>
@@ -193,7 +197,7 @@ export function peerTestVerdict(steps: readonly PeerTestStepLine[]): PeerTestVer
     if (step.type !== 'hello' || step.result === null) continue;
     if (step.result.outcome !== 'answered') return step.result.outcome;
     if (!isProved) return 'works-incoming-only';
-    return isOneWay(steps) ? 'works-outgoing-only' : 'works';
+    return verdictOfWayBack(steps);
   }
   if (isProved) return 'silent';
   if (handshakes.some(({ outcome }) => outcome === 'other-peer')) return 'other-peer';
@@ -204,11 +208,8 @@ export function peerTestVerdict(steps: readonly PeerTestStepLine[]): PeerTestVer
   return order.find((outcome) => outcomes.includes(outcome)) ?? 'no-address';
 }
 
-function isOneWay(steps: readonly PeerTestStepLine[]): boolean {
-  return steps.some(
-    (step) =>
-      step.type === 'dial-back' &&
-      step.result !== null &&
-      ['no-answer', 'refused', 'no-route', 'other-peer'].includes(step.result.outcome),
-  );
+function verdictOfWayBack(steps: readonly PeerTestStepLine[]): PeerTestVerdict {
+  const outcome = steps.find((step) => step.type === 'dial-back')?.result?.outcome ?? '';
+  if (outcome === 'behind-router') return 'works-behind-router';
+  return failsToReach.includes(outcome) ? 'works-outgoing-only' : 'works';
 }

@@ -1,30 +1,22 @@
 import { isIPv6 } from 'node:net';
-import { networkInterfaces } from 'node:os';
-import { interfaceFacts } from '../../../network/diagnosis/interfaces.ts';
 import { anywhere, routeTo } from '../../../network/diagnosis/routes.ts';
+import { bestFirst } from '../../../network/transport/address-order.ts';
+import { interfaceAddresses } from '../../../network/transport/interface-watch.ts';
 import type { SavedLink } from './links-file.ts';
 
 export const allInterfaces = '0.0.0.0';
 
-/**
- * Returns the addresses at which a phone may reach a server that listens on `host`. The default interface comes first, unless it
- * belongs to a VPN or a virtual machine.
- */
+/** Returns the addresses at which a phone may reach a server that listens on `host`, best first. The default route breaks a tie. */
 export async function reachableAddresses(host: string): Promise<string[]> {
   if (host !== allInterfaces && host !== '::') return [host];
   const route = await routeTo(anywhere);
-  const candidates = interfaceFacts(networkInterfaces(), []).flatMap(({ kind, addresses }) =>
-    addresses
-      .filter(({ family }) => family === 'IPv4' && kind !== 'loopback')
-      .map(({ address, isLinkLocal }) => ({
-        address,
-        isUnusual: kind !== 'ordinary' || isLinkLocal,
-        isDefault: route.type === 'from' && route.address === address,
-      })),
+  const isDefault = (address: string): boolean => route.type === 'from' && route.address === address;
+  const interfaces = interfaceAddresses().filter(({ family, isLoopback }) => family === 'IPv4' && !isLoopback);
+  const addresses = interfaces.map(({ address }) => address);
+  return bestFirst(
+    addresses.sort((a, b) => Number(isDefault(b)) - Number(isDefault(a))),
+    interfaces,
   );
-  return candidates
-    .sort((a, b) => Number(a.isUnusual) - Number(b.isUnusual) || Number(b.isDefault) - Number(a.isDefault))
-    .map(({ address }) => address);
 }
 
 export function linkUrl({ scope, secret }: SavedLink, address: string, port: number): string {

@@ -141,6 +141,11 @@ describe('A network report explains why no laptop is found', () => {
       },
       ['fine all-well'],
     ],
+    [
+      'a router hides this laptop, as at home',
+      { peers: [peer('Bo', { reach: { outcome: 'behind-router', tookMs: 3_000, agoMs: 10 } })] },
+      ['fine all-well', 'tells behind-router'],
+    ],
     ['a member is away', { peers: [peer('Bo'), peer('Chen', gone)] }, ['fine all-well', 'tells members-away']],
     ['a VPN is there, and all is well', { interfaces: [loopback, wifi, vpn] }, ['fine all-well', 'tells vpn']],
     [
@@ -174,6 +179,11 @@ describe('A network report explains why no laptop is found', () => {
     expect(findings.map(({ weight, type }) => `${weight} ${type}`)).toEqual(found);
   });
 
+  test('a report that is fine counts the members that are missing', () => {
+    const [fine] = networkFindings({ ...well, peers: [peer('Bo'), peer('Chen', gone)] }, '1.0.0');
+    expect(fine).toMatchObject({ type: 'all-well', connected: 1, away: 1 });
+  });
+
   test('other devices on the network distinguish an empty network from one that isolates laptops', () => {
     const [apart] = networkFindings({ ...well, ...alone }, '1.0.0');
     const [quiet] = networkFindings({ ...well, ...alone, othersHeardAgoMs: 2_000 }, '1.0.0');
@@ -197,7 +207,7 @@ describe('The steps of a connection test lead to a verdict', () => {
     type: 'hello',
     result: { outcome: 'answered', name: 'Bo', appVersion: '1.0.0', versionDiffers: false, roundTripMs: 1 },
   };
-  const dialBack = (outcome: 'connected' | 'no-answer' | 'unsupported' | 'busy'): PeerTestStepLine => ({
+  const dialBack = (outcome: 'connected' | 'no-answer' | 'unsupported' | 'behind-router'): PeerTestStepLine => ({
     type: 'dial-back',
     result: { outcome, tookMs: 1 },
   });
@@ -215,6 +225,7 @@ describe('The steps of a connection test lead to a verdict', () => {
     [[dial('connected'), handshake('proved'), hello, dialBack('connected')], 'works'],
     [[dial('connected'), handshake('proved'), hello, dialBack('unsupported')], 'works'],
     [[dial('connected'), handshake('proved'), hello, dialBack('no-answer')], 'works-outgoing-only'],
+    [[dial('connected'), handshake('proved'), hello, dialBack('behind-router')], 'works-behind-router'],
     [[dial('no-answer'), hello, dialBack('connected')], 'works-incoming-only'],
   ];
   test.each(table)('%j: %s', (steps, verdict) => {

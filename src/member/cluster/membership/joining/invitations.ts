@@ -35,7 +35,7 @@ export interface InvitationsOptions {
   readonly notes: NotesState;
   readonly ages: Pick<InviteAges, 'update' | 'ageMs' | 'createdAtMs' | 'written'>;
   readonly consensus: Pick<Consensus, 'status' | 'run' | 'read' | 'change'>;
-  readonly directory: Pick<MemberDirectory, 'clusterName' | 'admitters' | 'nameOf'>;
+  readonly directory: Pick<MemberDirectory, 'clusterName' | 'contactsForInvite' | 'nameOf'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly approvals: Pick<JoinApprovals, 'admitInvited' | 'hasRoomFor'>;
   readonly guests: Pick<Guests, 'of' | 'invitesUsedBy' | 'remove'>;
@@ -127,12 +127,9 @@ export class Invitations implements InviteRegistry {
       throw new ApiError('refused', `${most} invites are open already. Revoke one that you no longer need.`);
     }
     await this.#options.ages.written();
-    const [inviter, ...others] = directory.admitters();
+    const [inviter, ...others] = directory.contactsForInvite((member) => connected.has(member));
     if (inviter === undefined) throw new Error('the directory has no entry for this laptop');
-    const reachableFirst = [...others].sort(
-      (a, b) => Number(connected.has(b.member)) - Number(connected.has(a.member)),
-    );
-    const invitation = { clusterId, clusterName: directory.clusterName, secret, inviter, others: reachableFirst };
+    const invitation = { clusterId, clusterName: directory.clusterName, secret, inviter, others };
     return {
       link: encodeInviteLink({ ...invitation, ...kind }, notes.featureLevel),
       invite,

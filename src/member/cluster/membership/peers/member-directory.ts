@@ -1,4 +1,5 @@
 import type { Network } from '../../../../network/network.ts';
+import { isAnnouncedAddress } from '../../../../network/transport/addresses.ts';
 import type { JoinAnswer, KnownMember, PeerFrame } from '../../../../network/types.ts';
 import { supportedFeatureLevel } from '../../../../notes/feature-levels.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
@@ -27,7 +28,7 @@ export interface MemberDirectoryOptions {
   /** The present name of this laptop. */
   readonly ownName: () => string;
   readonly formerNames: Pick<FormerNames, 'names'>;
-  readonly network: Pick<Network, 'self' | 'addresses'>;
+  readonly network: Pick<Network, 'self' | 'addresses' | 'knownAddresses'>;
   readonly notes: NotesState;
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
   readonly trusted: TrustedPeers;
@@ -98,6 +99,25 @@ export class MemberDirectory {
     return this.members().filter(({ member }) => member === network.self || !trusted.isObserver(member));
   }
 
+  /**
+   * Like `admitters`, in the order for an invite, which has room for few: announced members, then connected ones. The address that
+   * worked last comes first, because it may be a forwarded port that the member itself does not know.
+   */
+  contactsForInvite(isConnected: (member: MemberId) => boolean): readonly KnownMember[] {
+    const { network } = this.#options;
+    const rankOf = ({ member }: KnownMember): number => {
+      if (member === network.self) return 0;
+      if (this.addressesOf(member).some(isAnnouncedAddress)) return 1;
+      return isConnected(member) ? 2 : 3;
+    };
+    return [...this.admitters()]
+      .sort((a, b) => rankOf(a) - rankOf(b))
+      .map((contact) => {
+        const known = network.knownAddresses(contact.member);
+        return { ...contact, addresses: [...known.slice(0, 1), ...contact.addresses, ...known] };
+      });
+  }
+
   /** Writes the name and the addresses of this laptop into the log, if they have changed. */
   introduceSelf(): void {
     const { network, ownName, notes, trusted } = this.#options;
@@ -161,7 +181,8 @@ export class MemberDirectory {
     const members = membersOf(configuration).map((member): KnownMember => ({
       member,
       name: this.nameOf(member),
-      addresses: member === network.self ? network.addresses() : this.addressesOf(member),
+      addresses:
+        member === network.self ? network.addresses().slice(0, limits.addresses) : network.knownAddresses(member),
     }));
     // Without a leader, the last entries may never be committed. Their index must not outrank a removal that was.
     const index = leader === null ? asLogIndex(Math.min(configurationIndex, commitIndex)) : configurationIndex;

@@ -47,7 +47,8 @@ class FakeCluster {
       directory: {
         clusterName: 'Field team',
         nameOf: (member) => `name of ${member}`,
-        admitters: () => [...this.voters, ...this.learners].map((member) => ({ member, name: 'x', addresses: [] })),
+        contactsForInvite: () =>
+          [...this.voters, ...this.learners].map((member) => ({ member, name: 'x', addresses: [] })),
       },
       connected: { has: () => true },
       consensus: {

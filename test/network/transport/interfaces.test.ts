@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { adapterOf } from '../../../src/network/diagnosis/interfaces.ts';
-import { interfaceFacts } from '../../../src/network/diagnosis/interfaces.ts';
+import { adapterOf, interfaceFacts } from '../../../src/network/transport/interfaces.ts';
 
 describe('the name of an adapter tells its kind', () => {
   const table: readonly (readonly [name: string, kind: string, product: string | null])[] = [

@@ -1,0 +1,57 @@
+import type { AddressStore, RememberedMember } from '../../network/types.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { MemberRecord } from '../shared/member-record.ts';
+import { addressesFile, ClusterFile } from './cluster-file.ts';
+
+/** A whole room may arrive at once. */
+const leastIntervalMs = 1_000;
+
+/** Keeps the `AddressBook` of the network on the disk. Writes the first change at once, and later ones together. */
+export class AddressFile implements AddressStore {
+  readonly #clock: LaptopClock;
+  readonly #record: Pick<MemberRecord, 'file'>;
+  readonly #file: ClusterFile<{ readonly members: readonly RememberedMember[] }>;
+  #unsaved: readonly RememberedMember[] | null = null;
+  #pause: Timer | null = null;
+
+  constructor(
+    clock: LaptopClock,
+    directory: Pick<DataDirectory, 'path' | 'files'>,
+    record: Pick<MemberRecord, 'file'>,
+  ) {
+    this.#clock = clock;
+    this.#record = record;
+    this.#file = new ClusterFile(directory, addressesFile);
+  }
+
+  async load(): Promise<readonly RememberedMember[]> {
+    const { cluster } = this.#record.file;
+    return (cluster && (await this.#file.read(cluster.id)))?.members ?? [];
+  }
+
+  save(members: readonly RememberedMember[]): void {
+    this.#unsaved = members;
+    this.#pause ??= this.#writeAfter(0);
+  }
+
+  /** Resolves when the file is written. */
+  stop(): Promise<void> {
+    this.#pause?.cancel();
+    this.#write();
+    return this.#file.written();
+  }
+
+  #writeAfter(delayMs: number): Timer {
+    return this.#clock.after(delayMs, () => {
+      this.#pause = this.#unsaved === null ? null : this.#writeAfter(leastIntervalMs);
+      this.#write();
+    });
+  }
+
+  #write(): void {
+    const { cluster } = this.#record.file;
+    if (cluster !== null && this.#unsaved !== null) void this.#file.save(cluster.id, { members: this.#unsaved });
+    this.#unsaved = null;
+  }
+}

@@ -1,0 +1,118 @@
+import type { MemberId } from '../../raft/types.ts';
+import { placeOf } from '../transport/addresses.ts';
+import type { AddressSource, AddressStore, RememberedAddress } from '../types.ts';
+
+/** The most addresses of one member. Each source has its own limit, so that hints never displace an address that worked. */
+export const mostAddresses: Readonly<Record<AddressSource, number>> = { worked: 8, told: 24, hint: 16 };
+/** Best first. An address keeps the best source that it ever had. */
+const sources: readonly AddressSource[] = ['worked', 'told', 'hint'];
+
+const dayMs = 24 * 3_600_000;
+/** Longer than a holiday or a season in the office. */
+export const forgetAfterMs = 180 * dayMs;
+/** Members, and those that were members before. */
+const mostPeers = 128;
+const tcpPlace = /^\/(?:ip[46]|dns[46]?)\/[\w.:-]+\/tcp\/\d{1,5}$/;
+
+/**
+ * The addresses that the members have had, also across restarts. The log has only the present ones.
+ *
+ * Example: Bo's VPN is off for a day in the office, so the log loses that address. At home, Ana still dials it.
+ */
+export class AddressBook {
+  readonly #store: AddressStore | undefined;
+  readonly #dateMs: () => number;
+  /** Latest first. */
+  readonly #addresses = new Map<MemberId, readonly RememberedAddress[]>();
+
+  /** @param store absent: the addresses last until the process ends */
+  constructor(store: AddressStore | undefined, dateMs: () => number = Date.now) {
+    this.#store = store;
+    this.#dateMs = dateMs;
+  }
+
+  async load(): Promise<void> {
+    for (const { member, addresses } of (await this.#store?.load()) ?? []) this.#addresses.set(member, addresses);
+  }
+
+  /** Returns the addresses from one source, latest first. */
+  of(member: MemberId, source: AddressSource): string[] {
+    return (this.#addresses.get(member) ?? []).filter((each) => each.source === source).map(({ address }) => address);
+  }
+
+  /**
+   * Returns true if an address is new, or has a better source now.
+   *
+   * @param addresses multiaddrs, best first
+   */
+  add(member: MemberId, source: AddressSource, addresses: readonly string[]): boolean {
+    const before = this.#addresses.get(member) ?? [];
+    const entryOf = (address: string): RememberedAddress | undefined => before.find((each) => each.address === address);
+    const places = [...new Set(addresses.map(placeOf))]
+      .filter((place) => tcpPlace.test(place) && !isBetter(entryOf(place)?.source, source))
+      .slice(0, mostAddresses[source]);
+    const atMs = this.#dateMs();
+    const isNews = places.some((place) => entryOf(place)?.source !== source);
+    const isRenewed = places.some((place) => Math.abs(atMs - (entryOf(place)?.atMs ?? atMs)) > dayMs);
+    const hasOtherLead = source === 'worked' && places[0] !== this.of(member, source)[0];
+    // Most calls repeat what is known, and must not write to the disk.
+    if (!isNews && !isRenewed && !hasOtherLead) return false;
+
+    const added = places.map((address) => ({ address, source, atMs }));
+    const older = before.filter(({ address }) => !places.includes(address));
+    const rivals = older.filter((each) => each.source === source);
+    const kept = thinnedOut(rivals, added, mostAddresses[source]);
+    this.#addresses.set(member, [...added, ...older.filter((each) => each.source !== source || kept.includes(each))]);
+    this.#save();
+    return isNews;
+  }
+
+  /** Forgets old addresses. The one at which a member answered last stays, because it may be the only way to that member. */
+  expire(isMember: (peer: MemberId) => boolean): void {
+    const nowMs = this.#dateMs();
+    let isChanged = false;
+    for (const [peer, addresses] of this.#addresses) {
+      const lastWorked = isMember(peer) ? addresses.find(({ source }) => source === 'worked') : undefined;
+      const isSurplus = !isMember(peer) && this.#addresses.size > mostPeers;
+      const kept = isSurplus
+        ? []
+        : addresses.filter((each) => each === lastWorked || nowMs - each.atMs < forgetAfterMs);
+      isChanged ||= kept.length < addresses.length;
+      if (kept.length > 0) this.#addresses.set(peer, kept);
+      else this.#addresses.delete(peer);
+    }
+    if (isChanged) this.#save();
+  }
+
+  #save(): void {
+    this.#store?.save([...this.#addresses].map(([member, addresses]) => ({ member, addresses })));
+  }
+}
+
+function isBetter(source: AddressSource | undefined, other: AddressSource): boolean {
+  return source !== undefined && sources.indexOf(source) < sources.indexOf(other);
+}
+
+/**
+ * Returns the `older` addresses that fit beside the `added` ones. The network with the most addresses loses its oldest.
+ *
+ * Example: an office gives Bo a new address each morning. They displace each other, and not the address of his VPN.
+ */
+function thinnedOut(
+  older: readonly RememberedAddress[],
+  added: readonly RememberedAddress[],
+  most: number,
+): readonly RememberedAddress[] {
+  const kept = [...older];
+  while (kept.length + added.length > most) {
+    const networks = [...kept, ...added].map(networkOf);
+    const crowds = kept.map((entry) => networks.filter((network) => network === networkOf(entry)).length);
+    kept.splice(crowds.lastIndexOf(Math.max(...crowds)), 1);
+  }
+  return kept;
+}
+
+/** A guess, because only the member knows its subnets: `/ip4/192.168` for `/ip4/192.168.1.7/tcp/47101`. */
+function networkOf({ address }: RememberedAddress): string {
+  return address.split(/[.:]/, 2).join('.');
+}
