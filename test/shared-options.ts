@@ -1,5 +1,5 @@
 /** The options that all configurations of Vitest share. */
-import { readFileSync } from 'node:fs';
+import { accessSync, constants, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import type { Reporter, TestModule } from 'vitest/node';
@@ -11,6 +11,15 @@ const isLinux = process.platform === 'linux';
 const isOnPath = (program: string): boolean => onPath(program).length > 0;
 /** An ordinary account is root in the user namespace of the LAN tests, but has only one user ID there. */
 const isRoot = isLinux && process.getuid?.() === 0 && !/ 1\n$/.test(readFileSync('/proc/self/uid_map', 'utf8'));
+
+function mayUseTun(): boolean {
+  try {
+    accessSync('/dev/net/tun', constants.R_OK | constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
 
 /**
  * A test names its needs as tags: `it('…', { tags: 'posix' }, …)`, or in a comment at the top of its file. It is skipped on a
@@ -32,6 +41,7 @@ const needs = [
     isMet: findProgram(powerShell) !== null,
     what: 'pwsh on the PATH, or a slow run with micromamba',
   },
+  { name: 'tun', isMet: mayUseTun() && isOnPath('perl'), what: 'access to /dev/net/tun, and perl on the PATH' },
   { name: 'users-node', isMet: findProgram(usersNode) !== null, what: 'Node 24 or micromamba on the PATH' },
 ];
 export const unmetNeeds = needs.filter(({ isMet }) => !isMet);

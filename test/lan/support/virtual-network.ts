@@ -106,6 +106,11 @@ export class Machine {
     return this.#namespace.within;
   }
 
+  /** Names the network namespace of this machine for `ip`. */
+  get pid(): number {
+    return this.#namespace.pid;
+  }
+
   /** The IPv4 address of an interface. */
   address(device = 'eth0'): string {
     return this.#device(device).address;
@@ -224,6 +229,11 @@ export class Machine {
 
   async stopDropping(): Promise<void> {
     await this.#namespace.run('nft', ['add table inet drops; delete table inet drops']);
+  }
+
+  /** Runs commands of `ip` on this machine. */
+  ip(...lines: readonly string[]): Promise<void> {
+    return this.#namespace.ip(lines);
   }
 
   /** Runs a program on this machine to its end, and returns its output. */
