@@ -19,16 +19,14 @@ describe('a program with two mistakes', () => {
     expect(breachesOf(failure!.run).map(({ rule }) => rule)).toEqual(['candidates-2']);
   });
 
-  it('sees both marked if the damage needs the steps of both', async () => {
+  it('sees both marked, the cause first, if the damage needs the steps of both', async () => {
     const launch = () => modelProgram(['does not reset the timer to campaign', 'votes twice']);
     const verdict = await checkProgram(launch, elections);
     const report = reportOf(verdict);
-    expect(report).toMatch(
-      /: Candidates 1\n[^]*: RequestVote 2\n[^]*Election Safety[^]*breaks 2 rules\. Any of them may/,
-    );
+    expect(report).toMatch(/: RequestVote 2\n[^]*: Candidates 1\n[^]*Election Safety[^]*breaks 2 rules/);
     const marked = [...report.matchAll(/^(\d+) !/gm)].map(([, step]) => Number(step));
-    expect(marked).toEqual(breachesOf(verdict.failure!.run).map(({ step }) => step));
-    expect(csvRow('ana', verdict, null)).toContain('Also broken: RequestVote 2');
+    expect(new Set(marked)).toEqual(new Set(breachesOf(verdict.failure!.run).map(({ step }) => step)));
+    expect(csvRow('ana', verdict, null)).toContain('Also broken: Candidates 1');
   });
 });
 
@@ -59,6 +57,17 @@ describe('state in the wrong place', () => {
       rule: 'own-state',
       text: expect.stringMatching(/has another currentTerm here\. So the servers share state/),
     });
+  });
+
+  it('is not blamed if a program only counts the servers of its process', async () => {
+    const launch = () => {
+      const hosted = new Set<number>();
+      return modelProgram(['votes twice'], (answer, { me, event }) =>
+        hosted.add(me).size < 3 && event !== 'start' ? { error: 'A server is missing.' } : answer,
+      );
+    };
+    const { failure } = await checkProgram(launch, elections);
+    expect(failure?.run.breach?.rule).toBe('request-vote-2');
   });
 
   it('is named if it outlives a run', async () => {

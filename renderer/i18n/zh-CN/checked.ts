@@ -26,7 +26,8 @@ const ruleTexts: Readonly<Record<CheckedRule, string>> = {
   'candidates-3': '收到本任期领导者的 AppendEntries 时，成为跟随者。',
   'leaders-1': '只有领导者发送 AppendEntries，并把它作为心跳重复发送。',
   'leaders-2': '把命令连同 currentTerm 追加到自己的日志。',
-  'leaders-3': '成功后，把 matchIndex 设为那个请求的最后一个条目。被拒绝后，降低 nextIndex 并重试。',
+  'leaders-3':
+    '持续向每个跟随者发送它缺少的条目。成功后，把 matchIndex 设为那个请求的最后一个条目。被拒绝后，降低 nextIndex 并重试。',
   'leaders-4': '确知多数服务器已存好一个条目，才提交它。',
   'leaders-4-term': '只对 currentTerm 的条目计算副本数。更早的条目随它一起提交。',
   compaction: '恰好丢弃到给定索引为止的条目。把最后一个条目的索引和任期同数据一起保留。',

@@ -62,7 +62,7 @@ export const figure2Rules = {
   'leaders-2': { title: 'Leaders 2', text: 'Append a command to your log, with currentTerm.' },
   'leaders-3': {
     title: 'Leaders 3',
-    text: 'After a success, set matchIndex to the last entry of that request. After a refusal, lower nextIndex and retry.',
+    text: 'Send each follower its missing entries until it has them. After a success, set matchIndex to the last entry of that request. After a refusal, lower nextIndex and retry.',
   },
   'leaders-4': { title: 'Leaders 4', text: 'Commit an entry only when a majority is known to have stored it.' },
   'leaders-4-term': {

@@ -15,15 +15,24 @@ export function* clientRules(step: Transition, facts: ClusterFacts): BrokenRules
   for (const call of new Set(step.responses.map((each) => each.call))) {
     const { request, commands } = call;
     const isWrong = contradictionOf(call, facts.calls.all) !== null;
-    const isLoggedWrite = [...commands].some((command) => wordsIn(command).includes(request.value));
-    const needsCommit = isLoggedWrite || (isWrong && commands.size > 0);
+    const needsCommit = isLoggedWrite(call) || (isWrong && commands.size > 0);
     if (needsCommit && committedCopies(call, step, facts) === 0)
       yield [
         'client-commit',
         `${name} responds to call ${request.number} of client ${request.client}, whose entry is not committed.`,
       ];
-    else if (isWrong) yield causeOfWrongResponse(call, step, facts);
+    else if (isWrong && !facts.calls.all.some((other) => isEmptyPromise(other, step, facts)))
+      yield causeOfWrongResponse(call, step, facts);
   }
+}
+
+function isLoggedWrite({ request, commands }: ClientCall): boolean {
+  return [...commands].some((command) => wordsIn(command).includes(request.value));
+}
+
+/** Such a write has broken its rule already, and makes the responses of a correct store look wrong. */
+function isEmptyPromise(call: ClientCall, step: Transition, facts: ClusterFacts): boolean {
+  return call.responses.length > 0 && isLoggedWrite(call) && committedCopies(call, step, facts) === 0;
 }
 
 function causeOfWrongResponse(call: ClientCall, step: Transition, facts: ClusterFacts): BrokenRule {

@@ -19,8 +19,8 @@ export interface Transition extends Omit<ProgramAnswer, 'state'> {
   readonly responses: readonly CallResponse[];
 }
 
-/** The name of a rule, and a sentence about the step. */
-export type BrokenRule = readonly [CheckedRule, string];
+/** The name of a rule, and a sentence about the step. A mistake that `only delays` cannot break a property of figure 3. */
+export type BrokenRule = readonly [CheckedRule, string, 'only delays'?];
 export type BrokenRules = Generator<BrokenRule>;
 
 interface ServerFacts {

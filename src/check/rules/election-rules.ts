@@ -33,7 +33,7 @@ export function* voterRules({ me, event, before, after, reply }: Transition, fac
   // Some programs note the leader of a new term in votedFor, which only prevents a useless vote.
   const keepsVote = term > before.currentTerm && after.role === 'follower' && after.votedFor === before.votedFor;
   if (keepsVote && sender !== null && after.votedFor !== null && after.votedFor !== sender)
-    yield ['voted-for', `${name} keeps the vote of term ${before.currentTerm} in the new term ${term}.`];
+    yield ['voted-for', `${name} keeps the vote of term ${before.currentTerm} in the new term ${term}.`, 'only delays'];
 }
 
 export function* candidateRules(step: Transition, facts: ClusterFacts): BrokenRules {
@@ -49,6 +49,7 @@ export function* candidateRules(step: Transition, facts: ClusterFacts): BrokenRu
     yield [
       'candidates-1',
       `The election timer of ${name} ends, but ${name} does not ${term === before.currentTerm ? 'campaign' : 'reset it'}.`,
+      'only delays',
     ];
 
   for (const { message } of step.sent) {
@@ -65,5 +66,9 @@ export function* candidateRules(step: Transition, facts: ClusterFacts): BrokenRu
   if (after.role === 'leader' && before.role === 'follower')
     yield ['candidates-2', `${name} becomes leader of term ${term}, but is no candidate any more.`];
   if (event.event === 'AppendEntries' && event.args.term === term && reply !== null && after.role === 'candidate')
-    yield ['candidates-3', `${name} answers ${nameOf(event.from)}, the leader of term ${term}, but stays candidate.`];
+    yield [
+      'candidates-3',
+      `${name} answers ${nameOf(event.from)}, the leader of term ${term}, but stays candidate.`,
+      'only delays',
+    ];
 }

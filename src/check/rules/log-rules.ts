@@ -60,7 +60,7 @@ export function* leaderRules(step: Transition, facts: ClusterFacts): BrokenRules
   }
   if (after.role !== 'leader') return;
   const misdated = after.log.slice(step.keptEntries).find(({ term }) => term !== after.currentTerm);
-  if (misdated !== undefined)
+  if (misdated !== undefined && step.event.event !== 'compact')
     yield ['leaders-2', `${name} leads term ${after.currentTerm}, but appends an entry of term ${misdated.term}.`];
   yield* matchIndexRules(step, facts);
 }

@@ -23,7 +23,7 @@ function* compactionRules({ me, event, before, after }: Transition, facts: Clust
   if (event.event === 'compact' && !isSameLog(before.log, after.log))
     yield [
       'compaction',
-      `The log of ${name} must keep the ${before.log.length - index} entries after index ${index}, but has ${after.log.length - index}.`,
+      `${name} does not keep exactly the entries after index ${index}. The log has ${after.log.length - index}, and had ${before.log.length - index} of them.`,
     ];
   if (index > Math.max(after.commitIndex, facts.committed.length))
     yield ['compaction', `${name} has ${describeSnapshot(index)}, but that entry is not committed.`];

@@ -41,6 +41,10 @@ export type TrialMove =
   | { readonly type: 'request'; readonly me: number; readonly request: CheckedRequest }
   | { readonly type: 'deliver'; readonly letter: Letter };
 
+export interface TrialBreach extends CheckedBreach {
+  readonly onlyDelays?: boolean;
+}
+
 export interface TrialStep {
   readonly move: TrialMove;
   /** Stays the same when other steps are removed, so that a replay finds the letters of this step again. */
@@ -62,8 +66,7 @@ export class Trial {
   readonly steps: TrialStep[] = [];
   readonly letters: Letter[] = [];
   readonly advice = new Set<string>();
-  /** In the order in which to mend them. */
-  readonly breaches: CheckedBreach[] = [];
+  readonly breaches: TrialBreach[] = [];
   /** The rule among `breaches` that explains a lack of progress. */
   omission: CheckedRule | null = null;
   damage: CheckedRun['damage'] = null;
@@ -184,10 +187,11 @@ export class Trial {
   }
 
   #judge(transition: Transition, step: number): void {
-    for (const [rule, text] of brokenRules(transition, this.facts)) {
+    for (const [rule, text, effect] of brokenRules(transition, this.facts)) {
       const earlier = this.breaches.filter((each) => each.rule === rule);
       const isNew = earlier.every((each) => each.step !== step && each.text !== text);
-      if (isNew && earlier.length < maxBreachesOfRule) this.breaches.push({ rule, step, text });
+      if (isNew && earlier.length < maxBreachesOfRule)
+        this.breaches.push({ rule, step, text, onlyDelays: effect !== undefined });
     }
     const [damage] = this.#guarantees.check(transition);
     if (damage !== undefined) this.damage = { kind: damage[0], step, text: damage[1] };

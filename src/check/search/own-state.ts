@@ -101,6 +101,9 @@ class SeparateServers implements RaftProgram {
       program = this.#launch();
       this.#programs.set(event.me, program);
     }
+    // A program may rely on hosting all servers, for example to count them. The others never get a further event.
+    if (event.event === 'start')
+      for (const me of event.servers) if (me !== event.me) await program.ask({ ...event, me, saved: null });
     return await program.ask(event);
   }
 

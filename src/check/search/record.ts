@@ -6,17 +6,33 @@ import {
   type CheckedRun,
   type CheckedStep,
 } from '../../api/checked-run/checked-run.ts';
-import type { Trial, TrialStep } from '../runs/trial.ts';
+import type { CheckedRule } from '../../api/checked-run/rules.ts';
+import type { Trial, TrialBreach, TrialStep } from '../runs/trial.ts';
 
 /** A calm without progress repeats itself for a thousand steps. These many show the pattern. */
 const shownCalmSteps = 20;
+
+/** Only these rules prevent two leaders of one term. */
+const rulesOfElections: readonly CheckedRule[] = [
+  'own-state',
+  'persistent-state',
+  'current-term',
+  'voted-for',
+  'request-vote-arguments',
+  'request-vote-1',
+  'request-vote-2',
+  'all-servers-2',
+  'followers',
+  'candidates-1',
+  'candidates-2',
+];
 
 export function recordOf(trial: Trial, seed: number): CheckedRun {
   const { setUp, calm, breaches, damage } = trial;
   const patternFrom = Math.max(calm?.afterStep ?? 0, ...breaches.map(({ step }) => step));
   const wanted = damage?.kind === 'progress' ? patternFrom + shownCalmSteps : Infinity;
   const length = Math.min(trial.steps.length, wanted, runLimits.steps);
-  const [first = null, ...later] = breaches
+  const [first = null, ...later] = causesFirst(trial)
     .slice(0, runLimits.breaches)
     .map((each): CheckedBreach => ({ ...each, step: Math.min(each.step, length) }));
   // Parsing also drops the program's extra fields.
@@ -35,6 +51,14 @@ export function recordOf(trial: Trial, seed: number): CheckedRun {
   });
   if (run === null) throw new Error('The checker made a run that the lab cannot read.');
   return run;
+}
+
+/** A rule that cannot have done the damage goes to the end, even if it was broken first. */
+function causesFirst({ breaches, damage }: Trial): TrialBreach[] {
+  if (damage === null || damage.kind === 'progress' || damage.kind === 'program') return breaches;
+  const canCause = ({ rule, onlyDelays }: TrialBreach) =>
+    !onlyDelays && (damage.kind !== 'election-safety' || rulesOfElections.includes(rule));
+  return [...breaches.filter(canCause), ...breaches.filter((each) => !canCause(each))];
 }
 
 function recordOfStep({ move, event, transition, letters, prints }: TrialStep): {

@@ -72,8 +72,8 @@ function findingLines({ run, differsAtStep }: FailedRun): string[] {
   }
   if (broken.length > 1)
     lines.push(
-      `This run breaks ${broken.length} rules.${damage === null ? '' : ' Any of them may have done the damage.'}`,
-      '  A later one can follow from an earlier one, so mend the first one, and check again.',
+      `This run breaks ${broken.length} rules.${damage === null ? '' : ' The damage need not come from all of them.'}`,
+      '  One can follow from another, so mend the first in this list, and check again.',
     );
   if (differsAtStep !== null)
     lines.push(

@@ -61,7 +61,9 @@ function eventText(step: CheckedStep, sent: Map<number, SentMessage>): string {
   const results = [
     ...(first !== undefined && 'reply' in first ? [isYes(first) ? 'says yes' : 'says no'] : []),
     ...applied.filter(({ isSnapshot }) => isSnapshot).map(({ index }) => `restores up to ${index}`),
-    ...(entries.length > 0 ? [`applies ${entries.join(' ')}`] : []),
+    ...(entries.length > 0
+      ? [`applies ${entries.length > 3 ? `${entries[0] ?? 0} to ${entries.at(-1) ?? 0}` : entries.join(' ')}`]
+      : []),
     ...responses.map(({ client, value }) => `responds "${value}" to client ${client}`),
   ];
   return [causeText(event, sent), ...results].join(', ');
