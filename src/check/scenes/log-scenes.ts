@@ -36,6 +36,14 @@ export const logScenes: readonly PreparedScene[] = [
     },
   },
   {
+    name: 'an entry on half of the servers',
+    servers: 4,
+    async play(director) {
+      await director.lead(ana, [bo, chen]);
+      await director.replicate(ana, [bo], 1);
+    },
+  },
+  {
     name: 'a long log',
     servers: 3,
     async play(director, habits) {

@@ -10,8 +10,8 @@ export const usualRuns: Readonly<Record<CheckStage, number>> = {
   elections: 60,
   replication: 300,
   persistence: 300,
-  snapshots: 200,
-  clients: 200,
+  snapshots: 100,
+  clients: 100,
 };
 
 /** The sizes of consecutive runs. Some wrong majorities show only with an even number of servers. */

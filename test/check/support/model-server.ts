@@ -329,7 +329,8 @@ export class ModelServer {
       const ownCopy = this.#has('saves after sending') && index > this.#savedLength ? 0 : 1;
       const copies = ownCopy + this.#peers.filter((id) => this.#matchIndex[id]! >= index).length;
       const needed = this.#has('commits only what all have') ? size : Math.floor(size / 2) + 1;
-      const isEnough = copies >= (this.#has('commits without a majority') ? needed - 1 : needed);
+      const isHalf = this.#has('commits with half of the servers') && copies * 2 === size;
+      const isEnough = isHalf || copies >= (this.#has('commits without a majority') ? needed - 1 : needed);
       const ignoresTerm = this.#has('commits old entries') || this.#has('commits old entries, with no-ops');
       const checkedIndex = this.#has('checks the term of its last entry') ? this.#log.length : index;
       const isSafe =

@@ -159,6 +159,7 @@ const replicationMistakes = {
   'takes matchIndex from its own log, unseen': { rule: 'leaders-4', styles: ['hides its indexes'] },
   'keeps matchIndex after an election': { rule: 'match-index' },
   'commits without a majority': { rule: 'leaders-4' },
+  'commits with half of the servers': { rule: 'leaders-4' },
   'commits only what all have': { rule: 'leaders-4' },
   'commits old entries': { rule: 'leaders-4-term' },
   'commits old entries, with no-ops': { rule: 'leaders-4-term', styles: ['no-op', 'single entries'] },
