@@ -93,6 +93,15 @@ it('a stale read is shown with the two calls that contradict each other', async 
   ]);
 });
 
+it('a follower that commits beyond a short request fails in a scene, whose table stays narrow', async () => {
+  const verdict = await checkMistake('commits to the end of its log, in small requests', {
+    stages: ['replication'],
+    runs: 0,
+  });
+  expect(verdict.failure?.run.damage?.kind).toBe('state-machine-safety');
+  expect(reportOf(verdict)).toMatch(/! +\w+ +AppendEntries \[1\*10\] after 0 .* applies 1 to 11 .*\[1\*11\]/);
+});
+
 it('an announced stage runs only if the plan allows it', async () => {
   const launch = () => modelProgram([], (answer) => ({ ...answer, stages: ['snapshots', 'members'] }));
   const stagesWith = async (addsAnnouncedStages: boolean) =>

@@ -1,6 +1,7 @@
 /** The steps of a run as a table for the terminal. */
 import {
   breachesOf,
+  type CheckedEntry,
   type CheckedMessage,
   type CheckedRun,
   type CheckedState,
@@ -98,7 +99,7 @@ function messageText(message: CheckedMessage): string {
   if (message.kind === 'RequestVote') return message.kind;
   if (message.kind === 'InstallSnapshot') return `InstallSnapshot up to ${message.args.lastIncludedIndex}`;
   const { entries, prevLogIndex } = message.args;
-  return `AppendEntries [${entries.map(({ term }) => term).join(' ')}] after ${prevLogIndex}`;
+  return `AppendEntries [${termsText(entries)}] after ${prevLogIndex}`;
 }
 
 function isYes({ args, reply }: Extract<CheckedMessage, { reply: unknown }>): boolean {
@@ -115,9 +116,14 @@ function stateCells({ state }: CheckedStep): string[] {
 
 /** `(1 1) [2]` is a snapshot of two entries, and a log with one more. */
 function logText({ log, snapshot }: CheckedState): string {
-  const terms = log.map(({ term }) => term);
-  const discarded = terms.splice(0, snapshot?.lastIncludedIndex ?? 0);
-  return `${discarded.length > 0 ? `(${discarded.join(' ')}) ` : ''}[${terms.join(' ')}]`;
+  const index = snapshot?.lastIncludedIndex ?? 0;
+  return `${index > 0 ? `(${termsText(log.slice(0, index))}) ` : ''}[${termsText(log.slice(index))}]`;
+}
+
+/** Counts six or more equal terms: `1*20 2 2`. */
+function termsText(entries: readonly CheckedEntry[]): string {
+  const terms = entries.map(({ term }) => term).join(' ');
+  return terms.replace(/\b(\d+)(?: \1\b){5,}/g, (equal, term: string) => `${term}*${equal.split(' ').length}`);
 }
 
 function printsOf({ prints }: CheckedStep): string[] {
