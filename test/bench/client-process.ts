@@ -10,9 +10,9 @@ export class ClientProcess {
   /** The data directory of a member, or the endpoint of an etcd server. */
   readonly target: string;
 
-  constructor(program: 'raftpad-client.ts' | 'etcd-client.ts', target: string) {
+  constructor(program: 'raftpad-client.ts' | 'etcd-client.ts', target: string, ...options: string[]) {
     this.target = target;
-    this.#child = fork(join(import.meta.dirname, program), [target]);
+    this.#child = fork(join(import.meta.dirname, program), [target, ...options]);
   }
 
   get pid(): number {

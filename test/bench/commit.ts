@@ -1,14 +1,22 @@
+import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
-import { ControlClient, Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { ControlClient, Laptops, memberNode, type MemberProcess } from '../member/support/harness.ts';
 import { ClientProcess } from './client-process.ts';
 import { EtcdCluster } from './etcd.ts';
 import { median, rounded } from './figures.ts';
-import type { Load, LoadResult } from './load.ts';
+import { mostInFlight, type Load, type LoadResult } from './load.ts';
 import { measureSync, RoundTripProbe } from './machine.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, pidOf } from './usage.ts';
 
-const inFlights = [1, 64, 512] as const;
+export const commitParts = ['edits', 'registers'] as const;
+type Writes = (typeof commitParts)[number];
+
+/** The loads of each part. `name` stands in the names of their figures. */
+const loads: Record<Writes, readonly { readonly name: string; readonly inFlight: number }[]> = {
+  edits: [1, 64, mostInFlight].map((inFlight) => ({ name: String(inFlight), inFlight })),
+  registers: [{ name: 'registers', inFlight: mostInFlight }],
+};
 const laptopNames = ['Ana', 'Bo', 'Chen', 'Dana', 'Eli'];
 
 /** A system to compare with. */
@@ -25,18 +33,18 @@ interface Rival {
 interface System {
   /** The prefix of the figures. */
   readonly name: string;
-  /** Returns a client that is connected to the current leader. */
-  readonly client: () => Promise<ClientProcess>;
+  /** Returns a client that is connected to the current leader. A client of etcd always puts 100 bytes. */
+  readonly client: (writes: Writes) => Promise<ClientProcess>;
   /** The process IDs of all servers, the leader's first. */
   readonly pids: () => readonly number[];
   readonly stop: () => Promise<void>;
 }
 
 /**
- * Measures how fast 100-byte writes are committed. Each figure is the median of all rounds. Each round measures all
- * systems in turn, so that other load on the machine affects them alike.
+ * Measures how fast typed letters are committed, and then registers. Each figure is the median of all rounds. Each round
+ * measures all systems in turn, so that other load on the machine affects them alike.
  */
-export async function commit({ against, rounds, seconds, members }: BenchOptions): Promise<Report> {
+export async function commit({ against, rounds, seconds, members, parts }: BenchOptions): Promise<Report> {
   const rivals = rivalsOf(against);
   const laptops = new Laptops();
   const results = new Map<string, number[]>();
@@ -55,17 +63,14 @@ export async function commit({ against, rounds, seconds, members }: BenchOptions
           if (checkout !== null) systems.push(await raftpad(name, size, laptops, checkout));
           else if (size === 3) systems.push(await etcd(size, folder));
         }
-        for (const { client } of systems) await (await client()).apply({ inFlight: 512, seconds: 2 * (seconds ?? 2) });
-        for (let round = 0; round < (rounds ?? 5); round += 1) {
-          record('fdatasync.p50Ms', measureSync(folder, 300));
-          record('roundTrip.p50Ms', await probe.measure(1_000));
-          for (const inFlight of inFlights) {
-            for (const { name, client, pids } of round % 2 === 0 ? systems : [...systems].reverse()) {
-              const load = { inFlight, seconds: seconds ?? 2 };
-              const result = await withCpu(await client(), pids(), load);
-              console.error(progressLine(`${name}.${inFlight}`, result));
-              for (const [unit, value] of Object.entries(result)) record(`${name}.${inFlight}.${unit}`, value);
-            }
+        for (const writes of commitParts.filter((part) => parts?.includes(part) ?? true)) {
+          const warmUp = { inFlight: mostInFlight, seconds: 2 * (seconds ?? 2) };
+          for (const { client } of systems) await (await client(writes)).apply(warmUp);
+          for (let round = 0; round < (rounds ?? 5); round += 1) {
+            record('fdatasync.p50Ms', measureSync(folder, 300));
+            record('roundTrip.p50Ms', await probe.measure(1_000));
+            const inTurn = round % 2 === 0 ? systems : [...systems].reverse();
+            for (const [figure, value] of await measureRound(inTurn, writes, seconds ?? 2)) record(figure, value);
           }
         }
       } finally {
@@ -85,7 +90,22 @@ export async function commit({ against, rounds, seconds, members }: BenchOptions
       figures[`${figure}.${ratio}`] = rounded(median(values.map((value, round) => value / (others[round] ?? NaN))));
     }
   }
-  return { figures, remarks: rivals.map(({ ratio, checkout }) => `.${ratio}: divided by ${checkout ?? 'etcd'}`) };
+  const ratios = rivals.map(({ ratio, checkout }) => `.${ratio}: divided by ${checkout ?? 'etcd'}`);
+  const node = execFileSync(memberNode, ['--version'], { encoding: 'utf8' }).trim();
+  return { figures, remarks: [...ratios, `The members ran on Node ${node}.`] };
+}
+
+/** Applies each load to one system after the other. Returns the figures. */
+async function measureRound(systems: readonly System[], writes: Writes, seconds: number): Promise<Map<string, number>> {
+  const figures = new Map<string, number>();
+  for (const { name: loadName, inFlight } of loads[writes]) {
+    for (const { name, client, pids } of systems) {
+      const result = await withCpu(await client(writes), pids(), { inFlight, seconds });
+      console.error(progressLine(`${name}.${loadName}`, result));
+      for (const [unit, value] of Object.entries(result)) figures.set(`${name}.${loadName}.${unit}`, value);
+    }
+  }
+  return figures;
 }
 
 /** @param against for example `etcd,../old,../older` */
@@ -106,18 +126,20 @@ async function raftpad(prefix: string, size: number, laptops: Laptops, otherChec
   const members = await laptops.clusterOf(laptopNames.slice(0, size).map((name) => ({ name, ...version })));
   for (const member of members) member.client.close();
   let client: ClientProcess | null = null;
+  let clientWrites: Writes | null = null;
   return {
     name: `${prefix}.${size}`,
     pids() {
       const isLeader = (member: MemberProcess): boolean => member.dataDirectory === client?.target;
       return [...members.filter(isLeader), ...members.filter((member) => !isLeader(member))].map(pidOf);
     },
-    async client() {
+    async client(writes) {
       const leader = await leaderDirectory(members);
-      if (client?.target === leader) return client;
-      if (client !== null) console.error(`${prefix}.${size}: another member leads now`);
+      if (client?.target === leader && clientWrites === writes) return client;
+      if (clientWrites === writes) console.error(`${prefix}.${size}: another member leads now`);
       await client?.stop();
-      client = new ClientProcess('raftpad-client.ts', leader);
+      client = new ClientProcess('raftpad-client.ts', leader, writes);
+      clientWrites = writes;
       return client;
     },
     async stop() {

@@ -6,6 +6,8 @@ export interface Load {
   readonly seconds: number;
 }
 
+export const mostInFlight = 512;
+
 export interface LoadResult {
   readonly perSecond: number;
   readonly p50Ms: number;

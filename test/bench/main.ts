@@ -7,11 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { run, runScript } from '../../build/project.ts';
 import { findBrowser } from '../../build/runtime/browser.ts';
+import { runMembersOnUsersNode } from '../../build/runtime/test-programs.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
 import { check } from './check.ts';
 import { classParts, wholeClass } from './class/class.ts';
 import { command } from './command.ts';
-import { commit } from './commit.ts';
+import { commit, commitParts } from './commit.ts';
 import { compare } from './compare/compare.ts';
 import { failover } from './failover.ts';
 import { table } from './figures.ts';
@@ -66,6 +67,7 @@ const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|VERS
 NAME is one of: ${Object.keys(benches).join(', ')}.
 VERSION is a release such as 0.4, a commit, or a folder with another version of Raftpad, built. The benchmark compare needs it.
 FILE is an editing trace, for the benchmark trace.
+The benchmark commit also takes [--members 3,5] [--parts ${commitParts.join(',')}].
 The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].
 The benchmark groups also takes [--parts crowd] [--members 40].
 The benchmark keystroke also takes [--parts ${keystrokeParts.join(',')}].
@@ -127,8 +129,9 @@ async function prepareAndRun(): Promise<number> {
   if (built !== 0) return built;
   const against = options.against === null ? null : await withCheckouts(options.against);
   if (against !== null && !takingTurns.includes(name)) return print(await sideBySide(name, against, options));
-  // A missing browser cannot be installed from inside the namespace.
+  // A missing browser or Node cannot be installed from inside the namespace.
   if (name === 'visitors') await findBrowser();
+  if (name === 'commit' || name === 'compare') await runMembersOnUsersNode();
   // The last value of an option counts.
   const given = [...process.argv.slice(2), ...(against === null ? [] : ['--against', against])];
   const itself = [process.execPath, fileURLToPath(import.meta.url), ...given];

@@ -1,49 +1,36 @@
-/** `node raftpad-client.ts DATA_DIRECTORY`: writes registers through the control socket of a member. */
-import { once } from 'node:events';
-import { createConnection } from 'node:net';
-import { join } from 'node:path';
-import type { RpcResponse } from '../../src/api/contract.ts';
-import { registerName, registerValue, serveLoads } from './load.ts';
+/** `node raftpad-client.ts DATA_DIRECTORY edits|registers`: writes through the control socket of a member, as a script does. */
+import { ControlClient } from '../member/support/harness.ts';
+import { mostInFlight, registerName, registerValue, serveLoads, type Send } from './load.ts';
+
+/** Ten words and a line break. */
+const typedLine = 'tents boats lamps ropes maps bread cheese apples water matches\n';
 
 serveLoads(async () => {
-  const [, , dataDirectory = ''] = process.argv;
-  const socket = createConnection(join(dataDirectory, 'control.sock'));
-  await once(socket, 'connect');
-  socket.setEncoding('utf8');
-  // The ID of a request is its slot, because a slot has only one request in flight.
-  const waiting: (() => void)[] = [];
-  const requests: string[] = [];
-  let unsent = '';
-  let unread = '';
-
-  socket.on('data', (chunk: string) => {
-    const end = chunk.lastIndexOf('\n');
-    if (end === -1) {
-      unread += chunk;
-      return;
-    }
-    const lines = unread + chunk.slice(0, end);
-    unread = chunk.slice(end + 1);
-    for (const response of JSON.parse(`[${lines.replaceAll('\n', ',')}]`) as RpcResponse[]) {
-      if ('error' in response) throw new Error(response.error.message);
-      waiting[Number(response.id)]?.();
-    }
-  });
-  socket.once('close', () => process.exit(1));
-
-  return (slot, done) => {
-    waiting[slot] = done;
-    // All requests of one turn of the event loop go into one write.
-    if (unsent === '') queueMicrotask(flush);
-    unsent += requests[slot] ??= requestOf(slot);
-  };
-  function flush(): void {
-    socket.write(unsent);
-    unsent = '';
-  }
+  const [, , dataDirectory = '', writes] = process.argv;
+  const member = await ControlClient.connect(dataDirectory);
+  return writes === 'registers' ? setRegisters(member) : await typeLetters(member);
 });
 
-function requestOf(slot: number): string {
-  const params = { name: registerName(slot), value: registerValue(slot).toString('base64') };
-  return `${JSON.stringify({ jsonrpc: '2.0', id: slot, method: 'registers.set', params })}\n`;
+/** Each slot is a person who types at the end of an own note, and waits for the commit of each letter. */
+async function typeLetters(member: ControlClient): Promise<Send> {
+  const pages = await Promise.all(
+    Array.from({ length: mostInFlight }, async (_, slot) => {
+      const { note } = await member.call('notes.create', { title: `Note ${slot}` });
+      return { note, length: 0 };
+    }),
+  );
+  return (slot, done) => {
+    const page = pages[slot]!;
+    const at = page.length++;
+    const splices = [{ from: at, to: at, insert: typedLine.charAt(at % typedLine.length) }];
+    void member.call('notes.edit', { note: page.note, splices, committed: true }).then(done);
+  };
+}
+
+function setRegisters(member: ControlClient): Send {
+  const values: string[] = [];
+  return (slot, done) => {
+    const value = (values[slot] ??= registerValue(slot).toString('base64'));
+    void member.call('registers.set', { name: registerName(slot), value }).then(done);
+  };
 }

@@ -12,7 +12,7 @@ export async function compare(given: BenchOptions): Promise<Report> {
   const options = { ...given, rounds: given.rounds ?? 10 };
   const otherWindowRounds = otherWindowRoundsFactor * options.rounds;
   const measured = {
-    ...(await commit({ ...options, members: [3], seconds: given.seconds ?? 1 })).figures,
+    ...(await commit({ ...options, members: [3], parts: ['edits'], seconds: given.seconds ?? 1 })).figures,
     ...(await keystroke({ ...options, parts: ['other-window'], rounds: otherWindowRounds })).figures,
     ...(await keystroke({ ...options, parts: ['start', 'long-note'] })).figures,
     ...(await soakMember({ ...options, edits: given.edits ?? 60_000 })),
