@@ -12,18 +12,23 @@ import { environmentFor } from './on-display.ts';
 import { recordSpans, type Span } from './spans.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { memoryMb, restWindow } from './usage.ts';
+import { withYjsApps } from './yjs/rival.ts';
 
-export const keystrokeParts = ['drafts', 'other-window', 'start', 'long-note'] as const;
+export const keystrokeParts = ['drafts', 'yjs', 'other-window', 'start', 'long-note'] as const;
 
 const lettersPerRound = 20;
 /** V8 decides when an idle member frees its garbage. After 20 s, that can still be half of its memory. */
 const restSeconds = 120;
 const sharedTitle = 'Packing list';
 
-/** Two apps of one version that show the same note. Ana types. */
-export interface Pair {
+/** Two apps that show the same text. Ana types. */
+interface Windows {
   readonly ana: DesktopApp;
   readonly bo: DesktopApp;
+}
+
+/** Two apps of one version of Raftpad. */
+export interface Pair extends Windows {
   readonly bosMember: ControlClient;
   readonly note: string;
 }
@@ -39,7 +44,11 @@ export async function keystroke({ against, rounds, parts }: BenchOptions): Promi
   const turns = rounds ?? 10;
   const has = (part: (typeof keystrokeParts)[number]): boolean => parts?.includes(part) ?? true;
   try {
-    const figures = has('drafts') ? await measureWithoutMajority(turns) : {};
+    const figures = {
+      ...(has('drafts') && (await measureWithoutMajority(turns))),
+      ...(has('yjs') && (await measureBesideYjs(turns))),
+    };
+    if (!has('other-window') && !has('start') && !has('long-note')) return { figures };
     for (const desktop of desktops) pairs.push(await startPair(desktop));
     const add = ([ours = {}, theirs = {}]: Figures[]): void => void Object.assign(figures, compared(ours, theirs));
     if (has('other-window')) add(await otherWindowFigures(pairs, turns));
@@ -106,6 +115,28 @@ async function measureWithoutMajority(rounds: number): Promise<Figures> {
   }
 }
 
+/** Compares the time to the other window with that of a bare CodeMirror and Yjs, which store nothing. Measures only this version. */
+async function measureBesideYjs(rounds: number): Promise<Figures> {
+  const desktop = new Desktop();
+  try {
+    const ours = await startPair(desktop);
+    ours.bosMember.close();
+    const [oursMs = [], yjsMs = []] = await withYjsApps(async (rival) => {
+      await recordLetters(rival);
+      return await inTurns([ours, rival], rounds, measureOtherWindow);
+    });
+    return {
+      'keystroke.besideYjs.p50Ms': median(oursMs),
+      'keystroke.besideYjs.p99Ms': quantile(oursMs, 0.99),
+      'keystroke.yjs.p50Ms': median(yjsMs),
+      'keystroke.yjs.p99Ms': quantile(yjsMs, 0.99),
+      'keystroke.timesYjs': median(oursMs) / median(yjsMs),
+    };
+  } finally {
+    await desktop.close();
+  }
+}
+
 async function loseThreeOthers({ members }: Desktop, { bosMember }: Pair): Promise<void> {
   const others = await Promise.all(['Chen', 'Dee', 'Eli'].map((name) => members.start({ name })));
   for (const other of others)
@@ -126,9 +157,13 @@ export async function startPair(desktop: Desktop, otherNotes?: Iterable<Command>
     if (otherNotes !== undefined) await app.openNote(sharedTitle);
     await app.get('editor').waitFor();
   }
+  await recordLetters({ ana, bo });
+  return { ana, bo, bosMember, note };
+}
+
+async function recordLetters({ ana, bo }: Windows): Promise<void> {
   await ana.page.evaluate(recordKeys);
   await bo.page.evaluate(recordFrames);
-  return { ana, bo, bosMember, note };
 }
 
 async function createGroup(app: DesktopApp, notes: Iterable<Command> | undefined): Promise<void> {
@@ -158,7 +193,7 @@ async function shareNote(ana: ControlClient, bo: ControlClient): Promise<string>
 }
 
 /** Returns the times from a key press until another app has painted the letter. */
-export async function measureOtherWindow({ ana, bo }: Pair): Promise<number[]> {
+export async function measureOtherWindow({ ana, bo }: Windows): Promise<number[]> {
   await focusText(ana);
   const { length } = await ana.text();
   const tookMs: number[] = [];

@@ -1,0 +1,46 @@
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { projectDirectory } from '../../../build/project.ts';
+import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
+import { environmentFor } from '../on-display.ts';
+
+/** Always the same folder, because the cache keeps an Electron for each folder with an app. */
+const appFolder = join(projectDirectory, 'test-results', 'yjs-rival');
+
+/** Runs `use` with two apps that share an empty text through Yjs and a WebSocket server. They run on the Electron of Raftpad. */
+export async function withYjsApps<Result>(
+  use: (apps: { readonly ana: DesktopApp; readonly bo: DesktopApp }) => Promise<Result>,
+): Promise<Result> {
+  await buildApp();
+  const desktop = new Desktop(await environmentFor(appFolder));
+  const server = fork(join(import.meta.dirname, 'server.ts'), [join(appFolder, 'page.js')]);
+  try {
+    const [port] = (await once(server, 'message')) as [number];
+    const address = `http://127.0.0.1:${port}/`;
+    const [ana, bo] = await Promise.all([desktop.start('Ana', address), desktop.start('Bo', address)]);
+    for (const app of [ana, bo]) await app.get('editor').waitFor();
+    return await use({ ana, bo });
+  } finally {
+    await desktop.close();
+    server.kill();
+  }
+}
+
+async function buildApp(): Promise<void> {
+  await bundle('window.ts', 'cjs', 'window.cjs');
+  await bundle('page.ts', 'iife', 'page.js');
+  await writeFile(join(appFolder, 'package.json'), JSON.stringify({ name: 'yjs-rival', main: 'window.cjs' }));
+}
+
+async function bundle(source: string, format: 'cjs' | 'iife', fileName: string): Promise<void> {
+  const { build } = await import('vite');
+  const lib = { entry: join(import.meta.dirname, source), formats: [format], name: 'rival', fileName: () => fileName };
+  await build({
+    configFile: false,
+    logLevel: 'warn',
+    publicDir: false,
+    build: { lib, outDir: appFolder, emptyOutDir: false, rolldownOptions: { external: ['electron'] } },
+  });
+}

@@ -1,0 +1,8 @@
+/** The main process of the rival. It shows the address in its last argument, in a window like that of Raftpad. */
+import { app, BrowserWindow } from 'electron';
+
+void app.whenReady().then(() => {
+  const webPreferences = { sandbox: true, spellcheck: false };
+  const window = new BrowserWindow({ width: 1200, height: 780, autoHideMenuBar: true, webPreferences });
+  return window.loadURL(process.argv.at(-1)!);
+});
