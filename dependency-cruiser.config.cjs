@@ -29,7 +29,7 @@ const layers = {
     ['clients', 'hardware'],
     ['shared'],
   ],
-  'src/check': [['search'], ['scenes'], ['runs'], ['rules'], ['protocol']],
+  'src/check': [['play'], ['search'], ['scenes'], ['runs'], ['rules'], ['protocol']],
   'src/command': [['check', 'notes', 'group'], ['members'], ['shared']],
   'src/member': [
     ['visitors'],

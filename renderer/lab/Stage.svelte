@@ -124,7 +124,7 @@
           view={isStill ? { ...view, messages: [] } : view}
           {t}
           {roles}
-          hasFaults={source === 'simulation'}
+          hasFaults={source === 'simulation' || source === 'played'}
           selected={target}
           onselect={select}
         />
@@ -151,7 +151,7 @@
               />
             </div>
           {/if}
-          {#if requests.length > 0 && !isStill}
+          {#if source === 'simulation' && requests.length > 0 && !isStill}
             <Clients {requests} {t} />
           {:else}
             <p class="hint">{picture === 'ring' ? hint : words.diagramHint}</p>

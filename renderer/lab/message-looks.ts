@@ -21,6 +21,7 @@ const looks: Readonly<Record<MessageKind, Look>> = {
   command: 'change',
   snapshot: 'snapshot',
   stored: 'stored',
+  'snapshot-reply': 'stored',
   'vote-request': 'request',
   'campaign-now': 'request',
   vote: 'vote',
@@ -37,6 +38,7 @@ const looks: Readonly<Record<MessageKind, Look>> = {
 
 export const answers: ReadonlySet<MessageKind> = new Set([
   'stored',
+  'snapshot-reply',
   'conflict',
   'vote',
   'pre-vote',

@@ -93,6 +93,7 @@ it.each([
   [['--stage', 'clients', '--up-to', 'clients', node], 'either --stage or --up-to'],
   [['--seed', '1.5', '--', node], '--seed must be a whole number'],
   [['--each', '--', node], 'at least one folder'],
+  [['--play', '--each', '.', '--', node], 'takes no --each'],
   [['--start', 'cobol'], 'Choose python, javascript, go'],
 ])('explains the wrong arguments %j', async (args, sentence) => {
   expect(await check(...args)).toEqual({ status: 64, stdout: '', stderr: expect.stringContaining(sentence) });

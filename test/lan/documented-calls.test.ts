@@ -58,6 +58,10 @@ test('each call of own-raft.md works in PowerShell', { tags: ['powershell', 'pyt
   expect(await shelf.run('raftpad check -- python3 raft.py')).toMatchObject(firstFailure);
   expect(await shelf.run('raftpad failed.raftrun')).toMatchObject(wantsWindow);
 
+  // This computer has no built pages. `test/desktop/lab-page-play.test.ts` uses the real one.
+  await writeFolder(shelf.pathOf('../package/out/lab'), { 'index.html': '', 'assets/lab.js': '' });
+  await shelf.startMember('raftpad check --play -- python3 raft.py', 'http://127.0.0.1:');
+
   const starter = await readFile(shelf.pathOf('raft.py'));
   await writeFolder(shelf.pathOf('submissions'), { 'ana/raft.py': starter, 'bo/raft.py': '', 'list.txt': '' });
   await shelf.run('raftpad check --each submissions/* --seed 48151623 -- python3 raft.py > grades.csv');

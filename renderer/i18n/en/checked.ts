@@ -1,5 +1,5 @@
 import { checkedRules, damageTitles, type CheckedRule, type DamageKind } from '../../../src/api/checked-run/rules.ts';
-import { count, fullList } from './grammar.ts';
+import { count, fullList, verb } from './grammar.ts';
 
 type Demands<Id extends string> = Readonly<Record<Id, { readonly title: string; readonly text: string }>>;
 
@@ -11,6 +11,9 @@ const damage = (kind: DamageKind, text: string): { title: string; text: string }
   title: damageTitles[kind],
   text,
 });
+
+const theLines = (lines: readonly string[]): string =>
+  lines.length === 1 ? `The line ${lines.join()} is` : `The lines ${fullList(lines)} are`;
 
 /** A run that `raftpad check` found. Its readers write a Raft, so both vocabularies use the terms of the paper. */
 export const checkedEn = {
@@ -43,6 +46,7 @@ export const checkedEn = {
   cause: {
     firstStart: (name: string): string => `${name} starts.`,
     start: (name: string): string => `${name} crashes, and restarts.`,
+    restart: (name: string): string => `${name} restarts.`,
     electionTimeout: (name: string): string => `The election timer of ${name} ends.`,
     heartbeatTimeout: (name: string): string => `The heartbeat timer of ${name} ends.`,
     command: (name: string, command: string): string => `${name} gets the command “${command}”.`,
@@ -62,6 +66,12 @@ export const checkedEn = {
     appendReply: (name: string, from: string, term: number, isSuccess: boolean): string =>
       `${name} hears that ${from} ${isSuccess ? 'accepted' : 'refused'} an AppendEntries of term ${term}.`,
   },
+  fault: {
+    drop: (messages: readonly string[]): string => `${count(messages.length, 'message is', 'messages are')} dropped.`,
+    cut: (lines: readonly string[]): string => `${theLines(lines)} cut.`,
+    heal: (lines: readonly string[]): string => `${theLines(lines)} mended.`,
+    crash: (names: readonly string[]): string => `${verb(names, 'crashes', 'crash')}.`,
+  },
   effect: {
     sentence: (name: string, parts: readonly string[]): string => `${name} ${fullList(parts)}.`,
     noAnswer: 'The program gives no valid answer.',
@@ -77,8 +87,21 @@ export const checkedEn = {
     deletes: (entries: string): string => `deletes ${entries}`,
     appends: (entries: string): string => `appends ${entries}`,
     commitIndex: (index: number): string => `sets commitIndex to ${index}`,
+    snapshot: (index: number): string => `has a snapshot up to entry ${index}`,
+    losesSnapshot: 'loses its snapshot',
+    restores: (index: number): string => `restores its state machine up to entry ${index}`,
+    responds: (client: number, value: string): string => `responds “${value}” to client ${client}`,
     applies: (indexes: readonly number[]): string =>
       indexes.length === 1 ? `applies entry ${indexes.join()}` : `applies ${indexes.length} entries`,
+  },
+  calls: {
+    title: 'The calls of the clients',
+    client: 'Client',
+    call: 'Call',
+    response: 'Response',
+    steps: 'Steps',
+    waits: 'none yet',
+    values: (values: readonly string[]): string => values.map((value) => `“${value}”`).join(', '),
   },
   rules: checkedRules as Demands<CheckedRule>,
   damages: {

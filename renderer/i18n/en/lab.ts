@@ -2,6 +2,7 @@ import { bugsEn } from './bugs.ts';
 import { checkedEn } from './checked.ts';
 import { lessonsEn } from './lessons.ts';
 import { narrationEn } from './narration.ts';
+import { playedEn } from './played.ts';
 
 /** The practice lab. Members have the names in `names`. */
 export const labEn = {
@@ -38,6 +39,7 @@ export const labEn = {
   lessons: lessonsEn,
   bugs: bugsEn,
   checked: checkedEn,
+  played: playedEn,
   course: 'Lessons',
   passed: 'completed',
   taskOf: (task: number, tasks: number): string => `${task} of ${tasks}`,
@@ -97,6 +99,7 @@ export const labEn = {
     vote: 'Vote',
     'no-vote': '“No”',
     snapshot: 'All notes',
+    'snapshot-reply': '“I have all notes”',
     command: 'New text',
     'campaign-now': '“Lead now”',
     other: 'Other',

@@ -1,7 +1,6 @@
 import { checkedRules, figure2Rules, type CheckedRule } from '../../../src/api/checked-run/rules.ts';
 import { serverName, type checkedEn } from '../en/checked.ts';
 
-/** The titles name the parts of the paper, so they keep its words. */
 const ruleTexts: Readonly<Record<CheckedRule, string>> = {
   'persistent-state': '回答之前先保存 currentTerm、votedFor 和日志，崩溃后用它们启动。',
   'current-term': 'currentTerm 从不降低。',
@@ -48,10 +47,26 @@ const ruleTexts: Readonly<Record<CheckedRule, string>> = {
   'own-state': '服务器之间不共享状态。除了保存的内容，启动之前的状态一概不保留。',
 };
 
+/** The other titles name the boxes of figures 2 and 13, so they keep their words. */
+const ruleTitles: Readonly<Partial<Record<CheckedRule, string>>> = {
+  compaction: '第 7 节，压缩',
+  'snapshot-saving': '第 7 节，保存',
+  'snapshot-sending': '第 7 节，发送',
+  'client-responses': '第 8 节，回应',
+  'client-commit': '第 8 节，提交',
+  'client-once': '第 8 节，重试',
+  'client-reads': '第 8 节，读取',
+  'client-store': '第 8 节，存储',
+  'own-state': '各自的状态',
+};
+
 const rules = Object.fromEntries(
   Object.entries(checkedRules).map(([rule, { title }]) => [
     rule,
-    { title: rule in figure2Rules ? `图 2 的 ${title}` : title, text: ruleTexts[rule as CheckedRule] },
+    {
+      title: ruleTitles[rule as CheckedRule] ?? `图 ${rule in figure2Rules ? 2 : 13} 的 ${title}`,
+      text: ruleTexts[rule as CheckedRule],
+    },
   ]),
 ) as (typeof checkedEn)['rules'];
 
@@ -78,6 +93,7 @@ export const checkedZhCN: typeof checkedEn = {
   cause: {
     firstStart: (name) => `${name} 启动。`,
     start: (name) => `${name} 崩溃后重启。`,
+    restart: (name) => `${name} 重启。`,
     electionTimeout: (name) => `${name} 的选举计时器走完。`,
     heartbeatTimeout: (name) => `${name} 的心跳计时器走完。`,
     command: (name, command) => `${name} 收到命令“${command}”。`,
@@ -91,6 +107,12 @@ export const checkedZhCN: typeof checkedEn = {
     append: (name, from, term, content) => `${name} 收到 ${from} 在任期 ${term} 发出的${content}。`,
     appendReply: (name, from, term, isSuccess) =>
       `${name} 得知 ${from} ${isSuccess ? '接受' : '拒绝'}了任期 ${term} 的一条 AppendEntries。`,
+  },
+  fault: {
+    drop: (messages) => `${messages.length} 条消息被丢弃。`,
+    cut: (lines) => `线路 ${lines.join('、')} 被切断。`,
+    heal: (lines) => `线路 ${lines.join('、')} 已接通。`,
+    crash: (names) => `${names.join('、')} 崩溃。`,
   },
   effect: {
     sentence: (name, parts) => `${name} ${parts.join('，')}。`,
@@ -107,7 +129,20 @@ export const checkedZhCN: typeof checkedEn = {
     deletes: (entries) => `删除${entries}`,
     appends: (entries) => `追加${entries}`,
     commitIndex: (index) => `把 commitIndex 设为 ${index}`,
+    snapshot: (index) => `有了到条目 ${index} 为止的快照`,
+    losesSnapshot: '丢失了快照',
+    restores: (index) => `把状态机恢复到条目 ${index}`,
+    responds: (client, value) => `向客户端 ${client} 回应“${value}”`,
     applies: (indexes) => (indexes.length === 1 ? `应用条目 ${indexes.join()}` : `应用 ${indexes.length} 个条目`),
+  },
+  calls: {
+    title: '客户端的调用',
+    client: '客户端',
+    call: '调用',
+    response: '回应',
+    steps: '步骤',
+    waits: '还没有',
+    values: (values) => values.map((value) => `“${value}”`).join('、'),
   },
   rules,
   damages: {

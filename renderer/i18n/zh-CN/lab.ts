@@ -3,6 +3,7 @@ import { bugsZhCN } from './bugs.ts';
 import { checkedZhCN } from './checked.ts';
 import { lessonsZhCN } from './lessons.ts';
 import { narrationZhCN } from './narration.ts';
+import { playedZhCN } from './played.ts';
 
 export const labZhCN: typeof labEn = {
   title: '电脑',
@@ -37,6 +38,7 @@ export const labZhCN: typeof labEn = {
   lessons: lessonsZhCN,
   bugs: bugsZhCN,
   checked: checkedZhCN,
+  played: playedZhCN,
   course: '课程',
   passed: '已完成',
   taskOf: (task, tasks) => `第 ${task} 步，共 ${tasks} 步`,
@@ -98,6 +100,7 @@ export const labZhCN: typeof labEn = {
     vote: '投票',
     'no-vote': '“不行”',
     snapshot: '全部笔记',
+    'snapshot-reply': '“全部笔记收到了”',
     command: '新文字',
     'campaign-now': '“现在你来领导”',
     other: '其他',

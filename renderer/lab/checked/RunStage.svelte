@@ -3,15 +3,26 @@
   import type { Snippet } from 'svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import type { FaultPage, FaultTarget } from '../inspector/fault-items.ts';
   import { rolesOf } from '../inspector/selection.ts';
   import Stage from '../Stage.svelte';
   import Controls from '../time/Controls.svelte';
   import Timeline from '../time/Timeline.svelte';
+  import RunCalls from './RunCalls.svelte';
   import type { RunPlayer } from './run-player.svelte.ts';
   import { stepAt } from './run-replay.ts';
-  import { causeOf, effectOf, findingsOf } from './step-sentences.ts';
+  import { causeOf, effectOf, faultsAfter, findingsOf } from './step-sentences.ts';
 
-  let { player, menuItems }: { player: RunPlayer; menuItems: Snippet } = $props();
+  interface Props {
+    player: RunPlayer;
+    menuItems: Snippet;
+    /** Only for a running program: returns what a person can do with an object. */
+    pageOf?: (target: FaultTarget) => FaultPage | null;
+    /** Stands beside the buttons for the time. */
+    children?: Snippet;
+  }
+  let { player, menuItems, pageOf, children }: Props = $props();
+  const isPlayed = $derived(pageOf !== undefined);
   const words = $derived(i18n.messages.lab.checked);
   const { replay } = $derived(player);
   const names = $derived(Array.from({ length: replay.run.servers }, (_, server) => words.name(server)));
@@ -22,9 +33,14 @@
   const finding = $derived(
     findingsOf(replay.run, words)
       .filter(({ step }) => step <= number)
+      .sort((a, b) => a.step - b.step)
       .at(-1),
   );
+  const hint = $derived(isPlayed ? i18n.messages.lab.played.hint : words.hint);
   const sentence = $derived.by(() => {
+    const latest = number === player.lastStep ? replay.steps.at(-1) : undefined;
+    const fault = latest && faultsAfter(latest, words).at(-1);
+    if (fault !== undefined) return fault;
     const step = replay.steps.find((each) => each.number === number && (number > 0 || each.state === null));
     return step === undefined ? words.started : words.sentences(causeOf(step, words), effectOf(step, words));
   });
@@ -35,22 +51,26 @@
   {view}
   {t}
   roles={rolesOf(view.members, t)}
-  source="program"
+  source={isPlayed ? 'played' : 'program'}
   isStill={player.isStill}
   history={historyMs === 0 ? [] : replay.messagesBetween(view.atMs - historyMs, view.atMs)}
   periods={replay.timeline.periods}
   onhistory={(ms: number) => (historyMs = ms)}
-  pageOf={() => null}
+  pageOf={pageOf ?? (() => null)}
   {sentence}
   event={undefined}
-  hint={player.isStill ? i18n.messages.live.stillHint : words.hint}
+  hint={player.isStill ? i18n.messages.live.stillHint : hint}
   {menuItems}
 >
+  {#snippet belowLogs()}<RunCalls {player} />{/snippet}
   {#snippet time()}
     <Controls {player} atMs={view.atMs} time={position}>
+      {@render children?.()}
       {#snippet end()}
         {#if finding !== undefined}
           <b role="status" data-testid="run-status"><Icon name="warning" size={16} />{finding.title}</b>
+        {:else if isPlayed}
+          <b class="holds" role="status" data-testid="run-status"><Icon name="check" size={16} />{t.played.holds}</b>
         {/if}
       {/snippet}
     </Controls>
@@ -75,5 +95,9 @@
     color: var(--danger);
     font-weight: 600;
     white-space: normal;
+  }
+  .holds {
+    color: var(--ink-2);
+    font-weight: 500;
   }
 </style>

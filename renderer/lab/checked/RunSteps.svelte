@@ -3,9 +3,10 @@
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { RunPlayer } from './run-player.svelte.ts';
-  import { causeOf, effectOf, findingsOf } from './step-sentences.ts';
+  import { causeOf, effectOf, faultsAfter, findingsOf } from './step-sentences.ts';
 
-  let { player, onclose }: { player: RunPlayer; onclose: () => void } = $props();
+  /** Without `onclose`, the steps are a part of a larger page, which has the title. */
+  let { player, onclose }: { player: RunPlayer; onclose?: () => void } = $props();
   const t = $derived(i18n.messages.lab.checked);
   const { run, steps } = $derived(player.replay);
   const findings = $derived(findingsOf(run, t));
@@ -14,24 +15,26 @@
   let list: HTMLOListElement;
 
   $effect(() => {
-    void shown;
+    void [shown, steps];
     list.querySelector('li:has([aria-current])')?.scrollIntoView({ block: 'nearest' });
   });
 </script>
 
 <section class="pane" data-testid="run" data-step={shown}>
   <header>
-    <h2>{t.title}</h2>
-    <button
-      type="button"
-      class="button quiet square"
-      aria-label={t.close}
-      title={t.close}
-      data-testid="run-close"
-      onclick={onclose}><Icon name="close" size={16} /></button
-    >
+    <h2 class:part={onclose === undefined}>{onclose === undefined ? t.steps : t.title}</h2>
+    {#if onclose !== undefined}
+      <button
+        type="button"
+        class="button quiet square"
+        aria-label={t.close}
+        title={t.close}
+        data-testid="run-close"
+        onclick={onclose}><Icon name="close" size={16} /></button
+      >
+    {/if}
     <p>{t.origin(t.stages[run.stage], run.seed)} · {servers.join(', ')}</p>
-    {#each findings as { kind, step, title } (kind)}
+    {#each findings.filter(({ isRepeated }) => !isRepeated) as { kind, step, title } (title)}
       {@const isCut = run.omittedSteps > 0 && step === player.lastStep}
       <button type="button" class="link" data-testid="run-to-{kind}" onclick={() => player.show(step)}
         >{isCut ? t.atOrLater(step, title) : t.at(step, title)}</button
@@ -51,13 +54,16 @@
           </span>
         </button>
         {#if prints !== ''}<pre data-testid="run-prints">{prints.trimEnd()}</pre>{/if}
-        {#each isLastOfNumber ? findings.filter((each) => each.step === number) : [] as finding (finding.kind)}
+        {#each isLastOfNumber ? findings.filter((each) => each.step === number) : [] as finding (finding)}
           <div class="finding" data-testid="run-{finding.kind}">
             <h3>{finding.title}</h3>
             <p lang="en">{finding.text}</p>
-            <p class="demand">{finding.demand}</p>
+            {#if !finding.isRepeated}<p class="demand">{finding.demand}</p>{/if}
           </div>
         {/each}
+        {#if step.faults.length > 0}<p class="note" data-testid="run-faults">
+            {faultsAfter(step, t).reduce(t.sentences)}
+          </p>{/if}
         {#if isLastOfNumber && run.calm?.afterStep === number}
           <p class="note">{t.calm(run.calm.servers.map(t.name))}</p>
         {/if}
@@ -86,6 +92,9 @@
   h2 {
     font-size: 16px;
     font-weight: 650;
+  }
+  h2.part {
+    font-size: 13.5px;
   }
   header > :is(p, .link) {
     grid-column: 1 / -1;
@@ -161,6 +170,10 @@
     background: var(--danger-soft);
     font-size: 13px;
     line-height: 18px;
+  }
+  /* Calls that contradict each other have a line each. */
+  .finding > p {
+    white-space: pre-line;
   }
   h3 {
     font-size: 13px;

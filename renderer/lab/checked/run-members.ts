@@ -24,12 +24,17 @@ export function unstartedMember(servers: number): MemberView {
   };
 }
 
+/** The log stays visible, because the server should have it on its disk. */
+export function crashedMember(member: MemberView): MemberView {
+  return { ...member, power: 'off', role: 'follower', votes: [], peers: [] };
+}
+
 /** Returns a server as its program reports it after one of its steps. Without an answer, the server stays as it was. */
 export function memberAfter(member: MemberView, step: ReplayedStep): MemberView {
   const { state, event, applied, me } = step;
   if (state === null) return member;
   const before = event.type === 'start' ? unstartedMember(member.group.voters.length) : member;
-  const { role, currentTerm: term, votedFor, commitIndex, log } = state;
+  const { role, currentTerm: term, votedFor, commitIndex, log, snapshot } = state;
   const shownLog = log.slice(-shownEntries);
   return {
     ...before,
@@ -42,11 +47,25 @@ export function memberAfter(member: MemberView, step: ReplayedStep): MemberView 
     commitIndex,
     lastIndex: log.length,
     durableIndex: log.length,
+    snapshotIndex: snapshot?.lastIncludedIndex ?? 0,
+    snapshot: snapshot
+      ? { lastIndex: snapshot.lastIncludedIndex, lastTerm: snapshot.lastIncludedTerm, group: before.group }
+      : null,
     log: entryViews(shownLog, log.length - shownLog.length + 1),
     appliedIndex: applied.at(-1)?.index ?? before.appliedIndex ?? 0,
-    applied: [...(before.applied ?? []), ...applied.flatMap(({ command }) => command ?? [])].slice(-shownEntries),
+    applied: appliedAfter(before, step, state).slice(-shownEntries),
     peers: role === 'leader' ? peersOf(state, me) : [],
   };
+}
+
+/** A snapshot replaces the state machine with the commands up to its index. */
+function appliedAfter(before: MemberView, { applied }: ReplayedStep, { log }: CheckedState): string[] {
+  let commands = [...(before.applied ?? [])];
+  for (const { index, command, isSnapshot } of applied) {
+    if (isSnapshot) commands = log.slice(0, index).flatMap((entry) => entry.command ?? []);
+    else if (command !== null) commands.push(command);
+  }
+  return commands;
 }
 
 /** Counts the votes that a candidate really has in its term, whatever its program counts. A leader shows them until its next step. */

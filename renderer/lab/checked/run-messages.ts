@@ -46,7 +46,7 @@ function kindOf(message: CheckedMessage): MessageKind {
     case 'InstallSnapshot':
       return 'snapshot';
     case 'InstallSnapshotReply':
-      return message.reply.term > message.args.term ? 'old-term' : 'stored';
+      return message.reply.term > message.args.term ? 'old-term' : 'snapshot-reply';
   }
 }
 

@@ -1,5 +1,5 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import type { CheckedRun } from '../../../src/api/checked-run/checked-run.ts';
+import { breachesOf, type CheckedRun } from '../../../src/api/checked-run/checked-run.ts';
 import type { Player } from '../time/player.ts';
 import { RunReplay, shownMsOf, stepAt, stepMs } from './run-replay.ts';
 
@@ -9,20 +9,32 @@ const readingMs = 2_000;
 /** A window that was hidden or busy does not play the missed time. */
 const longestFrameMs = 100;
 
-/** The shown moment of a checked run. Playing stops at the broken rule and at the damage. */
+/** A run that is played by hand goes on after its last step. */
+export interface RunFuture {
+  /** Loads the run with one more step into the player. Returns false if there is none. */
+  addStep(): Promise<boolean>;
+}
+
+/** The shown moment of a checked run. Playing stops at each broken rule and at the damage. */
 export class RunPlayer implements Player {
-  readonly replay: RunReplay;
-  readonly lastStep: number;
+  readonly #future: RunFuture | null;
+  #replay: RunReplay;
   #atMs = $state(shownMsOf(0));
   #isPlaying = $state(false);
   #speed = $state<number>(speeds.indexOf(1));
   #animation = 0;
 
-  constructor(run: CheckedRun) {
-    this.replay = new RunReplay(run);
-    this.lastStep = run.steps.length;
+  constructor(run: CheckedRun, future: RunFuture | null = null) {
+    this.#replay = $state.raw(new RunReplay(run));
+    this.#future = future;
   }
 
+  get replay(): RunReplay {
+    return this.#replay;
+  }
+  get lastStep(): number {
+    return this.#replay.run.steps.length;
+  }
   get atMs(): number {
     return this.#atMs;
   }
@@ -40,9 +52,15 @@ export class RunPlayer implements Player {
     return speeds[this.#speed] ?? 1;
   }
 
+  /** Keeps the shown moment, if the run has it. */
+  load(run: CheckedRun): void {
+    this.#replay = new RunReplay(run);
+    this.#atMs = Math.min(this.#atMs, shownMsOf(this.lastStep));
+  }
+
   toggle(): void {
     if (this.#isPlaying) return this.pause();
-    if (this.shownStep === this.lastStep) this.beginAgain();
+    if (this.shownStep === this.lastStep && this.#future === null) this.beginAgain();
     this.#isPlaying = true;
     this.#playFrom(performance.now());
   }
@@ -58,7 +76,9 @@ export class RunPlayer implements Player {
   }
 
   step(isBack = false): void {
+    const isAtEnd = !isBack && this.shownStep === this.lastStep;
     this.show(this.shownStep + (isBack ? -1 : 1));
+    if (isAtEnd) void this.#future?.addStep().then(() => this.show(this.lastStep));
   }
 
   beginAgain(): void {
@@ -70,19 +90,32 @@ export class RunPlayer implements Player {
   }
 
   #playFrom(lastFrameMs: number): void {
+    cancelAnimationFrame(this.#animation);
     this.#animation = requestAnimationFrame((nowMs) => {
       const passedMs = Math.max(0, Math.min(longestFrameMs, nowMs - lastFrameMs));
       const toMs = this.#atMs + (passedMs * this.speed * stepMs) / readingMs;
-      const stop = this.#nextStop();
-      if (toMs >= shownMsOf(stop)) return this.show(stop);
+      const finding = this.#nextFinding();
+      if (toMs >= shownMsOf(finding)) return this.show(finding);
+      if (toMs >= shownMsOf(this.lastStep)) return void this.#passEnd();
       this.#atMs = toMs;
       this.#playFrom(nowMs);
     });
   }
 
-  #nextStop(): number {
-    const { breach, damage } = this.replay.run;
-    const findings = [breach?.step ?? 0, damage?.step ?? 0].filter((step) => shownMsOf(step) > this.#atMs);
-    return Math.min(this.lastStep, ...findings);
+  async #passEnd(): Promise<void> {
+    this.#atMs = shownMsOf(this.lastStep);
+    const hasFaults = this.#replay.steps.at(-1)?.faults.length !== 0;
+    if (this.#future === null || !(await this.#future.addStep())) return this.pause();
+    if (!this.#isPlaying) return;
+    // The step is a past one now, and would be shown without its faults.
+    if (hasFaults) this.#atMs = this.lastStep * stepMs;
+    this.#playFrom(performance.now());
+  }
+
+  /** Infinity if none follows. */
+  #nextFinding(): number {
+    const { run } = this.replay;
+    const findings = [...breachesOf(run).map(({ step }) => step), run.damage?.step ?? 0];
+    return Math.min(...findings.filter((step) => shownMsOf(step) > this.#atMs));
   }
 }

@@ -1,13 +1,27 @@
 /** Turns the record of a student's program into the views of the lab. Assumes no rule of Raft, because the program breaks one. */
 import type { CheckedMessage, CheckedRun } from '../../../src/api/checked-run/checked-run.ts';
+import { linesOf, RunNetwork, type PostedMessage } from '../../../src/api/checked-run/run-network.ts';
 import { Recording } from '../../../src/simulation/lab/view/recording.ts';
-import type { LabTimeline, LabView, LinkView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
+import type {
+  ClientRequest,
+  LabTimeline,
+  LabView,
+  LinkView,
+  PastMessage,
+} from '../../../src/simulation/lab/view/view.ts';
+import { callLabels, callsUntil, callText, withLabels } from './run-calls.ts';
 import { describeCheckedMessage } from './run-messages.ts';
-import { memberAfter, unstartedMember } from './run-members.ts';
+import { crashedMember, memberAfter, unstartedMember } from './run-members.ts';
 import { replayedSteps, type ReplayedStep } from './run-steps.ts';
 
 /** The checker has no clock, so all steps get the same time. */
 export const stepMs = 20;
+
+/** One way of a message. A message that arrives twice has two flights. */
+interface Flight extends PastMessage {
+  /** The id in the run. */
+  readonly message: number;
+}
 
 export class RunReplay {
   readonly run: CheckedRun;
@@ -15,38 +29,62 @@ export class RunReplay {
   readonly steps: readonly ReplayedStep[];
   readonly timeline: LabTimeline;
   readonly #members = new Recording();
-  readonly #messages: readonly PastMessage[];
-  readonly #cuts: readonly LinkView[];
+  readonly #flights: readonly Flight[];
+  /** Each frame of an animation asks for the same step. */
+  #network: { readonly step: number; readonly value: RunNetwork } | null = null;
 
   constructor(run: CheckedRun) {
     this.run = run;
     this.steps = replayedSteps(run);
+    const labels = callLabels(this.steps);
     const unstarted = unstartedMember(run.servers);
     for (const step of this.steps) {
       const member = this.#members.members[step.me]?.last ?? unstarted;
-      this.#members.setMember(step.number * stepMs, step.me, memberAfter(member, step));
+      this.#members.setMember(step.number * stepMs, step.me, memberAfter(member, withLabels(step, labels)));
+      for (const fault of step.faults) if (fault.type === 'crash') this.#crash(fault.me, step.number);
     }
     // A program that fails at one start gets no further one.
     for (let server = run.starts.length; server < run.servers; server += 1)
       this.#members.setMember(0, server, unstarted);
-    this.#messages = flightsOf(this.steps, run.steps.length);
-    this.#cuts = cutsOf(run);
+    this.#flights = flightsOf(run, this.steps);
     const commitsMs = this.steps.filter(isCommitOfLeader).map(({ number }) => number * stepMs);
     this.timeline = { ...this.#members.timeline(shownMsOf(run.steps.length)), commitsMs };
   }
 
   view(atMs: number): LabView {
-    const isCalm = stepAt(atMs) > (this.run.calm?.afterStep ?? Infinity);
+    const network = this.networkAt(stepAt(atMs));
+    const cuts = linesOf(this.run).filter(({ a, b }) => network.isCut(a, b));
+    const links = cuts.flatMap(({ a, b }): LinkView[] => [
+      { from: a, to: b, fault: 'cut' },
+      { from: b, to: a, fault: 'cut' },
+    ]);
     const { members } = this.#members.at(atMs);
     const messages = this.messagesBetween(atMs, atMs);
-    return { atMs, members, links: isCalm ? this.#cuts : noLinks, messages, event: null, broken: null };
+    const clients = this.run.stage === 'clients' ? { requests: requestsUntil(this.run, stepAt(atMs)) } : {};
+    return { atMs, members, links, messages, ...clients, event: null, broken: null };
+  }
+
+  networkAt(step: number): RunNetwork {
+    if (this.#network?.step !== step) this.#network = { step, value: new RunNetwork(this.run, step) };
+    return this.#network.value;
+  }
+
+  /** Takes the id of a message in a view, and returns its id in the run. */
+  messageOf(flight: number): number | undefined {
+    return this.#flights[flight]?.message;
   }
 
   /** Returns the messages that were under way at some time from `fromMs` to `toMs`, in their state at `toMs`. */
   messagesBetween(fromMs: number, toMs: number): PastMessage[] {
-    return this.#messages
+    return this.#flights
       .filter(({ sentAtMs, arrivesAtMs }) => sentAtMs <= toMs && arrivesAtMs > fromMs)
       .map((message) => (message.arrivesAtMs > toMs ? { ...message, end: null } : message));
+  }
+
+  #crash(server: number, step: number): void {
+    const member = this.#members.members[server]?.last;
+    if (member !== undefined)
+      this.#members.setMember(timeOfFaults(step, this.run) * stepMs, server, crashedMember(member));
   }
 }
 
@@ -55,38 +93,56 @@ export const stepAt = (atMs: number): number => Math.floor(atMs / stepMs);
 /** A step is shown a little after its event, when its messages have left. */
 export const shownMsOf = (step: number): number => (step + 0.4) * stepMs;
 
-const noLinks: readonly LinkView[] = [];
+/** In steps. Only the last step is shown with the faults that follow it. */
+const timeOfFaults = (afterStep: number, { steps }: CheckedRun): number =>
+  afterStep + (afterStep < steps.length ? 0.9 : 0.35);
 
 /** Returns a flight for each arrival of a message, and one for each message that never arrives. */
-function flightsOf(steps: readonly ReplayedStep[], lastStep: number): PastMessage[] {
+function flightsOf(run: CheckedRun, steps: readonly ReplayedStep[]): Flight[] {
   const arrivals = new Map<CheckedMessage, number[]>();
   for (const { received, number } of steps)
     if (received !== null) arrivals.set(received.message, [...(arrivals.get(received.message) ?? []), number]);
-  const flights = steps.flatMap(({ me, sent, number }) =>
-    sent.flatMap((message) => {
-      // The run ends before the messages of its last step can get lost.
-      const isLost = !arrivals.has(message) && number < lastStep;
-      return (arrivals.get(message) ?? [number + 1]).map((arrival): Omit<PastMessage, 'id'> => ({
-        ...describeCheckedMessage(message, me),
-        sentAtMs: number * stepMs,
-        arrivesAtMs: arrival * stepMs,
-        fate: isLost ? 'lost' : 'arrives',
-        end: { atMs: arrival * stepMs, outcome: isLost ? 'lost' : 'delivered' },
-      }));
-    }),
-  );
+  const flights = [...new RunNetwork(run).posted.values()].flatMap((posted) => {
+    const { message, from, step } = posted;
+    const ways = arrivals.get(message)?.map(arrivingAt) ?? [wayWithoutArrival(posted, run)];
+    return ways.map((way) => ({
+      ...describeCheckedMessage(message, from),
+      message: message.id,
+      sentAtMs: step * stepMs,
+      ...way,
+    }));
+  });
   return flights.map((flight, id) => ({ ...flight, id }));
 }
 
-/** In the calm end of a run, only some servers reach each other. */
-function cutsOf({ servers, calm }: CheckedRun): LinkView[] {
-  const all = Array.from({ length: servers }, (_, server) => server);
-  const isConnected = (server: number): boolean => calm?.servers.includes(server) ?? true;
-  return all.flatMap((from) =>
-    all
-      .filter((to) => to !== from && !(isConnected(from) && isConnected(to)))
-      .map((to): LinkView => ({ from, to, fault: 'cut' })),
-  );
+type Way = Pick<PastMessage, 'fate' | 'arrivesAtMs' | 'end'>;
+
+function wayWithoutArrival({ step, lostAfterStep }: PostedMessage, run: CheckedRun): Way {
+  const { steps, faults } = run;
+  // The checker does not say when a message gets lost. Its run ends before the messages of the last step can.
+  if (faults === undefined) return step < steps.length ? { ...lostAt(step + 1), fate: 'lost' } : arrivingAt(step + 1);
+  return lostAfterStep === null ? arrivingAt(steps.length + 1) : lostAt(timeOfFaults(lostAfterStep, run));
+}
+
+function arrivingAt(step: number): Way {
+  return { fate: 'arrives', arrivesAtMs: step * stepMs, end: { atMs: step * stepMs, outcome: 'delivered' } };
+}
+
+function lostAt(step: number): Way {
+  return { ...arrivingAt(step), end: { atMs: step * stepMs, outcome: 'lost' } };
+}
+
+function requestsUntil(run: CheckedRun, lastStep: number): ClientRequest[] {
+  return callsUntil(run, lastStep).map(({ request, step, server, response }) => ({
+    id: step,
+    kind: request.op === 'get' ? 'read' : 'write',
+    member: server,
+    text: callText(request),
+    sentAtMs: step * stepMs,
+    state: response === null ? 'waiting' : 'answered',
+    endedAtMs: response && response.step * stepMs,
+    index: 0,
+  }));
 }
 
 function isCommitOfLeader({ state, before }: ReplayedStep): boolean {

@@ -3,6 +3,7 @@ import type {
   CheckedRun,
   CheckedState,
   CheckedStep,
+  RunFault,
 } from '../../../src/api/checked-run/checked-run.ts';
 
 interface ReceivedMessage {
@@ -18,18 +19,29 @@ export interface ReplayedStep extends CheckedStep {
   readonly number: number;
   readonly before: CheckedState | null;
   readonly received: ReceivedMessage | null;
+  /** A person has crashed the server before this step. */
+  readonly wasDown: boolean;
+  /** The faults that a person caused after this step. */
+  readonly faults: readonly RunFault[];
 }
 
 /** Returns the first starts, and then the steps. */
-export function replayedSteps({ starts, steps }: CheckedRun): ReplayedStep[] {
+export function replayedSteps({ starts, steps, faults: timedFaults = [] }: CheckedRun): ReplayedStep[] {
   const states = new Map<number, CheckedState | null>();
   const sent = new Map<number, ReceivedMessage>();
+  const crashed = new Set<number>();
   return [...starts, ...steps].map((step, position) => {
     const number = Math.max(0, position + 1 - starts.length);
     const before = states.get(step.me) ?? null;
     const received = step.event.type === 'message' ? (sent.get(step.event.id) ?? null) : null;
     states.set(step.me, step.state);
     for (const message of step.sent) sent.set(message.id, { message, from: step.me, step: number });
-    return { ...step, number, before, received };
+    const wasDown = crashed.delete(step.me);
+    const isLastOfNumber = position + 1 >= starts.length;
+    const faults = timedFaults
+      .filter(({ afterStep }) => isLastOfNumber && afterStep === number)
+      .map(({ fault }) => fault);
+    for (const fault of faults) if (fault.type === 'crash') crashed.add(fault.me);
+    return { ...step, number, before, received, wasDown, faults };
   });
 }

@@ -1,6 +1,13 @@
 /** Describes a step of a student's program from its event and its answer alone. */
-import type { CheckedEntry, CheckedRun, CheckedState } from '../../../src/api/checked-run/checked-run.ts';
+import {
+  breachesOf,
+  type CheckedEntry,
+  type CheckedRun,
+  type CheckedState,
+  type RunFault,
+} from '../../../src/api/checked-run/checked-run.ts';
 import type { Messages } from '../../i18n/en/index.ts';
+import { callText } from './run-calls.ts';
 import type { ReplayedStep } from './run-steps.ts';
 
 type RunWords = Messages['lab']['checked'];
@@ -9,6 +16,8 @@ type RunWords = Messages['lab']['checked'];
 interface RunFinding {
   readonly kind: 'breach' | 'damage';
   readonly step: number;
+  /** The same rule is broken in an earlier step too. */
+  readonly isRepeated: boolean;
   readonly title: string;
   /** The rule or the guarantee. */
   readonly demand: string;
@@ -16,28 +25,28 @@ interface RunFinding {
   readonly text: string;
 }
 
-export function findingsOf({ breach, damage }: CheckedRun, t: RunWords): RunFinding[] {
-  const findings: RunFinding[] = [];
-  if (breach !== null) {
-    const { title, text: demand } = t.rules[breach.rule];
-    findings.push({ kind: 'breach', step: breach.step, title: t.breach(title), demand, text: breach.text });
-  }
-  if (damage !== null) {
-    const { title, text: demand } = t.damages[damage.kind];
-    findings.push({ kind: 'damage', step: damage.step, title: t.damage(title), demand, text: damage.text });
-  }
-  return findings;
+/** Returns the broken rules in the order in which to mend them, and then the damage. */
+export function findingsOf(run: CheckedRun, t: RunWords): RunFinding[] {
+  const findings = breachesOf(run).map(({ rule, step, text }, position, all): RunFinding => {
+    const isRepeated = all.findIndex((each) => each.rule === rule) < position;
+    return { kind: 'breach', step, isRepeated, title: t.breach(t.rules[rule].title), demand: t.rules[rule].text, text };
+  });
+  if (run.damage === null) return findings;
+  const { kind, step, text } = run.damage;
+  const { title, text: demand } = t.damages[kind];
+  return [...findings, { kind: 'damage', step, isRepeated: false, title: t.damage(title), demand, text }];
 }
 
-export function causeOf({ me, event, received, number }: ReplayedStep, t: RunWords): string {
+export function causeOf({ me, event, received, number, wasDown }: ReplayedStep, t: RunWords): string {
   const name = t.name(me);
   if (event.type === 'command') return t.cause.command(name, event.command);
   if (event.type === 'compact') return t.cause.compact(name, event.index);
   if (event.type === 'request') {
-    const { client, number: call, op, key, value } = event.request;
-    return t.cause.request(name, client, call, `${op} ${key} ${value}`.trim());
+    const { request } = event;
+    return t.cause.request(name, request.client, request.number, callText(request));
   }
   if (event.type === 'start' && number === 0) return t.cause.firstStart(name);
+  if (event.type === 'start' && wasDown) return t.cause.restart(name);
   if (event.type !== 'message') return t.cause[event.type](name);
   if (received === null) return '';
   const { message } = received;
@@ -62,17 +71,35 @@ export function causeOf({ me, event, received, number }: ReplayedStep, t: RunWor
   }
 }
 
+/** Returns a sentence for each row of equal faults after a step. */
+export function faultsAfter({ faults }: ReplayedStep, t: RunWords): string[] {
+  const rows: [RunFault, ...RunFault[]][] = [];
+  for (const fault of faults) {
+    const row = rows.at(-1);
+    if (row?.[0].type === fault.type) row.push(fault);
+    else rows.push([fault]);
+  }
+  return rows.map((row) => t.fault[row[0].type](row.map((fault) => objectOf(fault, t))));
+}
+
+function objectOf(fault: RunFault, t: RunWords): string {
+  if (fault.type === 'drop') return String(fault.id);
+  return fault.type === 'crash' ? t.name(fault.me) : `${t.name(fault.a)}–${t.name(fault.b)}`;
+}
+
 /** Returns one sentence with the changes of the server's state. Empty if there are none. */
 export function effectOf(step: ReplayedStep, t: RunWords): string {
-  const { before, state, applied } = step;
+  const { before, state, responses = [] } = step;
   if (state === null) return t.effect.noAnswer;
   if (before === null) return '';
   const parts = [
     ...electionChanges(step.me, before, state, t),
     ...(step.sent.some(isRefusal) ? [t.effect.refuses] : []),
-    ...logChanges(before.log, state.log, t),
+    ...logChanges(before.log, state, t),
+    ...snapshotChanges(before, state, t),
     ...(state.commitIndex === before.commitIndex ? [] : [t.effect.commitIndex(state.commitIndex)]),
-    ...(applied.length === 0 ? [] : [t.effect.applies(applied.map(({ index }) => index))]),
+    ...stateMachineChanges(step, t),
+    ...responses.map(({ client, value }) => t.effect.responds(client, value)),
   ];
   return parts.length === 0 ? '' : t.effect.sentence(t.name(step.me), parts);
 }
@@ -96,9 +123,22 @@ function electionChanges(me: number, before: CheckedState, state: CheckedState, 
   return changes;
 }
 
-function logChanges(before: readonly CheckedEntry[], log: readonly CheckedEntry[], t: RunWords): string[] {
+function snapshotChanges(before: CheckedState, state: CheckedState, t: RunWords): string[] {
+  const [earlier = 0, index = 0] = [before, state].map(({ snapshot }) => snapshot?.lastIncludedIndex);
+  if (index === earlier) return [];
+  return [index === 0 ? t.effect.losesSnapshot : t.effect.snapshot(index)];
+}
+
+function stateMachineChanges({ applied }: ReplayedStep, t: RunWords): string[] {
+  const restored = applied.filter(({ isSnapshot }) => isSnapshot).map(({ index }) => t.effect.restores(index));
+  const indexes = applied.filter(({ isSnapshot }) => !isSnapshot).map(({ index }) => index);
+  return indexes.length === 0 ? restored : [...restored, t.effect.applies(indexes)];
+}
+
+/** Entries that a snapshot has replaced are neither deleted nor appended. */
+function logChanges(before: readonly CheckedEntry[], { log, snapshot }: CheckedState, t: RunWords): string[] {
   const differing = before.findIndex(({ term, command }, at) => log[at]?.term !== term || log[at].command !== command);
-  const kept = differing === -1 ? before.length : differing;
+  const kept = Math.max(differing === -1 ? before.length : differing, snapshot?.lastIncludedIndex ?? 0);
   return [
     ...(kept < before.length ? [t.effect.deletes(t.entries(kept + 1, before.length))] : []),
     ...(kept < log.length ? [t.effect.appends(t.entries(kept + 1, log.length))] : []),

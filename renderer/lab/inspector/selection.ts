@@ -5,8 +5,8 @@ import { shownRole, type Words } from '../sentence.ts';
 /** The object whose inspector is open. */
 export type Selection = FaultTarget;
 
-/** The origin of a view: the lab's own core, the trace of real laptops, or the record of a student's program. */
-export type ViewSource = 'simulation' | 'trace' | 'program';
+/** The origin of a view: the lab's own core, the trace of real laptops, or a student's program, recorded or played by hand. */
+export type ViewSource = 'simulation' | 'trace' | 'program' | 'played';
 
 /** The role that a person sees. */
 export interface Role {

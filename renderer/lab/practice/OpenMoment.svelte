@@ -1,12 +1,18 @@
-<!-- Opens a moment that another person copied. -->
+<!-- Takes a link that another person copied, or the file of a checked run. -->
 <script lang="ts">
   import { runFileExtension } from '../../../src/api/checked-run/run-link.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
-  import type { PracticeState } from './practice-state.svelte.ts';
 
-  let { practice, onclose }: { practice: PracticeState; onclose: () => void } = $props();
+  interface Props {
+    words: { readonly title: string; readonly text: string; readonly invalid: string };
+    /** Returns false if the text is no such link. */
+    onlink: (text: string) => boolean;
+    onfile: (file: File) => void;
+    onclose: () => void;
+  }
+  let { words, onlink, onfile, onclose }: Props = $props();
   const t = $derived(i18n.messages);
   const id = $props.id();
   let text = $state('');
@@ -14,20 +20,20 @@
 
   function open(event: SubmitEvent): void {
     event.preventDefault();
-    isInvalid = !practice.openMoment(text);
+    isInvalid = !onlink(text);
     if (!isInvalid) closeDialog(event);
   }
 
   function openFile(event: Event & { currentTarget: HTMLInputElement }): void {
     const file = event.currentTarget.files?.[0];
     if (file === undefined) return;
-    practice.openedRun = { file };
+    onfile(file);
     closeDialog(event);
   }
 </script>
 
-<Dialog title={t.lab.openMoment.title} {onclose}>
-  <div class="words">{t.lab.openMoment.text}</div>
+<Dialog title={words.title} {onclose}>
+  <div class="words">{words.text}</div>
   <form onsubmit={open}>
     <input
       class="input"
@@ -39,7 +45,7 @@
       data-testid="moment-text"
       bind:value={text}
     />
-    <p class="error" id="{id}-error" role="alert">{isInvalid ? t.lab.openMoment.invalid : ''}</p>
+    <p class="error" id="{id}-error" role="alert">{isInvalid ? words.invalid : ''}</p>
     <label
       >{t.lab.checked.file}
       <input type="file" accept=".{runFileExtension}" data-testid="run-file" onchange={openFile} /></label

@@ -209,7 +209,12 @@
 {#if dialog === 'keys'}
   <Keys {commands} onclose={() => (dialog = null)} />
 {:else if dialog === 'open-moment'}
-  <OpenMoment {practice} onclose={() => (dialog = null)} />
+  <OpenMoment
+    words={t.openMoment}
+    onlink={(text: string) => practice.openMoment(text)}
+    onfile={(file: File) => (practice.openedRun = { file })}
+    onclose={() => (dialog = null)}
+  />
 {/if}
 
 <style>

@@ -14,6 +14,7 @@ export const runLimits = {
   messagesPerStep: 100,
   commandLength: 200,
   breaches: 200,
+  faults: 2_000,
   printsLength: 2_000,
   textLength: 1_000,
   /** The largest term or index. */
@@ -122,6 +123,13 @@ const step = z.object({
   prints: text(runLimits.printsLength),
 });
 
+/** A fault that a person causes. The program learns nothing of it. A crashed server stays down until its next `start`. */
+export const runFault = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('drop'), id: whole }),
+  z.object({ type: z.enum(['cut', 'heal']), a: server, b: server }),
+  z.object({ type: z.literal('crash'), me: server }),
+]);
+
 const finding = {
   /** Counts `steps` from 1. At 0, the servers have only started. */
   step: whole,
@@ -140,8 +148,16 @@ const fields = z.object({
   /** The first start of each server, in order. */
   starts: list(step, runLimits.servers),
   steps: list(step, runLimits.steps),
-  /** After this many steps, no message between these servers is lost. The others are cut off. */
-  calm: z.nullable(z.object({ afterStep: whole, servers: list(server, runLimits.servers) })),
+  /** After this many steps, no message between these servers is lost. The others are cut off. `seed` repeats the timers. */
+  calm: z.nullable(
+    z.object({
+      afterStep: whole,
+      servers: list(server, runLimits.servers),
+      seed: z.optional(between(0, Number.MAX_SAFE_INTEGER)),
+    }),
+  ),
+  /** Only in a run of `--play`, where each message waits until it arrives or a fault loses it. */
+  faults: z.optional(list(z.object({ afterStep: whole, fault: runFault }), runLimits.faults)),
   /** A very long run is cut. Later findings then name the last step that is left. */
   omittedSteps: whole,
   /** The first broken rule. */
@@ -156,6 +172,7 @@ export type CheckedStep = z.infer<typeof step>;
 export type CheckedState = z.infer<typeof state>;
 export type CheckedEntry = z.infer<typeof entry>;
 export type CheckedMessage = z.infer<typeof message>;
+export type RunFault = z.infer<typeof runFault>;
 export type CheckedRequest = z.infer<typeof request>;
 export type CheckedResponse = z.infer<typeof response>;
 export type CheckedBreach = z.infer<typeof breach>;
@@ -169,7 +186,9 @@ export function breachesOf({ breach: first, laterBreaches = [] }: CheckedRun): C
 export function parseCheckedRun(value: unknown): CheckedRun | null {
   const { data: run } = fields.safeParse(value);
   if (run === undefined) return null;
-  const positions = [...breachesOf(run).map((each) => each.step), run.damage?.step, run.calm?.afterStep];
+  const faultPositions = (run.faults ?? []).map(({ afterStep }) => afterStep);
+  const breachPositions = breachesOf(run).map((each) => each.step);
+  const positions = [...breachPositions, ...faultPositions, run.damage?.step, run.calm?.afterStep];
   const namesItsSteps = positions.every((position = 0) => position <= run.steps.length);
   return namesItsSteps && startsEachServer(run) && namesItsServers(run) && deliversSentMessages(run) ? run : null;
 }
@@ -180,13 +199,14 @@ function startsEachServer({ servers, starts, steps }: CheckedRun): boolean {
   return endsAtLastAnswer && isComplete && starts.every((each, id) => each.me === id && each.event.type === 'start');
 }
 
-function namesItsServers({ servers, starts, steps, calm }: CheckedRun): boolean {
+function namesItsServers({ servers, starts, steps, calm, faults = [] }: CheckedRun): boolean {
   const named = [...starts, ...steps].flatMap((each) => [
     each.me,
     each.state?.votedFor ?? 0,
     ...each.sent.map(({ to }) => to),
   ]);
-  return [...named, ...(calm?.servers ?? [])].every((id) => id < servers);
+  const inFaults = faults.flatMap(({ fault }) => ('a' in fault ? [fault.a, fault.b] : 'me' in fault ? [fault.me] : []));
+  return [...named, ...inFaults, ...(calm?.servers ?? [])].every((id) => id < servers);
 }
 
 function deliversSentMessages({ starts, steps }: CheckedRun): boolean {

@@ -5,6 +5,7 @@ import { checkProgram, type CheckPlan } from '../../check/search/check-program.t
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
 import { asksForHelp, operandsIn, subcommand, type Invocation, type Subcommand } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
+import { playProgram } from './play/play-program.ts';
 import { launchProgram } from './program-process.ts';
 import { csvHeader, csvRow, linkTo, reportJson, reportLines, stageLine } from './report.ts';
 import { starterLanguages, writeStarter } from './starters/starters.ts';
@@ -30,6 +31,7 @@ const optionTable = {
   patience: { value: 'SECONDS', help: 'the time for one answer (default: 10)' },
   out: { value: 'FILE', help: `the file for a failed run (default: ${defaultFile})` },
   each: { help: 'run the command in each FOLDER, and print CSV' },
+  play: { help: 'open the lab on your program, and choose each step by hand' },
 } as const;
 
 export const check: Subcommand = (name, args) => {
@@ -43,6 +45,7 @@ export const check: Subcommand = (name, args) => {
     examples: [
       'raftpad check --start python',
       'raftpad check -- python3 raft.py',
+      'raftpad check --play -- python3 raft.py',
       'raftpad check --each submissions/* --seed 4711 -- python3 raft.py > grades.csv',
     ],
     options: optionTable,
@@ -77,6 +80,7 @@ async function runCheck(
   if (!command[0])
     throw mistake('End with the command that starts your program, as in: raftpad check -- python3 raft.py');
   if (options.each && options.out !== undefined) throw mistake('--each writes no files, so it takes no --out.');
+  if (options.each && options.play) throw mistake('--play shows one program, so it takes no --each.');
 
   const plan = {
     stages: stagesOf(options.stage, options['up-to']),
@@ -86,7 +90,15 @@ async function runCheck(
     runs: options.runs === undefined ? null : wholeNumber('runs', options.runs, 1),
   };
   const job = { command, plan, patienceMs: 1000 * wholeNumber('patience', options.patience ?? '10', 1), terminal };
+  if (options.play) return await play(options.out ?? defaultFile, job);
   return options.each ? await checkEach(folders, job) : await checkOne(options.out ?? defaultFile, job);
+}
+
+async function play(failedFile: string, { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {
+  const launch = () => launchProgram({ command, folder: '.', patienceMs, limitMs: Infinity });
+  const stage = plan.addsAnnouncedStages ? null : (plan.stages.at(-1) ?? null);
+  await playProgram(launch, { command: command.join(' '), stage, seed: plan.seed, failedFile }, terminal);
+  return 'done';
 }
 
 async function checkOne(file: string, { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {

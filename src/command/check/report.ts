@@ -44,6 +44,7 @@ export function reportLines({ seed, advice, failure }: CheckVerdict, { link, fil
     ...(run.stage === 'elections'
       ? []
       : [`To skip the earlier stages, add --stage ${run.stage}. The seed was ${seed}.`]),
+    ...(file === null ? [] : ['To continue the run by hand, add --play, and choose "Open the failed run".']),
     ...(file === null ? [] : [`See the run in the lab: raftpad ${/\s/.test(file) ? `"${file}"` : file}`]),
     ...(link === null ? [] : [`Link to the run: ${link}`]),
   ];

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkedEn } from '../../../renderer/i18n/en/checked.ts';
+import { callsUntil } from '../../../renderer/lab/checked/run-calls.ts';
 import { RunReplay, shownMsOf } from '../../../renderer/lab/checked/run-replay.ts';
-import { causeOf, effectOf } from '../../../renderer/lab/checked/step-sentences.ts';
+import { causeOf, effectOf, faultsAfter, findingsOf } from '../../../renderer/lab/checked/step-sentences.ts';
 import { exampleRun } from '../../api/checked-run/example-run.ts';
 import type { CheckedRun, CheckedState } from '../../../src/api/checked-run/checked-run.ts';
 
@@ -63,5 +64,70 @@ describe('a run of a student’s program', () => {
       { applied: ['tea'], lastIndex: 3 },
       { applied: [], lastIndex: 2 },
     ]);
+  });
+});
+
+describe('a run that a person has played', () => {
+  const played = (steps: number): RunReplay =>
+    new RunReplay({
+      ...exampleRun,
+      steps: exampleRun.steps.slice(0, steps),
+      faults: [
+        { afterStep: 1, fault: { type: 'crash', me: 1 } },
+        { afterStep: 1, fault: { type: 'cut', a: 0, b: 1 } },
+        { afterStep: 1, fault: { type: 'cut', a: 1, b: 2 } },
+      ],
+    });
+  const pictureOf = (run: RunReplay, step: number) => {
+    const { members, links, messages } = run.view(shownMsOf(step));
+    return [members[1]?.power, links.length, messages.map(({ from, to }) => `${from}>${to}`)];
+  };
+
+  it('shows its latest faults, and keeps the other messages waiting', () => {
+    expect(pictureOf(played(1), 1)).toEqual(['off', 4, ['0>2']]);
+    expect(pictureOf(played(2), 2)).toEqual(['off', 4, ['0>2', '2>0']]);
+    expect(faultsAfter(played(1).steps.at(-1)!, checkedEn)).toEqual([
+      'Bo crashes.',
+      'The lines Ana–Bo and Bo–Chen are cut.',
+    ]);
+  });
+
+  it('shows an earlier step without the faults that follow it', () => {
+    expect(pictureOf(played(2), 1)).toEqual(['on', 0, ['0>1', '0>2']]);
+  });
+});
+
+describe('a run of the later stages', () => {
+  const start = exampleRun.starts[0]!;
+  const log = [{ term: 1, command: '{"value":"Tea"}' }];
+  const state = { ...start.state!, log };
+  const request = { client: 1, number: 1, op: 'append', key: 'x', value: 'Tea' } as const;
+  const called = { ...start, event: { type: 'request', request }, state } as const;
+
+  it('names an entry after its call, and lists a retry with its call and both responses', () => {
+    const responses = ['Tea', 'TeaTea'].map((value) => ({ client: 1, number: 1, value }));
+    const run = withSteps(called, { ...called, responses });
+    expect(run.view(shownMsOf(1)).members[0]?.log).toMatchObject([{ text: 'Tea' }]);
+    expect([1, 2].map((step) => callsUntil(run.run, step))).toMatchObject([
+      [{ response: null }],
+      [{ step: 1, response: { step: 2, values: new Set(['Tea', 'TeaTea']) } }],
+    ]);
+  });
+
+  it('fills the state machine from a snapshot, whose entries count as neither appended nor applied', () => {
+    const snapshot = { lastIncludedIndex: 1, lastIncludedTerm: 1 };
+    const applied = [{ index: 1, command: null, isSnapshot: true }];
+    const run = withSteps({ ...start, state: { ...state, snapshot }, applied });
+    expect(run.view(shownMsOf(1)).members[0]).toMatchObject({ snapshotIndex: 1, applied: [log[0]!.command] });
+    expect(sentencesOf(run)).toEqual([
+      'Ana crashes, and restarts. Ana has a snapshot up to entry 1 and restores its state machine up to entry 1.',
+    ]);
+  });
+
+  it('has a finding for each broken rule', () => {
+    const laterBreaches = [exampleRun.breach!, { rule: 'compaction', step: 1, text: '' } as const];
+    expect(
+      findingsOf({ ...exampleRun, laterBreaches }, checkedEn).map(({ kind, isRepeated }) => `${kind} ${isRepeated}`),
+    ).toEqual(['breach false', 'breach true', 'breach false', 'damage false']);
   });
 });

@@ -31,6 +31,7 @@ export const labTermsEn: Terms<Messages['lab']> = {
     vote: 'Vote',
     'no-vote': 'Vote refused',
     snapshot: 'InstallSnapshot',
+    'snapshot-reply': 'InstallSnapshot response',
     command: 'Proposal',
     'campaign-now': 'TimeoutNow',
   },

@@ -32,6 +32,7 @@ export const labTermsZhCN: Terms<Messages['lab']> = {
     vote: '选票',
     'no-vote': '拒绝投票',
     snapshot: 'InstallSnapshot',
+    'snapshot-reply': 'InstallSnapshot 响应',
     command: '提案',
     'campaign-now': 'TimeoutNow',
   },

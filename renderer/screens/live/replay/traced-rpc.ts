@@ -36,6 +36,7 @@ export function tracedRpc({ kind, from, term, index }: Described): MessageView['
     case 'command':
     case 'present':
     case 'old-term':
+    case 'snapshot-reply':
     case 'other':
       return undefined;
   }

@@ -214,6 +214,8 @@ export type MessageKind =
   /** Refuses a vote. In a trace of real members, also a pre-vote. */
   | 'no-vote'
   | 'snapshot'
+  /** Only from a student's program. */
+  | 'snapshot-reply'
   /** A command on its way to the leader. */
   | 'command'
   /** The leader hands over its leadership. */

@@ -1,0 +1,187 @@
+import type { CheckedRun, CheckStage } from '../../../src/api/checked-run/checked-run.ts';
+import {
+  playedClients,
+  type PlayAction,
+  type PlayAnswer,
+  type PlayRemark,
+  type PlayRequest,
+} from '../../../src/api/checked-run/play.ts';
+import type { RunNetwork } from '../../../src/api/checked-run/run-network.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
+import { readRun, type OpenedRun } from '../checked/read-run.ts';
+import { callsUntil, type RunCall } from '../checked/run-calls.ts';
+import { RunPlayer, type RunFuture } from '../checked/run-player.svelte.ts';
+import { askCommand } from './play-connection.ts';
+
+/** A run as the page shows it. */
+interface Version {
+  readonly run: CheckedRun;
+  /** The run that a replay repeats. A replay keeps it, because a program with a syntax error would lose all steps. */
+  readonly original: CheckedRun;
+  /** Stays until the next change. */
+  readonly remark: Exclude<PlayRemark, { type: 'refused' }> | null;
+}
+
+const maxUndos = 100;
+
+/** The run that a student plays on their program, with its earlier versions. */
+export class PlayState implements RunFuture {
+  readonly command: string;
+  readonly player: RunPlayer;
+  readonly #toast: ToastState;
+  #stages: readonly CheckStage[];
+  #version: Version;
+  #earlier = $state.raw<readonly { readonly version: Version; readonly step: number }[]>([]);
+  #isReplaying = $state(false);
+  #isConnected = $state(true);
+  /** Each change begins with the result of the one before. */
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor({ command, stages, run }: PlayAnswer, toast: ToastState) {
+    this.command = command;
+    this.#toast = toast;
+    this.#stages = $state.raw(stages);
+    this.#version = $state.raw({ run, original: run, remark: null });
+    this.player = new RunPlayer(run, this);
+    // The student knows the steps, and need not read each sentence.
+    this.player.changeSpeed(2);
+    this.player.show(run.steps.length);
+  }
+
+  get run(): CheckedRun {
+    return this.#version.run;
+  }
+  get remark(): Version['remark'] {
+    return this.#version.remark;
+  }
+  get stages(): readonly CheckStage[] {
+    return this.#stages;
+  }
+  /** At the shown step. */
+  get network(): RunNetwork {
+    return this.player.replay.networkAt(this.player.shownStep);
+  }
+  /** The last call of each client, at the shown step. */
+  get lastCalls(): RunCall[] {
+    const calls = callsUntil(this.run, this.player.shownStep);
+    return calls.filter(({ request }, at) =>
+      calls.slice(at + 1).every((later) => later.request.client !== request.client),
+    );
+  }
+  /** The first client that waits for no response. */
+  get idleClient(): (typeof playedClients)[number] | undefined {
+    const waiting = this.lastCalls.filter(({ response }) => response === null).map(({ request }) => request.client);
+    return playedClients.find((client) => !waiting.includes(client));
+  }
+  /** New calls keep the key of the last one, because calls on different keys cannot contradict each other. */
+  get key(): string {
+    return this.lastCalls.at(-1)?.request.key ?? 'x';
+  }
+  get isPast(): boolean {
+    return this.player.shownStep < this.player.lastStep;
+  }
+  /** True if the run has ended at the shown step. Servers that make no progress can still get more steps. */
+  get isOver(): boolean {
+    const { damage, omittedSteps } = this.run;
+    return !this.isPast && damage !== null && damage.kind !== 'progress' && omittedSteps === 0;
+  }
+  get canUndo(): boolean {
+    return this.#earlier.length > 0;
+  }
+  get isReplaying(): boolean {
+    return this.#isReplaying;
+  }
+  get isConnected(): boolean {
+    return this.#isConnected;
+  }
+
+  /** Performs actions at the shown step, and discards the later steps. `choose` waits for the result of an earlier key. */
+  act(choose: (play: PlayState) => PlayAction[]): void {
+    this.player.pause();
+    void this.#inTurn(async () => {
+      const { isPast } = this;
+      const actions = choose(this);
+      if (actions.length === 0 && !isPast) return;
+      if (!(await this.#change({ type: 'act', run: this.run, step: this.player.shownStep, actions }))) return;
+      this.player.show(this.player.lastStep);
+      const t = i18n.messages.lab;
+      if (isPast) this.#toast.show(t.forked, { label: t.return, run: () => this.undo() });
+    });
+  }
+
+  continueFromHere(): void {
+    this.act(() => []);
+  }
+
+  addStep(): Promise<boolean> {
+    return this.#inTurn(async () => {
+      const step = this.player.lastStep;
+      await this.#change({ type: 'act', run: this.run, step, actions: [{ type: 'wait' }] });
+      return this.player.lastStep > step;
+    });
+  }
+
+  begin(setUp: Omit<Extract<PlayRequest, { type: 'begin' }>, 'type'>): void {
+    this.player.pause();
+    void this.#inTurn(() => this.#change({ type: 'begin', ...setUp }));
+  }
+
+  replay(): void {
+    if (!this.#isReplaying) void this.#inTurn(() => this.#replay(this.#version.original));
+  }
+
+  /** Lets the program repeat the steps of a link or a file. */
+  async open(opened: OpenedRun): Promise<void> {
+    const run = await readRun(opened);
+    if (run === null) this.#toast.show(i18n.messages.lab.checked.invalid);
+    else await this.#inTurn(() => this.#replay(run));
+  }
+
+  undo(): void {
+    void this.#inTurn(() => {
+      const last = this.#earlier.at(-1);
+      if (last === undefined) return;
+      this.#earlier = this.#earlier.slice(0, -1);
+      this.#show(last.version);
+      this.player.show(last.step);
+    });
+  }
+
+  async #replay(original: CheckedRun): Promise<void> {
+    this.player.pause();
+    this.#isReplaying = true;
+    await this.#change({ type: 'replay', run: original });
+    this.#isReplaying = false;
+    this.player.show(this.run.breach?.step ?? this.player.lastStep);
+  }
+
+  /** Returns false if nothing has changed. */
+  async #change(request: PlayRequest): Promise<boolean> {
+    const answer = await askCommand(request);
+    this.#isConnected = answer !== null;
+    if (answer === null) return false;
+    const { run, remark, stages } = answer;
+    const isRefusal = remark?.type === 'refused';
+    if (isRefusal) this.#toast.show(i18n.messages.lab.played.refusals[remark.reason]);
+    if (isRefusal && request.type === 'act' && run.steps.length === request.step) return false;
+
+    this.#stages = stages;
+    this.#earlier = [...this.#earlier, { version: this.#version, step: this.player.shownStep }].slice(-maxUndos);
+    this.#show({ run, original: request.type === 'replay' ? request.run : run, remark: isRefusal ? null : remark });
+    return true;
+  }
+
+  #show(version: Version): void {
+    // The button of an earlier message would undo another change now.
+    if (this.#toast.shown?.action) this.#toast.close();
+    this.#version = version;
+    this.player.load(version.run);
+  }
+
+  #inTurn<Result>(change: () => Result | Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(change);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+}

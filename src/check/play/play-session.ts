@@ -1,0 +1,132 @@
+/** Answers the page of `raftpad check --play`. A program cannot go back, so going back repeats the steps from the start. */
+import {
+  basicStages,
+  checkStages,
+  type CheckedRun,
+  type CheckedStep,
+  type CheckStage,
+} from '../../api/checked-run/checked-run.ts';
+import type { PlayAction, PlayAnswer, PlayRemark, PlayRequest } from '../../api/checked-run/play.ts';
+import { faultsUntil } from '../../api/checked-run/run-network.ts';
+import type { RaftProgram } from '../protocol/protocol.ts';
+import { Trial, type TrialSetUp } from '../runs/trial.ts';
+import { PlayedTrial } from './played-trial.ts';
+import { repeatSteps, replayRun } from './repeat-run.ts';
+
+export interface PlayOptions {
+  /** Only for the page to show. */
+  readonly command: string;
+  /** The stage of the first run. Null: the last one that the program seems ready for. */
+  readonly stage: CheckStage | null;
+  /** Chooses the lengths of the election timers. */
+  readonly seed: number;
+}
+
+interface PlayOutcome {
+  readonly played: PlayedTrial;
+  readonly remark: PlayRemark | null;
+}
+
+const usualServers = 3;
+
+export class PlaySession {
+  readonly #launch: () => RaftProgram;
+  readonly #options: PlayOptions;
+  #program: RaftProgram;
+  /** The servers of the program are at the end of this trial. */
+  #latest: PlayedTrial | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  /** `launch` starts a new process of the program. */
+  constructor(launch: () => RaftProgram, options: PlayOptions) {
+    this.#launch = launch;
+    this.#options = options;
+    this.#program = launch();
+  }
+
+  /** The program has one state, so the requests of several pages take turns. */
+  answer(request: PlayRequest): Promise<PlayAnswer> {
+    const answer = this.#queue.then(async (): Promise<PlayAnswer> => {
+      const { played, remark } = await this.#handle(request);
+      this.#latest = played;
+      const { command, stage } = this.#options;
+      const known = [...basicStages, ...played.trial.announcedStages, stage, played.run.stage];
+      return { command, stages: checkStages.filter((each) => known.includes(each)), run: played.run, remark };
+    });
+    this.#queue = answer.catch(() => (this.#latest = null));
+    return answer;
+  }
+
+  async #handle(request: PlayRequest): Promise<PlayOutcome> {
+    if (request.type === 'resume') return { played: this.#latest ?? (await this.#beginFirstRun()), remark: null };
+    if (request.type === 'replay' || this.#latest?.trial.hasProgramEnded) await this.#relaunch();
+    switch (request.type) {
+      case 'begin':
+        return { played: await this.#begin({ stage: request.stage, servers: request.servers }), remark: null };
+      case 'act':
+        return await this.#act(request.run, request.step, request.actions);
+      case 'replay': {
+        const { played, ...result } = await replayRun(this.#program, request.run);
+        return { played, remark: { type: 'replayed', ...result } };
+      }
+    }
+  }
+
+  async #relaunch(): Promise<void> {
+    await this.#program.close();
+    this.#program = this.#launch();
+    this.#latest = null;
+  }
+
+  async #begin(setUp: TrialSetUp): Promise<PlayedTrial> {
+    return new PlayedTrial(await Trial.begin(this.#program, setUp), this.#options.seed, []);
+  }
+
+  /** A student who saves nothing yet should not break the rule about saving with each first step. */
+  async #beginFirstRun(): Promise<PlayedTrial> {
+    const { stage } = this.#options;
+    if (stage !== null) return await this.#begin({ stage, servers: usualServers });
+    const probe = await this.#begin({ stage: 'persistence', servers: usualServers });
+    await probe.perform({ type: 'electionTimeout', me: 0 });
+    if (probe.trial.hasProgramEnded) return probe;
+    const saves = probe.trial.facts.server(0).saved !== null;
+    const latestStage = probe.trial.announcedStages.at(-1) ?? (saves ? 'persistence' : 'replication');
+    return await this.#begin({ stage: latestStage, servers: usualServers });
+  }
+
+  async #act(given: CheckedRun, step: number, actions: readonly PlayAction[]): Promise<PlayOutcome> {
+    const run = { ...given, stage: stageFor(actions, given.stage) };
+    const played = this.#latestAt(run, step) ?? (await repeatSteps(this.#program, run, step)).played;
+    const differsAt = firstDifference(run, step, played.run);
+    if (differsAt !== null) return { played, remark: { type: 'differs', step: differsAt } };
+    for (const action of actions) {
+      const reason = await played.perform(action);
+      if (reason !== null) return { played, remark: { type: 'refused', reason } };
+      if (played.trial.damage !== null) break;
+    }
+    return { played, remark: null };
+  }
+
+  /** Returns null unless the program is at this step of this run already. */
+  #latestAt(run: CheckedRun, step: number): PlayedTrial | null {
+    const latest = this.#latest;
+    if (latest === null || latest.trial.calm !== null || latest.trial.steps.length !== step) return null;
+    if (latest.run.stage !== run.stage || firstDifference(run, step, latest.run) !== null) return null;
+    return new PlayedTrial(latest.trial, run.seed, faultsUntil(run, step));
+  }
+}
+
+/** Without the rules about saving, a crash would do damage that no rule explains. */
+function stageFor(actions: readonly PlayAction[], stage: CheckStage): CheckStage {
+  const crashes = actions.some(({ type }) => type === 'crash' || type === 'start');
+  return crashes && checkStages.indexOf(stage) < checkStages.indexOf('persistence') ? 'persistence' : stage;
+}
+
+/** Returns the first step up to `lastStep` that the other run does not have, or null. Prints may differ. */
+function firstDifference(run: CheckedRun, lastStep: number, other: CheckedRun): number | null {
+  const isSame = (a: CheckedStep, b: CheckedStep | undefined): boolean =>
+    JSON.stringify({ ...a, prints: '' }) === JSON.stringify({ ...b, prints: '' });
+  if (run.servers !== other.servers || !run.starts.every((start, me) => isSame(start, other.starts[me]))) return 0;
+  const position = run.steps.slice(0, lastStep).findIndex((step, at) => !isSame(step, other.steps[at]));
+  return position < 0 ? null : position + 1;
+}

@@ -1,0 +1,50 @@
+/** `raftpad check --play`: opens the lab on a student's program, until Ctrl+C. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFile, stat } from 'node:fs/promises';
+import path from 'node:path';
+import { runLimits } from '../../../api/checked-run/checked-run.ts';
+import { PlaySession, type PlayOptions } from '../../../check/play/play-session.ts';
+import type { RaftProgram } from '../../../check/protocol/protocol.ts';
+import type { Terminal } from '../../shared/terminal.ts';
+import { readPlayPage } from './play-page.ts';
+import { servePlay } from './play-server.ts';
+
+export async function playProgram(
+  launch: () => RaftProgram,
+  options: PlayOptions & { readonly failedFile: string },
+  terminal: Terminal,
+): Promise<void> {
+  // The bundle of the command is beside the folder of the lab, in a checkout and in the npm package.
+  const files = await readPlayPage(path.join(__dirname, 'lab'));
+  const session = new PlaySession(launch, options);
+  const { address, server } = await servePlay({
+    files,
+    answer: (request) => session.answer(request),
+    failedRun: () => readRunFile(options.failedFile),
+  });
+  terminal.result({ address }, [address]);
+  terminal.remark('Play your Raft at this address, in a browser on this computer. Ctrl+C ends it.');
+  if (process.stdout.isTTY) openInBrowser(address);
+  await once(server, 'close');
+}
+
+async function readRunFile(file: string): Promise<string | null> {
+  try {
+    const found = await stat(file);
+    return found.isFile() && found.size <= runLimits.bytes ? await readFile(file, 'utf8') : null;
+  } catch {
+    return null;
+  }
+}
+
+/** A failure needs no message, because the address is printed. */
+function openInBrowser(address: string): void {
+  const { platform, env } = process;
+  // Without a desktop, `xdg-open` would start a browser for the terminal.
+  if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return;
+  const opener = platform === 'win32' ? 'explorer.exe' : platform === 'darwin' ? 'open' : 'xdg-open';
+  spawn(opener, [address], { stdio: 'ignore', detached: true })
+    .on('error', () => undefined)
+    .unref();
+}

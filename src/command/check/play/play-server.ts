@@ -1,0 +1,86 @@
+/** Serves the page of `raftpad check --play` to the browser of this computer, and to nobody else. */
+import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer, STATUS_CODES, type IncomingMessage, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { runLimits } from '../../../api/checked-run/checked-run.ts';
+import { playPaths, playRequest, type PlayAnswer, type PlayRequest } from '../../../api/checked-run/play.ts';
+import type { PageFile } from './play-page.ts';
+
+export interface PlayHost {
+  /** By their path below the secret. */
+  readonly files: ReadonlyMap<string, PageFile>;
+  answer(request: PlayRequest): Promise<PlayAnswer>;
+  /** Returns the file of the last failed check, or null. */
+  failedRun(): Promise<string | null>;
+}
+
+type Reply = PageFile | number;
+
+const fixedHeaders = {
+  'Cache-Control': 'no-store',
+  // The page has the rest of its policy itself.
+  'Content-Security-Policy': "frame-ancestors 'none'",
+  'Cross-Origin-Opener-Policy': 'same-origin',
+  'Cross-Origin-Resource-Policy': 'same-origin',
+  'Referrer-Policy': 'same-origin',
+  'X-Content-Type-Options': 'nosniff',
+};
+
+/** Listens on a free port. The address contains the secret. */
+export async function servePlay(host: PlayHost): Promise<{ address: string; server: Server }> {
+  const root = `/${randomBytes(16).toString('hex')}/`;
+  const server = createServer((request, response) => {
+    void replyTo(request, root, host)
+      .catch((error: unknown) => {
+        if (request.complete) console.error('raftpad: a request of the page failed.', error);
+        return 500;
+      })
+      .then((reply) => {
+        if (typeof reply === 'number') response.writeHead(reply, fixedHeaders).end(STATUS_CODES[reply]);
+        else response.writeHead(200, { ...fixedHeaders, 'Content-Type': reply.type }).end(reply.body);
+      });
+  });
+  server.maxConnections = 64;
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${root}`, server };
+}
+
+async function replyTo(request: IncomingMessage, root: string, host: PlayHost): Promise<Reply> {
+  const [path = ''] = (request.url ?? '').split('?');
+  if (!isFromOwnPage(request)) return 403;
+  if (!isSameSecret(path.slice(0, root.length), root)) return 404;
+  const name = path.slice(root.length);
+  if (name === playPaths.request) return request.method === 'POST' ? await play(request, host) : 405;
+  if (request.method !== 'GET') return 405;
+  if (name !== playPaths.failedRun) return host.files.get(name) ?? 404;
+  const failedRun = await host.failedRun();
+  return failedRun === null ? 204 : { type: 'application/json', body: failedRun };
+}
+
+/** Another site names itself in `Origin`. If it points its own name at this computer (DNS rebinding), `Host` has that name. */
+function isFromOwnPage({ headers: { host = '', origin } }: IncomingMessage): boolean {
+  return /^(127\.0\.0\.1|localhost):\d+$/.test(host) && (origin === undefined || origin === `http://${host}`);
+}
+
+function isSameSecret(given: string, secret: string): boolean {
+  const [a, b] = [Buffer.from(given), Buffer.from(secret)];
+  return a.length === b.length && timingSafeEqual(a, b);
+}
+
+async function play(request: IncomingMessage, host: PlayHost): Promise<Reply> {
+  // No form can send this type.
+  if (request.headers['content-type'] !== 'application/json') return 415;
+  if (Number(request.headers['content-length'] ?? Infinity) > runLimits.bytes) return 413;
+  const parsed = playRequest.safeParse(parseJson(await text(request)));
+  return parsed.success ? { type: 'application/json', body: JSON.stringify(await host.answer(parsed.data)) } : 400;
+}
+
+function parseJson(body: string): unknown {
+  try {
+    return JSON.parse(body);
+  } catch {
+    return null;
+  }
+}

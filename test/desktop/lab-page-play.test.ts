@@ -1,0 +1,78 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { pathToFileURL } from 'node:url';
+import { chromium, type Page } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import { buildIfNeeded } from '../../build/build.ts';
+import { outputDirectory, projectDirectory } from '../../build/project.ts';
+import { figure8 } from '../check/support/figure-8.ts';
+import { expectAccessible } from './support/appearance.ts';
+import { patienceMs } from './support/desktop.ts';
+
+const model = pathToFileURL(join(projectDirectory, 'test', 'check', 'support', 'model-process.ts')).href;
+const sourceWith = (...mistakes: string[]): string =>
+  `process.argv.push(...${JSON.stringify(mistakes)}); await import(${JSON.stringify(model)});`;
+
+it('a student brings about figure 8 by hand, mends the program, and replays', { tags: 'browser' }, async () => {
+  await buildIfNeeded(['command']);
+  const folder = mkdtempSync(join(tmpdir(), 'raftpad-student-'));
+  const program = join(folder, 'raft.mjs');
+  writeFileSync(program, sourceWith('commits old entries'));
+  const args = [join(outputDirectory, 'command.cjs'), 'check', '--play', '--', process.execPath, program];
+  const command = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] });
+  const ended = once(command, 'exit');
+  const browser = await chromium.launch({ executablePath: process.env['RAFTPAD_BROWSER']! });
+  onTestFinished(async () => {
+    command.kill();
+    await Promise.all([ended, browser.close()]);
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  });
+  const [address] = await once(createInterface({ input: command.stdout }), 'line');
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce', locale: 'en' });
+  page.setDefaultTimeout(patienceMs);
+  await page.goto(address);
+  const verdict = (type: string) => page.locator(`[data-testid=play-verdict][data-type=${type}]`).waitFor();
+
+  for (const move of figure8) await perform(page, move);
+  expect(await page.getByTestId('run-breach').innerText()).toContain('Leaders 4 (figure 8)');
+  expect(await page.getByTestId('run-damage').innerText()).toContain('Leader Completeness');
+  await expectAccessible({ page }, 'play-failed');
+
+  writeFileSync(program, 'half a change');
+  await page.getByTestId('play-replay').click();
+  await verdict('other');
+  expect(await page.getByTestId('run-prints').innerText()).toContain('SyntaxError');
+  writeFileSync(program, sourceWith());
+  await page.keyboard.press('p');
+  await verdict('gone');
+  expect(await page.getByTestId('lab-sentence').innerText()).toContain('Chen leads term 4');
+
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.getByTestId('language-zh-CN').click();
+  await expectAccessible({ page }, 'play-mended-zh-CN-dark');
+  await page.getByTestId('lab-play').click();
+  await page.getByTestId('run-step').filter({ hasText: 'Bo 删除条目 1' }).waitFor();
+  expect(await page.pageErrors()).toEqual([]);
+});
+
+/** Returns when the list of steps shows the move. */
+async function perform(page: Page, move: string): Promise<void> {
+  const steps = page.getByTestId('run').getByRole('list');
+  const before = await steps.textContent();
+  const [verb = '', name] = move.split(' ');
+  if (name !== undefined) {
+    await page.getByTestId('lab-member').nth(['Ana', 'Bo', 'Chen'].indexOf(name)).press('Enter');
+    await page.getByTestId(`fault-${verb}`).click();
+  } else if (verb === 'drop-all') await page.getByTestId('play-drop-all').click();
+  else
+    await page
+      .getByTestId('play-deliver')
+      .filter({ hasText: verb.replace('>', ' → ') })
+      .first()
+      .click();
+  await expect.poll(() => steps.textContent(), { message: move }).not.toBe(before);
+}
