@@ -16,7 +16,7 @@ const layers = {
   'src/storage': [['snapshot', 'log', 'identity'], ['files']],
   'src/network': [
     ['diagnosis', 'peers'],
-    ['discovery', 'invite', 'join', 'snapshot', 'request'],
+    ['discovery', 'invite', 'join', 'snapshot', 'request', 'carrying'],
     ['transport'],
     ['codec'],
     ['shared'],

@@ -26,22 +26,25 @@ export interface RingLayout {
 }
 
 export const labelHeight = 30;
+/** A third line names the carrier of a laptop in the live view. */
+const carrierLineHeight = 13;
 const labelWidth = 104;
 /** The room around a member for its timer and badges. */
 const margin = 8;
 /** The distance of all curves from the centre, where the votes are counted. */
 const freeRadius = 58;
 
-export function ringOf(members: number, width: number, height: number): RingLayout {
-  return members > smallClusterSize ? crowdOf(members, width, height) : groupOf(members, width, height);
+export function ringOf(members: number, width: number, height: number, showsCarriers = false): RingLayout {
+  if (members > smallClusterSize) return crowdOf(members, width, height);
+  return groupOf(members, width, height, labelHeight + (showsCarriers ? carrierLineHeight : 0));
 }
 
 /** Labels are above the upper members and below the lower ones, so that no line crosses them. */
-function groupOf(members: number, width: number, height: number): RingLayout {
+function groupOf(members: number, width: number, height: number, linesHeight: number): RingLayout {
   const radius = Math.min(members <= 5 ? 28 : members <= 7 ? 24 : 21, Math.max(19, height / 13));
   const directions = directionsOf(members);
   const lowest = Math.max(0.5, ...directions.map(({ y }) => y));
-  const high = Math.min((height - 2 * (radius + margin + labelHeight)) / (1 + lowest), width * 0.55);
+  const high = Math.min((height - 2 * (radius + margin + linesHeight)) / (1 + lowest), width * 0.55);
   const wide = Math.min(width / 2 - radius - 2 * margin, high * (members <= 5 ? 1.5 : 2.2));
   const seats = directions.map((direction): Seat => {
     const x = wide * direction.x;
@@ -50,7 +53,7 @@ function groupOf(members: number, width: number, height: number): RingLayout {
     const leaning = Math.abs(direction.x) < 0.01 ? 0 : Math.max(Math.abs(x) + (members > 5 ? 18 : 0), labelWidth / 2);
     const middle = Math.sign(x) * Math.min(leaning, width / 2 - 44);
     const room = Math.min(labelWidth, width - 2 * Math.abs(middle));
-    const top = direction.y < -0.2 ? -radius - margin - labelHeight : radius + margin;
+    const top = direction.y < -0.2 ? -radius - margin - linesHeight : radius + margin;
     return { x, y, label: { type: 'lines', x: middle - x, y: top, width: room } };
   });
   return { seats, radius, bulge: 4 };

@@ -11,7 +11,7 @@ const intervalMs = 1_000;
 /** The fields of the status whose texts Raftpad generates. A new field is private until it is listed here. */
 const technicalFields: ReadonlySet<string> = new Set([
   ...['type', 'role', 'state', 'reason', 'what', 'direction', 'demotedFor', 'disk', 'foreign'],
-  ...['id', 'member', 'leader', 'fingerprint', 'appVersion'],
+  ...['id', 'member', 'leader', 'through', 'fingerprint', 'appVersion'],
 ]);
 
 const phasesForPerson: readonly Phase['type'][] = [

@@ -140,6 +140,10 @@ class LibP2PNetwork implements Network {
     return this.#links.isConnected(peer);
   }
 
+  carrierOf(peer: MemberId): MemberId | null {
+    return this.#links.carrierOf(peer);
+  }
+
   send(to: MemberId, frame: PeerFrame): boolean {
     return this.#links.send(to, frame);
   }

@@ -11,6 +11,8 @@ export const protocols = {
   reach: '/raftpad/reach/1',
   trace: '/raftpad/trace/1',
   image: '/raftpad/image/1',
+  neighbours: '/raftpad/neighbours/1',
+  carry: '/raftpad/carry/1',
 } as const;
 
 export const networkLimits = {
@@ -40,6 +42,8 @@ export const networkLimits = {
   draftWindowBytes: 256 * 1024,
   /** Largest message about drafts. A note of a million empty lines fits, with a stamp for each. */
   draftMessageBytes: 32 * 1024 * 1024,
+  /** Most carried bytes on one connection that are sent and not yet read. They can be in front of a heartbeat. */
+  carriedWindowBytes: 128 * 1024,
   /** Members that a hello names. */
   shownPeople: 5,
 } as const;

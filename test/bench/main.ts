@@ -10,6 +10,7 @@ import { findBrowser } from '../../build/runtime/browser.ts';
 import { runMembersOnUsersNode } from '../../build/runtime/test-programs.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
 import { check } from './check.ts';
+import { carrier } from './class/carrier.ts';
 import { classParts, wholeClass } from './class/class.ts';
 import { command } from './command.ts';
 import { commit, commitParts } from './commit.ts';
@@ -40,6 +41,7 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   commit,
   failover,
   class: wholeClass,
+  carrier,
   reopen,
   install,
   keystroke,
@@ -69,6 +71,7 @@ VERSION is a release such as 0.4, a commit, or a folder with another version of 
 FILE is an editing trace, for the benchmark trace.
 The benchmark commit also takes [--members 3,5] [--parts ${commitParts.join(',')}].
 The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].
+The benchmark carrier also takes [--members 20].
 The benchmark groups also takes [--parts crowd] [--members 40].
 The benchmark keystroke also takes [--parts ${keystrokeParts.join(',')}].
 The benchmark soak also takes [--parts ${soakParts.join(',')}] [--edits 500000] [--keys 100000] [--changes 1000] [--notes 200].

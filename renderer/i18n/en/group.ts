@@ -86,6 +86,7 @@ export const groupEn = {
       `${name} decides alone: what is written now may be on that laptop only, until another one is back.`,
     waitsFor: (name: string): string =>
       `${name} closed last and is the only voter. You can write, and your text is safe once that laptop is open again.`,
+    through: (carrier: string): string => `through ${carrier}`,
     closed: 'closed',
     closing: 'about to close',
     unheard: 'no vote: not heard from',
@@ -249,6 +250,9 @@ export const groupEn = {
     missing: 'Missing',
     missingSince: (time: string): string => `here until ${time}`,
     missingUnseen: 'not seen since Raftpad started here',
+    worksElsewhere: 'The group still works',
+    worksElsewhereText: (neighbour: string): string =>
+      `${neighbour} reaches the others, and passes your texts on. Going on without them would split the group.`,
     gone: 'Not coming back?',
     goneText: 'This laptop can go on alone, with the notes that it has.',
     recover: (missing: readonly string[]): string =>

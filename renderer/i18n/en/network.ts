@@ -267,6 +267,7 @@ export const networkEn = {
     'works-behind-router': 'The connection works. This laptop is behind a router, so it always connects first.',
     'works-incoming-only':
       'It has connected to this laptop, which is enough. A router or a firewall there blocks the other direction.',
+    'works-through-member': 'This laptop cannot reach it directly. The two work together through another laptop.',
     'no-address': 'Its address is not known. That laptop shows it in its settings.',
     refused: 'Raftpad is closed there, or a firewall there blocks it.',
     'no-answer': 'The laptop is closed or on another network, or a firewall blocks the connection.',

@@ -68,6 +68,7 @@ export const groupZhCN: typeof groupEn = {
     decidesHere: '现在由这台电脑单独决定：在另一台回来之前，新写的内容只在这台电脑上。',
     decidesThere: (name) => `现在由${name}单独决定：在另一台回来之前，新写的内容可能只在那台电脑上。`,
     waitsFor: (name) => `${name}最后关闭，是唯一的投票者。可以继续书写，它重新打开之后文字才算安全。`,
+    through: (carrier) => `经由${carrier}`,
     closed: '已关闭',
     closing: '即将关闭',
     unheard: '没有音信，暂无投票权',
@@ -209,6 +210,9 @@ export const groupZhCN: typeof groupEn = {
     missing: '不在的电脑',
     missingSince: (time) => `${time}之前在场`,
     missingUnseen: 'Raftpad 在这里启动后还没有见到',
+    worksElsewhere: '小组仍在正常工作',
+    worksElsewhereText: (neighbour) =>
+      `${neighbour}能联系上其他人，并会转交你的文字。不等它们而继续，会把小组一分为二。`,
     gone: '不会再回来了？',
     goneText: '这台电脑可以用它现有的笔记，单独继续。',
     recover: (missing) => (missing.length === 1 ? `不等${missing[0]}，继续…` : '不等它们，继续…'),

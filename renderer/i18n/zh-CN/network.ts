@@ -222,6 +222,7 @@ export const networkZhCN: typeof networkEn = {
     'works-outgoing-only': '它连不上这台电脑，因为这里的防火墙挡住了 Raftpad。请看“端口与防火墙”。',
     'works-behind-router': '连接正常。这台电脑在路由器后面，所以总是由它发起连接。',
     'works-incoming-only': '它已连上这台电脑，这就够了。那边的路由器或防火墙挡住了另一个方向。',
+    'works-through-member': '这台电脑不能直接连上它。两台电脑经由另一台电脑协作。',
     'no-address': '不知道它的地址。那台电脑在自己的设置里会显示。',
     refused: '那边没有打开 Raftpad，或被那边的防火墙挡住了。',
     'no-answer': '那台电脑关着，或在另一个网络里，或被防火墙挡住了。',

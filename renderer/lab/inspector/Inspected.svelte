@@ -30,7 +30,10 @@
 
   const member = $derived(target.type === 'member' ? view.members[target.member] : undefined);
   const title = $derived.by(() => {
-    if (target.type === 'member') return `${nameOf(target.member, t)} · ${roles[target.member]?.name ?? ''}`;
+    if (target.type === 'member') {
+      const role = roles[target.member];
+      return [nameOf(target.member, t), role?.name, role?.way].filter((part) => part !== undefined).join(' · ');
+    }
     if (message === null) return page?.title ?? '';
     return t.message(t.kind[message.kind], nameOf(message.from, t), nameOf(message.to, t));
   });

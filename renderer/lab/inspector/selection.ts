@@ -12,6 +12,8 @@ export type ViewSource = 'simulation' | 'trace' | 'program' | 'played';
 export interface Role {
   readonly id: string;
   readonly name: string;
+  /** In the live view: the laptop through which this one is reached, as in "through Shelf". */
+  readonly way?: string;
 }
 
 export function rolesOf(members: readonly MemberView[], t: Words): Role[] {

@@ -12,6 +12,8 @@
     role: string;
     /** The role in words. */
     roleName: string;
+    /** See `Role`. */
+    way: string | undefined;
     /** The name of the candidate that has the vote of this member in an open election. */
     vote: string | null;
     /** The name of the candidate that this member has refused, if it has voted for nobody. */
@@ -24,7 +26,7 @@
     isSelected: boolean;
     onselect: (event: MouseEvent | KeyboardEvent) => void;
   }
-  let { name, member, role, roleName, vote, refusal, request, atMs, seat, radius, isSelected, onselect }: Props =
+  let { name, member, role, roleName, way, vote, refusal, request, atMs, seat, radius, isSelected, onselect }: Props =
     $props();
   const t = $derived(i18n.messages.stage);
   const label = $derived(seat.label);
@@ -70,7 +72,7 @@
     />
   {/if}
   {#if label.type === 'spoke'}
-    <title>{name}: {roleName}</title>
+    <title>{name}: {way === undefined ? roleName : `${roleName} · ${way}`}</title>
     <text
       class="name"
       class:left={label.isLeft}
@@ -83,6 +85,10 @@
     <text aria-hidden="true" y={member.term === 0 ? 5.5 : -0.5}>{initialOf(name)}</text>
     <text class="name" x={label.x} y={label.y + 12}>{`${fitted(name, label.width, 13)} `}</text>
     <text class="role" x={label.x} y={label.y + 26}>{roleName}</text>
+    {#if way !== undefined}
+      <text class="role" x={label.x} y={label.y + 39} data-testid="lab-way">{` ${fitted(way, label.width, 11.5)}`}</text
+      >
+    {/if}
     {#if member.term > 0}
       <text class="term" y="12" style:font-size="{Math.min(11, radius * 0.44)}px">{` ${t.term(member.term)}`}</text>
     {/if}

@@ -28,7 +28,8 @@
   const members = $derived(view.members);
   const count = $derived(members.length);
   const isCrowd = $derived(count > smallClusterSize);
-  const ring = $derived(ringOf(count, width, height));
+  const showsCarriers = $derived(roles.some(({ way }) => way !== undefined));
+  const ring = $derived(ringOf(count, width, height, showsCarriers));
   const centre = $derived({ x: width / 2, y: centreOf(ring, height) });
   const viewBox = $derived(`${-centre.x} ${-centre.y} ${width} ${height}`);
   const leader = $derived(leaderIn(view));
@@ -140,6 +141,7 @@
           {member}
           role={role.id}
           roleName={role.name}
+          way={role.way}
           vote={ballot?.isGranted === true ? nameOf(ballot.candidate, t) : null}
           refusal={ballot?.isGranted === false ? nameOf(ballot.candidate, t) : null}
           request={requests.filter((request) => request.member === number).at(-1)?.state}

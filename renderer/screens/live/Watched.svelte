@@ -53,7 +53,7 @@
   const nameOf = (id: string): string => playback.names.get(id) || t.live.formerLaptop;
   const names = $derived([...playback.names.keys()].map(nameOf));
   const words = $derived({ ...t.lab, names: shown.ids.map(nameOf) });
-  const roles = $derived(liveRoles(shown.members, t));
+  const roles = $derived(liveRoles(shown.members, t, shown.ids.map(carrierOf)));
 
   let historyMs = $state(0);
   const history = $derived(historyMs === 0 ? [] : playback.replay.flights.between(atMs - historyMs, atMs, shown.ids));
@@ -82,6 +82,12 @@
   const commands = $derived(playerCommands(playback, t.lab));
   let showsKeys = $state(false);
   onMount(() => playback.run(() => messages.length > 0 || history.length > 0));
+
+  /** A recording has no carriers, so only the present shows them. */
+  function carrierOf(id: string): string | null {
+    const line = playback.isFollowing ? app.member.cluster?.members.find(({ member }) => member === id) : undefined;
+    return line?.through === undefined ? null : nameOf(line.through);
+  }
 
   function textOf(entry: EntryPosition): string {
     const line = lineOf?.(entry);

@@ -17,8 +17,20 @@ export function liveEventSentence(event: LiveEvent, names: string[], { live, lab
   return eventSentence(event, { ...lab, names });
 }
 
+/** `carriers`: for each member, the name of the laptop through which this one reaches it, or null. */
+export function liveRoles(
+  members: readonly MemberView[],
+  t: Messages,
+  carriers: readonly (string | null)[] = [],
+): Role[] {
+  return tracedRoles(members, t).map((role, member) => {
+    const carrier = carriers[member] ?? null;
+    return carrier === null || role.id === 'off' ? role : { ...role, way: t.attendance.through(carrier) };
+  });
+}
+
 /** A laptop cannot tell a crash from a broken connection. */
-export function liveRoles(members: readonly MemberView[], { lab, live, stage }: Messages): Role[] {
+function tracedRoles(members: readonly MemberView[], { lab, live, stage }: Messages): Role[] {
   return rolesOf(members, lab).map((role, member) => {
     if (role.id === 'off') return { id: 'off', name: live.outOfReach };
     if (role.id === 'learner') return { id: 'learner', name: live.learner };

@@ -66,6 +66,8 @@ export interface LostMajority {
     readonly name: string;
     readonly sinceMs: number | null;
   }[];
+  /** The name of a connected member that has a leader. The cluster then still works, and `recover` is refused. Absent: none. */
+  readonly neighbourWithLeader?: string;
 }
 
 /** A recovery: after the majority was lost, one laptop continued alone. Each recovery starts a new epoch of the cluster. */
@@ -160,6 +162,8 @@ export interface MemberLine {
   readonly observer: boolean;
   readonly role: 'leader' | 'follower' | 'candidate' | 'learner' | 'away';
   readonly connected: boolean;
+  /** The ID of the member that carries the connection with this one. Absent: the connection is direct, or there is none. */
+  readonly through?: string;
   /**
    * The reason why a former voter is a learner now: it was shut down or sleeps (`resting`), or did not answer for long
    * (`silent`). The member votes again when it is back and has caught up. Null: a voter, a new member, or not known.

@@ -109,8 +109,12 @@ export interface PeerLine {
   readonly foreign: 'newer' | 'unsure' | null;
   /** The last known addresses. */
   readonly addresses: readonly string[];
-  /** `outgoing`: this laptop opened the connection. */
-  readonly connection: { readonly address: string; readonly direction: 'outgoing' | 'incoming' } | null;
+  /** `outgoing`: this laptop opened the connection. `through`: the ID of the member that carries it, and has `address`. */
+  readonly connection: {
+    readonly address: string;
+    readonly direction: 'outgoing' | 'incoming';
+    readonly through?: string;
+  } | null;
   /** The last message over a connection. */
   readonly heardAgoMs: number | null;
   /** The last mDNS announcement. */
@@ -203,7 +207,13 @@ export interface PeerTestLine {
 }
 
 export type PeerTestStepLine =
-  | { readonly type: 'addresses'; readonly addresses: readonly string[]; readonly isConnected: boolean }
+  /** `isCarried`: the present connection runs through another member. */
+  | {
+      readonly type: 'addresses';
+      readonly addresses: readonly string[];
+      readonly isConnected: boolean;
+      readonly isCarried?: true;
+    }
   | {
       readonly type: 'dial';
       readonly address: string;
@@ -253,6 +263,8 @@ export type PeerTestVerdict =
   | 'works-behind-router'
   /** This laptop cannot connect to the other one, which has opened the present connection. */
   | 'works-incoming-only'
+  /** This laptop cannot connect to the other one, and another member carries their connection. */
+  | 'works-through-member'
   | 'no-address'
   | 'refused'
   | 'no-answer'

@@ -22,7 +22,7 @@ export const recover = subcommand({
       await member.call('backup.startAnew', {});
     } else {
       const { name, lostMajority, elsewhere } = requireGroup(status);
-      if (lostMajority === null)
+      if (lostMajority === null || lostMajority.neighbourWithLeader !== undefined)
         throw new CommandFailure('refused', 'The group has a majority, and needs no recovery. Nothing was changed.');
       const missing = lostMajority.missing.map((laptop) => laptop.name).join(', ');
       const consequences = [

@@ -68,15 +68,20 @@ async function afterElection({ member, status: first }: FoundMember): Promise<Me
 
 function linesOf(current: MemberStatus): string[] {
   const { self, cluster } = current;
+  const members = cluster?.members ?? [];
   // The first line describes a member outside its group.
   const problems = problemsOf(current).filter(({ kind }) => kind !== 'not-a-member');
   return [
     `${self.name} (${self.fingerprint}) ${standingOf(current)}.`,
     ...(cluster?.writable === false ? ['Changes wait until a majority of the laptops can store them.'] : []),
-    ...(cluster?.members ?? []).map((line) => `  ${line.name} (${line.fingerprint}): ${stateOf(line)}`),
+    ...members.map((line) => `  ${line.name} (${line.fingerprint}): ${stateOf(line, members)}`),
     ...problems.map(({ text }) => text),
     ...warningsOf(current),
   ];
 }
 
-const stateOf = ({ connected, role }: MemberLine): string => (connected ? `here, ${role}` : 'away');
+function stateOf({ connected, role, through }: MemberLine, members: readonly MemberLine[]): string {
+  if (!connected) return 'away';
+  const carrier = members.find(({ member }) => member === through);
+  return carrier === undefined ? `here, ${role}` : `here, ${role}, through ${carrier.name}`;
+}

@@ -85,6 +85,10 @@ function groupProblem({ elsewhere: [other], lostMajority, leader }: ClusterStatu
         : `The group went on twice: here, and with ${other.by}. The two parts share no changes.`;
     return { kind: 'left-behind', text: `${what} Run “raftpad rejoin” to join ${other.by} again.` };
   }
+  if (lostMajority?.neighbourWithLeader !== undefined) {
+    const text = `This member does not reach the leader. ${lostMajority.neighbourWithLeader} does, and passes texts on.`;
+    return { kind: 'no-majority', text };
+  }
   if (lostMajority !== null) {
     const away = lostMajority.missing.map(({ name }) => name).join(', ');
     const text = `The group has no majority${away === '' ? '' : ` without ${away}`}. If it is lost for good, run “raftpad recover”.`;

@@ -40,6 +40,7 @@ import { Newcomers } from './membership/peers/newcomers.ts';
 import { ReplicationProgress } from './membership/peers/replication-progress.ts';
 import { joinPositionOf, TrustedPeers } from './membership/peers/trusted-peers.ts';
 import { Consensus } from '../raft/consensus.ts';
+import { LedNeighbours } from './membership/recovery/led-neighbours.ts';
 import { MajorityRecovery } from './membership/recovery/majority-recovery.ts';
 import { NoteIndex } from './catalog/note-index.ts';
 import { NoteLinks } from './catalog/note-links.ts';
@@ -129,7 +130,8 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     memberEvents,
   };
 
-  const recovery = new MajorityRecovery(shared);
+  const ledNeighbours = new LedNeighbours(shared);
+  const recovery = new MajorityRecovery({ ...shared, ledNeighbours });
   const admissions = new Admissions({ ...shared, recovery });
   const inviteAges = new InviteAges(clock, notes, options.agesFile);
   const invitations = new Invitations({
@@ -182,6 +184,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     attachments,
     store,
     outbox,
+    ledNeighbours,
     recovery,
     admissions,
     invitations,
@@ -235,6 +238,7 @@ export function connectParts(parts: ClusterParts): void {
   snapshots.transfersChanged.listen(() => events.updateStatus());
   // Commands stand in line behind these transfers.
   for (const { advanced } of [snapshots, parts.draftLinks]) advanced.listen(() => parts.commitProgress.advanced());
+  parts.draftLinks.standingHeard.listen(({ peer, hasLeader }) => parts.ledNeighbours.heard(peer, hasLeader));
   divergence.selfReported.listen(() => quarantine.selfReported());
   divergence.diverged.listen((wrong) => {
     quarantine.begin(wrong);

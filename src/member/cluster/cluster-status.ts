@@ -89,6 +89,7 @@ function memberLine(
   const vote = isVoter(raft.configuration, member);
   const isConnected = isSelf || connected.has(member);
   const formerNames = directory.formerNamesOf(member);
+  const through = network.carrierOf(member);
   return {
     member,
     fingerprint: fingerprint(member),
@@ -101,6 +102,7 @@ function memberLine(
     observer: isObserver(raft.configuration, member),
     role: memberRole(raft, member, vote, isConnected),
     connected: isConnected,
+    ...(through !== null && { through }),
     demotedFor: vote ? null : absences.causeOf(member),
     awaySinceMs: isConnected ? null : absences.awaySinceMs(member),
     matchIndex: isSelf ? raft.lastIndex : progress.matchIndexOf(member, raft),

@@ -25,7 +25,7 @@ export class RecoverAlone {
    * After a crash, either nothing or all of the recovery is done.
    *
    * @param clusterName typed by the person to confirm
-   * @throws ApiError `refused`, if a majority is available
+   * @throws ApiError `refused`, if a majority is available, here or behind a neighbour
    */
   recover(clusterName: string): Promise<void> {
     const { directory, record, events } = this.#parts;
@@ -33,6 +33,9 @@ export class RecoverAlone {
       const { cluster } = this.#current;
       if (record.file.cluster !== null && record.file.repair !== undefined) throw damagedError();
       if (cluster === null) throw noClusterError();
+      // Most reasons against a recovery are known at once. The neighbours may take some seconds to answer.
+      cluster.planRecovery(clusterName);
+      await cluster.parts.ledNeighbours.answered();
       const plan = cluster.planRecovery(clusterName);
       await requireRoom(directory);
       await cluster.parts.documents.prepareRecovery();

@@ -3,6 +3,7 @@ import type { Connection } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../../raft/types.ts';
 import { defaultPort } from '../transport/addresses.ts';
+import { carrierOf } from '../carrying/carried-connection.ts';
 import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
 import { portsTried } from '../transport/host.ts';
@@ -54,6 +55,8 @@ export interface PeerFacts {
     readonly address: string;
     readonly direction: 'outgoing' | 'incoming';
     readonly isStream: boolean;
+    /** The carrier, whose address `address` is. Absent: the connection is direct. */
+    readonly through?: MemberId;
   } | null;
   /** Last frame or hello. */
   readonly heardAgoMs: number | null;
@@ -189,7 +192,7 @@ export class NetworkDiagnosis implements Diagnosis {
     const port = ownPort(this.#parts.host);
     if (port === null || !isReachable(port)) return;
     const nowMs = performance.now();
-    const connected = [...this.#known()].filter((peer) => this.#connection(peer) !== null);
+    const connected = [...this.#known()].filter((peer) => this.#connection(peer)?.direct === true);
     const asked = connected.filter((peer) => nowMs - (this.#reaches.get(peer)?.atMs ?? -Infinity) < dialBackAgainMs);
     for (const peer of connected.filter((each) => !asked.includes(each)).slice(0, maxDialBacks - asked.length)) {
       void this.#requestDialBack(peer, port);
@@ -224,6 +227,13 @@ export class NetworkDiagnosis implements Diagnosis {
     return this.#parts.links.contact(peer)?.connection ?? this.#parts.host.connection(peer);
   }
 
+  #wayOf(connection: Connection): { readonly address: string; readonly through?: MemberId } {
+    const through = carrierOf(connection);
+    if (through === null) return { address: placeText(connection) };
+    const toCarrier = this.#connection(through);
+    return { address: toCarrier?.direct === true ? placeText(toCarrier) : '', through };
+  }
+
   #peers(nowMs: number): readonly PeerFacts[] {
     const members = new Set(this.#parts.discovery.members);
     members.delete(this.#parts.host.self);
@@ -251,7 +261,7 @@ export class NetworkDiagnosis implements Diagnosis {
         connection === null
           ? null
           : {
-              address: placeText(connection),
+              ...this.#wayOf(connection),
               direction: connection.direction === 'outbound' ? 'outgoing' : 'incoming',
               isStream: link?.connection === connection,
             },

@@ -21,7 +21,12 @@ export type PeerTestTarget =
 
 /** Steps in this order. A step without anything to test is omitted. `result` is null while the step runs. */
 export type PeerTestStep =
-  | { readonly type: 'addresses'; readonly addresses: readonly string[]; readonly isConnected: boolean }
+  | {
+      readonly type: 'addresses';
+      readonly addresses: readonly string[];
+      readonly isConnected: boolean;
+      readonly isCarried?: true;
+    }
   /** One for each address (`host:port`), in parallel. */
   | { readonly type: 'dial'; readonly address: string; readonly result: DialResult | null }
   | { readonly type: 'handshake'; readonly address: string; readonly result: Handshake | null }
@@ -99,7 +104,8 @@ class PeerTest {
   async run(): Promise<void> {
     const open = 'peer' in this.#target ? this.#parts.connection(this.#target.peer) : null;
     const places = this.#places(open);
-    this.#step({ type: 'addresses', addresses: places.map(textOf), isConnected: open !== null });
+    const carried = open?.direct === false ? ({ isCarried: true } as const) : {};
+    this.#step({ type: 'addresses', addresses: places.map(textOf), isConnected: open !== null, ...carried });
     const answering = await this.#dialAll(places);
     const tested = await this.#handshakes(answering);
     try {
@@ -199,7 +205,7 @@ class PeerTest {
 
   async #dialBack(connection: Connection): Promise<void> {
     const port = this.#parts.ownPort();
-    if (port === null || !isReachable(port)) return;
+    if (port === null || !isReachable(port) || !connection.direct) return;
     const at = this.#step({ type: 'dial-back', result: null });
     try {
       const result = await this.#parts.reach.ask(connection, port, this.#signal);

@@ -10,7 +10,9 @@ import type { NearbyPeer, PeerFrame } from '../types.ts';
 
 /** Connects to the peer of a link. */
 export interface PeerDialer {
+  /** May return a connection through a carrier. */
   connect(signal: AbortSignal): Promise<Connection>;
+  connectDirectly(signal: AbortSignal): Promise<Connection>;
   sayHello(connection: Connection, signal: AbortSignal): Promise<NearbyPeer>;
 }
 
@@ -22,7 +24,7 @@ interface PeerContact {
 }
 
 export interface PeerLinkListener {
-  onConnected(): void;
+  onConnected(connection: Connection): void;
   onDisconnected(): void;
   onFrame(frame: PeerFrame): void;
   onBadFrame(reason: string): void;
@@ -38,6 +40,8 @@ const longestRetryMs = 5_000;
 const acceptorDelayMs = 700;
 /** Shortest time between two attempts. */
 const minRetryMs = 250;
+/** The pause between two attempts to replace a carried connection. */
+const directRetryMs = 10_000;
 const failuresBeforeVersionCheck = 3;
 const keepAliveMs = 1_000;
 /** A stream is closed after this number of keep-alive intervals without a frame. */
@@ -93,6 +97,8 @@ interface OpenStream {
  * - **Resting.** To save batteries, a stream with little traffic sends keep-alive frames every 5 s. A frame of one byte
  *   announces the longer interval, and an empty frame ends it. The peer answers the end of a rest immediately, so a member
  *   can quickly test a resting stream.
+ * - **Carried.** While the stream runs through a carrier, both sides keep dialing. A stream on a direct connection then
+ *   replaces it.
  * - **Many links.** A laptop in a large cluster spreads its handshakes over some seconds, except with a peer that it has a
  *   frame for, such as a follower of this leader. Its streams also rest sooner and longer, so that it sends as few
  *   keep-alive frames as in a cluster of nine.
@@ -151,7 +157,7 @@ export class PeerLink {
 
   /** Retries without the backoff: the peer showed a sign of life. */
   retryNow(): void {
-    if (this.#closed || this.#open !== null || this.#attempt !== null || !this.#opensStream) return;
+    if (!this.#wantsAttempt || !this.#opensStream) return;
     this.#failures = 0;
     this.#scheduleSoon();
   }
@@ -166,9 +172,14 @@ export class PeerLink {
   onAddressChange(): void {
     if (this.#closed) return;
     this.#failures = 0;
-    if (this.#open !== null) this.#testStream();
-    else if (this.#attempt !== null) this.#attempt.abort();
-    else this.#scheduleSoon();
+    this.#testStream();
+    if (this.#wantsAttempt) this.#scheduleSoon();
+    else this.#attempt?.abort();
+  }
+
+  /** True if no attempt runs, and the stream is missing or carried. */
+  get #wantsAttempt(): boolean {
+    return !this.#closed && this.#attempt === null && this.#open?.connection.direct !== true;
   }
 
   #testStream(): void {
@@ -188,10 +199,10 @@ export class PeerLink {
       stream.abort(new ProtocolError('the smaller PeerId opens the stream'));
       return;
     }
-    this.#open?.frames.close();
     const open = this.#adopt(stream, connection);
     open.frames.send(keepAliveFrame);
     this.#becomeReady(open);
+    this.#retryUnlessDirect();
   }
 
   close(): void {
@@ -228,19 +239,20 @@ export class PeerLink {
     const backoffMs = Math.min(longestRetryMs, firstRetryMs * 2 ** this.#failures);
     this.#failures += 1;
     const delayMs = Math.max(backoffMs, this.#opensStream ? 0 : acceptorDelayMs);
-    // Jitter, because all members notice a restarted member at the same time.
-    this.#scheduleInTurn(delayMs * (0.5 + Math.random() / 2));
+    this.#scheduleInTurn(jittered(delayMs));
   }
 
   async #connect(): Promise<void> {
     this.#dueAtMs = null;
-    if (this.#closed || this.#open !== null || this.#attempt !== null) return;
+    if (!this.#wantsAttempt) return;
     const attempt = new AbortController();
     this.#attempt = attempt;
     this.#attemptedAtMs = performance.now();
     const timed = timeout(attempt.signal, attemptTimeoutMs);
     try {
-      const connection = await this.#dialer.connect(timed.signal);
+      const dial =
+        this.#open === null ? this.#dialer.connect(timed.signal) : this.#dialer.connectDirectly(timed.signal);
+      const connection = await dial;
       // Only the answer to a hello proves that the connection was accepted. The peer rejects streams of strangers.
       const { membership } = await this.#dialer.sayHello(connection, timed.signal);
       if (membership.type !== 'member') return;
@@ -253,7 +265,7 @@ export class PeerLink {
     } finally {
       timed.clear();
       this.#attempt = null;
-      this.#retryUnlessOpen();
+      this.#retryUnlessDirect();
     }
   }
 
@@ -275,11 +287,14 @@ export class PeerLink {
     if (mismatch === 'newer' && this.#open === null) this.#listener.onVersionMismatch(mismatch);
   }
 
-  #retryUnlessOpen(): void {
-    if (!this.#closed && this.#open === null) this.#scheduleRetry();
+  #retryUnlessDirect(): void {
+    if (!this.#wantsAttempt) return;
+    if (this.#open === null) this.#scheduleRetry();
+    else this.#scheduleInTurn(jittered(directRetryMs));
   }
 
   #adopt(stream: Stream, connection: Connection): OpenStream {
+    this.#open?.frames.close();
     const frames = new FramedStream(stream, {
       maxFrameBytes: networkLimits.raftFrameBytes,
       maxQueuedBytes: networkLimits.sendQueueBytes,
@@ -312,7 +327,7 @@ export class PeerLink {
 
   #becomeReady(open: OpenStream): void {
     open.ready = true;
-    this.#listener.onConnected();
+    this.#listener.onConnected(open.connection);
   }
 
   #onFrame(open: OpenStream, bytes: Uint8Array): void {
@@ -381,11 +396,18 @@ export class PeerLink {
   #endRest(open: OpenStream): void {
     if (!open.isResting) return;
     open.isResting = false;
+    // The peer ends its rest too, so a cut stream is closed as soon as a busy one.
+    open.isPeerResting = false;
     open.silentTicks = 0;
     open.frames.send(keepAliveFrame);
     clearTimeout(this.#keepAlive);
     this.#keepAlive = this.#nextKeepAlive();
   }
+}
+
+/** All members notice a restarted member at the same time, and must not dial together. */
+function jittered(delayMs: number): number {
+  return delayMs * (0.5 + Math.random() / 2);
 }
 
 function maxSilentTicks({ isSuspect, isResting, isPeerResting }: OpenStream, restingMs: number): number {

@@ -1,13 +1,15 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
+import { carrierOf } from '../carrying/carried-connection.ts';
 import type { PeerDiscovery, Reconnector } from '../discovery/peer-discovery.ts';
 import { ProtocolError } from '../errors.ts';
 import type { Notices } from '../shared/notices.ts';
 import type { Host } from '../transport/host.ts';
 import { protocols } from '../types.ts';
 import type { PeerFrame, PeerListener } from '../types.ts';
-import { PeerLink } from './peer-link.ts';
+import { Detours } from './detours.ts';
+import { PeerLink, type PeerDialer } from './peer-link.ts';
 
 /** `/raftpad/raft/1`: one link to each other member. Rejects everyone else. */
 export class PeerLinks implements Reconnector {
@@ -15,6 +17,7 @@ export class PeerLinks implements Reconnector {
   readonly #discovery: PeerDiscovery;
   readonly #listener: PeerListener;
   readonly #notices: Notices;
+  readonly #detours: Detours;
   readonly #links = new Map<MemberId, PeerLink>();
   /** Includes the links that `setMembers` is about to create. */
   #count = 0;
@@ -24,11 +27,13 @@ export class PeerLinks implements Reconnector {
     this.#discovery = discovery;
     this.#listener = listener;
     this.#notices = notices;
+    this.#detours = new Detours(host, discovery, this, notices);
   }
 
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => this.#accept(stream, connection);
     await this.#host.libp2p.handle(protocols.raft, handler, { maxInboundStreams: 4, maxOutboundStreams: 4 });
+    await this.#detours.start();
   }
 
   stop(): void {
@@ -42,13 +47,20 @@ export class PeerLinks implements Reconnector {
       if (wanted.has(peer)) continue;
       this.#links.delete(peer);
       link.close();
+      this.#detours.cancel(peer);
     }
+    this.#detours.membersChanged();
     this.#count = wanted.size;
     for (const peer of wanted) if (!this.#links.has(peer)) this.#links.set(peer, this.#createLink(peer));
   }
 
   isConnected(peer: MemberId): boolean {
     return this.#links.get(peer)?.connected ?? false;
+  }
+
+  carrierOf(peer: MemberId): MemberId | null {
+    const connection = this.contact(peer)?.connection ?? null;
+    return connection === null ? null : carrierOf(connection);
   }
 
   /** Null: the peer is no member. */
@@ -78,19 +90,29 @@ export class PeerLinks implements Reconnector {
   }
 
   #createLink(peer: MemberId): PeerLink {
-    const dialer = {
-      connect: (signal: AbortSignal) => this.#host.connect(peer, this.#discovery.addressesOf(peer), signal),
-      sayHello: (connection: Connection, signal: AbortSignal) => this.#discovery.hello.say(connection, signal),
+    const opensStream = this.#host.self < peer;
+    const dialer: PeerDialer = {
+      connect: (signal) => {
+        // A carrier works in both directions, so one side is enough to look for it.
+        if (opensStream) this.#detours.dialing(peer);
+        return this.#host.connect(peer, this.#discovery.addressesOf(peer), signal);
+      },
+      connectDirectly: (signal) => this.#host.connectDirectly(peer, this.#discovery.addressesOf(peer), signal),
+      sayHello: (connection, signal) => this.#discovery.hello.say(connection, signal),
     };
     return new PeerLink(
-      this.#host.self < peer ? 'opens-stream' : 'accepts-stream',
+      opensStream ? 'opens-stream' : 'accepts-stream',
       dialer,
       {
-        onConnected: () => {
+        onConnected: (connection) => {
+          this.#detours.connected(peer, connection);
           this.#discovery.onRaftChecked(peer, null);
           this.#listener.onPeerConnected(peer);
         },
-        onDisconnected: () => this.#listener.onPeerDisconnected(peer),
+        onDisconnected: () => {
+          this.#detours.disconnected(peer);
+          this.#listener.onPeerDisconnected(peer);
+        },
         onFrame: (frame) => this.#listener.onFrame(peer, frame),
         onBadFrame: (reason) => this.#notices.raise('bad-frame', peer, `raft: ${reason}`),
         onVersionMismatch: (mismatch) => this.#discovery.onRaftChecked(peer, mismatch),

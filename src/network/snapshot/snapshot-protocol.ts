@@ -19,7 +19,7 @@ const sharedWindowBytes = 256 * 1024;
  * `/raftpad/snapshot/1`: transfers snapshots between members.
  *
  * Each snapshot has its own TCP connection. On the connection of the raft stream, heartbeats would wait behind the data. If
- * only the other side can dial, the snapshot uses the existing connection with a smaller window.
+ * only the other side can dial, or neither, the snapshot uses the existing connection with a smaller window.
  */
 export class SnapshotProtocol {
   readonly #host: Host;
@@ -121,6 +121,8 @@ export class SnapshotProtocol {
   }
 
   async #connect(to: MemberId, signal: AbortSignal): Promise<Connection> {
+    const open = this.#host.connection(to);
+    if (open?.direct === false) return open;
     try {
       return await this.#host.connectDedicated(to, this.#directory.addressesOf(to), signal);
     } catch (error) {

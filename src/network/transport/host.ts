@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 import { noise } from '@chainsafe/libp2p-noise';
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
-import type { Connection, DialOptions, Libp2p, PeerId } from '@libp2p/interface';
+import type { Connection, DialOptions, Libp2p, PeerId, Upgrader } from '@libp2p/interface';
 import type { MulticastDNSComponents } from '@libp2p/mdns';
 import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
@@ -28,9 +28,10 @@ import { interfaceAddresses, isInSubnet } from './interface-watch.ts';
 import type { NetworkOptions } from '../types.ts';
 import { patchNoise } from './libp2p-patches.ts';
 
-/** The components of libp2p that mDNS and dialing need. */
+/** The components of libp2p that mDNS, dialing and carried connections need. */
 export type HostInternals = MulticastDNSComponents & {
   readonly transportManager: { readonly dial: (address: Multiaddr, options: DialOptions) => Promise<Connection> };
+  readonly upgrader: Upgrader;
 };
 
 /** The libp2p host of this laptop. */
@@ -56,6 +57,8 @@ export interface Host {
     signal: AbortSignal,
     timeouts?: DialTimeouts,
   ): Promise<Connection>;
+  /** Like `connect`, but never returns a connection through a carrier. */
+  connectDirectly(peer: MemberId, addresses: Iterable<string>, signal: AbortSignal): Promise<Connection>;
   /** Dials `address`, a multiaddr, with long timeouts. Throws UnreachableError. */
   connectTo(address: string, signal: AbortSignal): Promise<Connection>;
   /**
@@ -256,6 +259,11 @@ class LibP2PHost implements Host {
     }
   }
 
+  async connectDirectly(peer: MemberId, addresses: Iterable<string>, signal: AbortSignal): Promise<Connection> {
+    const open = this.connection(peer);
+    return open?.direct === true ? open : this.#dial(candidates(addresses, peer), 'shared', signal);
+  }
+
   async connectDedicated(peer: MemberId, addresses: Iterable<string>, signal: AbortSignal): Promise<Connection> {
     const open = this.connection(peer);
     const proven = open?.direction === 'outbound' ? [open.remoteAddr.toString()] : [];
@@ -289,7 +297,7 @@ class LibP2PHost implements Host {
   closeLost({ lost, addresses }: InterfaceChange): void {
     for (const connection of this.libp2p.getConnections()) {
       const host = hostOf(connection.remoteAddr);
-      if (host === null) continue;
+      if (host === null || !connection.direct) continue;
       const wasDirect = lost.some((each) => isInSubnet(host, each));
       const isCutOff = lost.length > 0 && !addresses.some((each) => isInSubnet(host, each));
       if (wasDirect || isCutOff) connection.abort(new Error('the local address is gone'));
@@ -299,7 +307,8 @@ class LibP2PHost implements Host {
   closeOutdated(peer: MemberId, addresses: readonly string[]): void {
     const hosts = new Set(dialableAddresses(addresses, peer).map(hostOf));
     for (const connection of this.#connectionsWith(peer)) {
-      if (!hosts.has(hostOf(connection.remoteAddr))) connection.abort(new Error('the peer has another address now'));
+      const isOutdated = connection.direct && !hosts.has(hostOf(connection.remoteAddr));
+      if (isOutdated) connection.abort(new Error('the peer has another address now'));
     }
   }
 

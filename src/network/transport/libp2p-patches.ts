@@ -3,7 +3,7 @@
  * A round trip is a frame and its answer. Without one of the patches, its processor time in two members grows by 35 %
  * (writes of noise), 44 % (reads of noise) or 40 % (yamux). An implementation with other internals stays as it is.
  */
-import type { ConnectionEncrypter, MessageStream, SecuredConnection, Stream } from '@libp2p/interface';
+import type { Connection, ConnectionEncrypter, MessageStream, SecuredConnection, Stream } from '@libp2p/interface';
 import { Uint8ArrayList } from 'uint8arraylist';
 import { isNoiseCipher, reuseKeys } from './noise-cipher.ts';
 
@@ -94,6 +94,15 @@ function isDispatcher(target: object): target is Libp2pDispatcher {
     'listenerCount' in target &&
     typeof target.listenerCount === 'function'
   );
+}
+
+/** Sends a ping of yamux, which libp2p does not offer. The answer proves that the peer has read all earlier bytes. */
+export async function ping(connection: Connection): Promise<void> {
+  if ('muxer' in connection && isPinging(connection.muxer)) await connection.muxer.ping();
+}
+
+function isPinging(muxer: unknown): muxer is { ping(): Promise<number> } {
+  return typeof muxer === 'object' && muxer !== null && 'ping' in muxer && typeof muxer.ping === 'function';
 }
 
 /** Internals of a yamux stream. */

@@ -1190,6 +1190,23 @@ export declare namespace raftpad {
         function encode(obj: Partial<ReachAnswer>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<ReachAnswer>): ReachAnswer;
     }
+    interface NeighbourList {
+        members: string[];
+    }
+    namespace NeighbourList {
+        const codec: () => Codec<NeighbourList>;
+        function encode(obj: Partial<NeighbourList>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<NeighbourList>): NeighbourList;
+    }
+    interface CarryAsk {
+        to?: string;
+        from?: string;
+    }
+    namespace CarryAsk {
+        const codec: () => Codec<CarryAsk>;
+        function encode(obj: Partial<CarryAsk>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<CarryAsk>): CarryAsk;
+    }
     interface TraceAsk {
         afterMs?: number;
     }

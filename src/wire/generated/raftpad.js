@@ -7620,6 +7620,118 @@ export var raftpad;
         }
         ReachAnswer.decode = decode;
     })(ReachAnswer = raftpad.ReachAnswer || (raftpad.ReachAnswer = {}));
+    let NeighbourList;
+    (function (NeighbourList) {
+        let _codec;
+        NeighbourList.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.members != null && obj.members.length > 0) {
+                        for (const value of obj.members) {
+                            w.uint32(10);
+                            w.string(value);
+                        }
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        members: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                if (opts.limits?.members != null && obj.members.length === opts.limits.members) {
+                                    throw new MaxLengthError('Decode error - repeated field "members" had too many elements');
+                                }
+                                obj.members.push(reader.string());
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, NeighbourList.codec());
+        }
+        NeighbourList.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, NeighbourList.codec(), opts);
+        }
+        NeighbourList.decode = decode;
+    })(NeighbourList = raftpad.NeighbourList || (raftpad.NeighbourList = {}));
+    let CarryAsk;
+    (function (CarryAsk) {
+        let _codec;
+        CarryAsk.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.to != null) {
+                        w.uint32(10);
+                        w.string(obj.to);
+                    }
+                    if (obj.from != null) {
+                        w.uint32(18);
+                        w.string(obj.from);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.to = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.from = reader.string();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    let found = 0;
+                    if (obj.from != null && found++ > 0)
+                        delete obj.from;
+                    if (obj.to != null && found++ > 0)
+                        delete obj.to;
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, CarryAsk.codec());
+        }
+        CarryAsk.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, CarryAsk.codec(), opts);
+        }
+        CarryAsk.decode = decode;
+    })(CarryAsk = raftpad.CarryAsk || (raftpad.CarryAsk = {}));
     let TraceAsk;
     (function (TraceAsk) {
         let _codec;

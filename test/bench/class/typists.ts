@@ -4,35 +4,36 @@ import { quantile, type Figures } from '../figures.ts';
 import { time } from '../usage.ts';
 import { timeoutMs } from './classroom.ts';
 
-const people = 10;
 const lettersPerSecond = 5;
 const lineLength = 60;
 
 /** Chinese has so many letters that a lost one and a repeated one cannot cancel each other out. */
 export const letterAt = (index: number): string => String.fromCharCode(0x4e00 + (index % 20_000));
 
-/** Ten people who type at the start of one note. */
+/** People who type at the start of one note. */
 export class Typists {
-  /** The members at which the people type. In a group of less than ten, several people share a member. */
+  /** The members at which the people type. In a smaller group, several people share a member. */
   readonly members: readonly MemberProcess[];
   readonly #readers: readonly MemberProcess[];
   readonly #note: string;
+  readonly #people: number;
   readonly #typed: string[] = [];
   readonly #commitMs: number[] = [];
   #typingMs = 0;
 
-  private constructor(all: readonly MemberProcess[], note: string) {
+  private constructor(all: readonly MemberProcess[], note: string, people: number) {
+    this.#people = people;
     this.members = all.slice(-people);
     this.#readers = all;
     this.#note = note;
   }
 
   /** Creates the note, and waits until all members have it. */
-  static async open(all: readonly MemberProcess[]): Promise<Typists> {
+  static async open(all: readonly MemberProcess[], people = 10): Promise<Typists> {
     const [first] = all;
     if (first === undefined) throw new Error('a cluster has at least one member');
     const { note } = await first.call('notes.create', { title: 'Lecture', timeoutMs });
-    const typists = new Typists(all, note);
+    const typists = new Typists(all, note, people);
     await typists.#readAll();
     return typists;
   }
@@ -50,12 +51,12 @@ export class Typists {
     const typeAs = async (person: number): Promise<void> => {
       const member = this.members[person % this.members.length];
       for (let letter = 0; member !== undefined && letter < seconds * lettersPerSecond; letter += 1) {
-        const dueMs = startMs + (1000 * (letter + person / people)) / lettersPerSecond;
+        const dueMs = startMs + (1000 * (letter + person / this.#people)) / lettersPerSecond;
         await delay(Math.max(0, dueMs - performance.now()));
         await this.#typeLetter(member);
       }
     };
-    await Promise.all(Array.from({ length: people }, (_, person) => typeAs(person)));
+    await Promise.all(Array.from({ length: this.#people }, (_, person) => typeAs(person)));
     this.#typingMs += performance.now() - startMs;
   }
 

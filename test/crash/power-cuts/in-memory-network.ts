@@ -134,6 +134,10 @@ class Endpoint implements Network {
     return this.#connected.has(peer);
   }
 
+  carrierOf(): null {
+    return null;
+  }
+
   send(to: MemberId, frame: PeerFrame): boolean {
     const other = this.#network.endpoint(to);
     if (!this.#isOpen() || !this.#connected.has(to) || other === null) return false;

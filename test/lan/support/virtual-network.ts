@@ -193,6 +193,11 @@ export class Machine {
     await this.#drop(`in ip saddr { ${addresses.join(', ')} }`);
   }
 
+  /** Keeps this machine apart from all others that are isolated too, as a Wi-Fi for guests does with its clients. */
+  async isolate(): Promise<void> {
+    await this.#network.ip(`link set ${this.#device('eth0').cable} type bridge_slave isolated on`);
+  }
+
   /** Drops a random share of the packets that arrive. */
   async dropPercent(percent: number): Promise<void> {
     await this.#drop(`in numgen random mod 100 < ${percent}`);

@@ -23,6 +23,8 @@ const pauseLimitMs = 3_000;
 const gracefulPauseLimitMs = 2_000;
 /** The clients add their lines at one place and never pause, so a merge waits for 4 s. */
 const linePauseLimitMs = 4_000 + pauseLimitMs;
+/** A quiet stream is closed up to 20 s after a cut, and a new shape can cut the ways through carriers too. */
+const partialWaitLimitMs = 30_000;
 /** A hostile member also changes lines. Then a merge waits for 20 s. */
 const hostileLinePauseLimitMs = 20_000 + pauseLimitMs;
 
@@ -74,6 +76,10 @@ async function inside(): Promise<void> {
     }
     if (figures.longestWithoutLineMs >= linePauseLimitMs) {
       console.error('A majority was connected, but no line was committed for too long.');
+      process.exitCode = 1;
+    }
+    if (figures.partial.longestWaitMs >= partialWaitLimitMs) {
+      console.error('A laptop had a neighbour in common with all others, but could not commit for too long.');
       process.exitCode = 1;
     }
     if (figures.minorities.repeatedLines > repeatedShareLimit * figures.minorities.lines) {

@@ -6,6 +6,7 @@ import { Clients } from '../support/clients.ts';
 import { membersOf, type Lan, type Laptop } from '../support/lan.ts';
 import { faults, gracefulFaults, Outage, type Fault } from './faults.ts';
 import { Minorities, type MinorityFigures } from './minorities.ts';
+import { changeShapes, shuffled, type PartialFigures } from './partial-networks.ts';
 import { currentVoters, WritePauses, type Pause } from './write-pauses.ts';
 
 /**
@@ -13,10 +14,11 @@ import { currentVoters, WritePauses, type Pause } from './write-pauses.ts';
  * - `a majority stays`: any faults, but a majority of the current voters is always available.
  * - `anything`: any faults, as long as one laptop is available.
  * - `minorities`: the laptops move between rooms without a majority, and keep writing.
+ * - `partial`: all laptops run, but only some reach each other: a star, one link cut, a chain, or random links.
  */
-export type RoundKind = FaultRoundKind | 'minorities';
+export type RoundKind = FaultRoundKind | 'minorities' | 'partial';
 type FaultRoundKind = 'one by one' | 'a majority stays' | 'anything';
-export const roundKinds: readonly RoundKind[] = ['a majority stays', 'minorities', 'one by one', 'anything'];
+export const roundKinds: readonly RoundKind[] = ['a majority stays', 'minorities', 'one by one', 'anything', 'partial'];
 
 export interface TortureOptions {
   /** Decides the faults and their times. */
@@ -41,6 +43,7 @@ export interface TortureFigures {
   readonly longest: Pause | null;
   readonly longestWithoutLineMs: number;
   readonly minorities: MinorityFigures;
+  readonly partial: PartialFigures;
 }
 
 const longestGapMs = 1_500;
@@ -69,6 +72,7 @@ export async function torture(
   let [rounds, committed, persisted, longestWithoutLineMs] = [0, 0, 0, 0];
   let longest: Pause | null = null;
   let minorities: MinorityFigures = { splits: 0, lines: 0, repeatedLines: 0, longestAgreementMs: 0 };
+  let partial: PartialFigures = { shapes: 0, longestWaitMs: 0 };
   while (performance.now() < endMs) {
     const kind = kinds[rounds % kinds.length] ?? 'anything';
     const votes = Math.floor(rounds / kinds.length) % 2 === 0 ? 'shrink' : 'keep';
@@ -84,20 +88,33 @@ export async function torture(
     }
     const clients = await Clients.start(laptops, seed + rounds);
     await clients.commitMore(1);
+    const roundEndMs = Math.min(endMs, performance.now() + roundMs);
+    const checkLines = async (): Promise<void> => {
+      const violations = await clients.stop(laptops);
+      if (violations.length > 0)
+        throw new Error(`seed ${seed}, round ${rounds}: ${JSON.stringify(violations.slice(0, 20))}`);
+      committed += clients.committed;
+      persisted += clients.persisted;
+      await expectNoDivergence(laptops);
+    };
+    if (kind === 'partial') {
+      const { shapes, longestWaitMs } = await changeShapes(laptops, random, roundEndMs, log);
+      const wholeAtMs = performance.now();
+      await allRecovered(laptops, observers);
+      const direct = `all direct after ${Math.round(performance.now() - wholeAtMs)} ms`;
+      await checkLines();
+      partial = { shapes: partial.shapes + shapes, longestWaitMs: Math.max(partial.longestWaitMs, longestWaitMs) };
+      log(`round ${rounds}, ${kind}, ${votes}: ${clients.committed} lines committed, ${direct}`);
+      continue;
+    }
     const round = new Round(lan, laptops, random, counts);
     const pauses = new WritePauses(laptops, clients, (laptop) => round.isAvailable(laptop));
-    const roundEndMs = Math.min(endMs, performance.now() + roundMs);
     if (kind === 'one by one') await round.oneByOne(roundEndMs, voters);
     else await round.atRandom(roundEndMs, kind === 'a majority stays');
     const { ofWrites: pause, ofLinesMs } = pauses.stop();
     await round.end();
     await allRecovered(laptops, observers);
-    const violations = await clients.stop(laptops);
-    if (violations.length > 0)
-      throw new Error(`seed ${seed}, round ${rounds}: ${JSON.stringify(violations.slice(0, 20))}`);
-    committed += clients.committed;
-    persisted += clients.persisted;
-    await expectNoDivergence(laptops);
+    await checkLines();
     const pauseMs = pause?.durationMs ?? 0;
     if (pauseMs > (longest?.durationMs ?? 0)) longest = pause;
     longestPauseMs[kind] = Math.max(longestPauseMs[kind], pauseMs);
@@ -107,7 +124,7 @@ export async function torture(
     if (pause !== null && pauseMs > reportedPauseMs)
       log(`  ${JSON.stringify(pause)}, after ${round.eventsBefore(pause)}`);
   }
-  return { counts, rounds, committed, persisted, longestPauseMs, longest, longestWithoutLineMs, minorities };
+  return { counts, rounds, committed, persisted, longestPauseMs, longest, longestWithoutLineMs, minorities, partial };
 }
 
 function sumOf(a: MinorityFigures, b: MinorityFigures): MinorityFigures {
@@ -142,11 +159,11 @@ class Round {
   async oneByOne(endMs: number, voters: readonly Laptop[]): Promise<void> {
     while (performance.now() < endMs) {
       const last = this.#any(voters);
-      for (const laptop of this.#shuffled(this.#laptops).filter((each) => each !== last)) {
+      for (const laptop of shuffled(this.#laptops, this.#random).filter((each) => each !== last)) {
         await this.#pause();
         await this.#begin(this.#any(gracefulFaults), [laptop]);
       }
-      for (const outage of this.#shuffled([...this.#outages])) {
+      for (const outage of shuffled([...this.#outages], this.#random)) {
         await this.#pause();
         await this.#end(outage);
       }
@@ -223,11 +240,6 @@ class Round {
     if (item === undefined) throw new Error('nothing to choose from');
     return item;
   }
-
-  #shuffled<T>(items: readonly T[]): readonly T[] {
-    const keyed = items.map((item) => ({ item, key: this.#random() }));
-    return keyed.sort((a, b) => a.key - b.key).map(({ item }) => item);
-  }
 }
 
 async function allRecovered(laptops: readonly Laptop[], observers: readonly Laptop[]): Promise<void> {
@@ -235,8 +247,10 @@ async function allRecovered(laptops: readonly Laptop[], observers: readonly Lapt
   const isVoter = (member: string): boolean => observers.every(({ id }) => id !== member);
   const hasRecovered = ({ cluster }: MemberStatus): boolean =>
     cluster?.members.length === laptops.length &&
-    cluster.members.every(({ member, vote, connected }) => connected && vote === isVoter(member));
-  const what = 'all are connected, and all but the observers vote';
+    cluster.members.every(
+      ({ member, vote, connected, through }) => connected && through === undefined && vote === isVoter(member),
+    );
+  const what = 'all are connected directly, and all but the observers vote';
   await Promise.all(laptops.map(({ member }) => member.until(what, hasRecovered, recoveryMs)));
   clearTimeout(late);
 }

@@ -109,7 +109,8 @@ test.each(Object.values(protocols))(
     ]) {
       for (const connection of rogue.getConnections()) await connection.close();
       const stream = await open(protocol);
-      stream.send(cutShort);
+      // The protocols for neighbours have already reset the stream.
+      if (stream.status === 'open') stream.send(cutShort);
       goAway(stream);
     }
     await stillServes();

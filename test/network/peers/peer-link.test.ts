@@ -21,7 +21,7 @@ class StreamEnd extends EventTarget {
 }
 
 let links: PeerLink[];
-const connectionOf = (): Connection => ({ abort: () => undefined }) as unknown as Connection;
+const connectionOf = (): Connection => ({ direct: true, abort: () => undefined }) as unknown as Connection;
 let connection: Connection;
 beforeEach(() => {
   vi.useFakeTimers();
@@ -31,7 +31,7 @@ beforeEach(() => {
     const fail = (): Promise<never> => Promise.reject(new Error('no network'));
     return new PeerLink(
       'accepts-stream',
-      { connect: fail, sayHello: fail },
+      { connect: fail, connectDirectly: fail, sayHello: fail },
       { onConnected: ignore, onDisconnected: ignore, onFrame: ignore, onBadFrame: ignore, onVersionMismatch: ignore },
     );
   });
@@ -68,7 +68,8 @@ test('many links spread their first attempts, but one with a frame to send begin
     onVersionMismatch: ignore,
   };
   const random = vi.spyOn(Math, 'random').mockReturnValue(0.5);
-  const many = [1, 2].map(() => new PeerLink('opens-stream', { connect, sayHello: connect }, listener, () => 38));
+  const dialer = { connect, connectDirectly: connect, sayHello: connect };
+  const many = [1, 2].map(() => new PeerLink('opens-stream', dialer, listener, () => 38));
   random.mockRestore();
   links.push(...many);
   many[0]!.send(someFrame(1));
@@ -120,4 +121,12 @@ test('a dead resting stream is closed within 20 s, or within 3 s if it is tested
   expect(areConnected()).toEqual([false, true]);
   await vi.advanceTimersByTimeAsync(17_000);
   expect(areConnected()).toEqual([false, false]);
+});
+
+test('a dead resting stream is closed within 6 s once it has frames to send', async () => {
+  await vi.advanceTimersByTimeAsync(90_000);
+  wire.isCut = true;
+  for (const round of [1, 2]) links[0]!.send(someFrame(round));
+  await vi.advanceTimersByTimeAsync(6_100);
+  expect(links[0]!.connected).toBe(false);
 });

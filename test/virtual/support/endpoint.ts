@@ -75,6 +75,10 @@ export class Endpoint implements Network, NetworkHost {
     return this.streams.has(peer);
   }
 
+  carrierOf(): null {
+    return null;
+  }
+
   send(to: MemberId, frame: PeerFrame): boolean {
     const end = this.streams.get(to);
     if (end?.isOpen !== true) return false;

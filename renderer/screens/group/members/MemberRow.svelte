@@ -68,6 +68,9 @@
       {#if i18n.isTechnical}<code class="fingerprint">{member.fingerprint}</code>{/if}
       {#if member.role === 'leader'}<span class="leader">{t.lab.role.leader}</span>{/if}
       <span data-testid="member-vote">{vote}</span>
+      {#if member.through !== undefined}
+        <span data-testid="member-through">{t.attendance.through(app.member.nameOf(member.through))}</span>
+      {/if}
       {#if since !== null}<span data-testid="member-since">{t.attendance.since(since)}</span>{/if}
       {#if member.foreign !== null}
         <span class="warn" data-testid="member-foreign">{t.network.peers.foreign[member.foreign]}</span>

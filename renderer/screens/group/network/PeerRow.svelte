@@ -2,6 +2,7 @@
   import type { PeerLine, PeerTestLine } from '../../../../src/api/cluster/network.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { FailureCode } from '../../../client/rpc.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
   import TestSteps from './TestSteps.svelte';
 
   interface Props {
@@ -13,6 +14,7 @@
     oncancel: () => void;
   }
   let { peer, ownVersion, test, failure, ontest, oncancel }: Props = $props();
+  const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.network.peers);
   const isTesting = $derived(test !== null && test.verdict === null);
@@ -20,15 +22,16 @@
   /** An incoming connection has a random port. */
   const hostOf = (address: string): string => address.replace(/:\d+$/, '');
 
+  function wayOf({ address, direction, through }: NonNullable<PeerLine['connection']>): string {
+    if (through !== undefined) return t.attendance.through(app.member.nameOf(through));
+    return direction === 'incoming' ? words.theyDialed(hostOf(address)) : words.weDialed(address);
+  }
+
   const facts = $derived.by(() => {
     const { heardAgoMs, connection, announcedAgoMs, roundTripMs, failedAgoMs } = peer;
     const said = [heardAgoMs === null ? words.neverHeard : words.heard(heardAgoMs)];
     if (connection !== null) {
-      said.push(
-        connection.direction === 'incoming'
-          ? words.theyDialed(hostOf(connection.address))
-          : words.weDialed(connection.address),
-      );
+      said.push(wayOf(connection));
       if (roundTripMs !== null) said.push(words.roundTrip(roundTripMs));
     } else {
       if (announcedAgoMs !== null) said.push(words.announced(announcedAgoMs));

@@ -47,8 +47,10 @@
       <button type="button" class="button large" data-testid="check-network" onclick={() => app.show('network')}>
         {t.network.open}
       </button>
-      <h2>{words.gone}</h2>
-      {#if observes(cluster)}
+      <h2>{lost.neighbourWithLeader === undefined ? words.gone : words.worksElsewhere}</h2>
+      {#if lost.neighbourWithLeader !== undefined}
+        <p data-testid="group-still-works">{words.worksElsewhereText(lost.neighbourWithLeader)}</p>
+      {:else if observes(cluster)}
         <p>{t.observers.own.text}</p>
         <OwnGroup {cluster} />
       {:else}

@@ -35,6 +35,8 @@ const maxQueuedBytes = 32 * 1024 * 1024;
 export class DraftLinks {
   /** A peer has read another part of a large draft. */
   readonly advanced = new Emitter<void>();
+  /** A peer has said whether it has a leader. */
+  readonly standingHeard = new Emitter<{ readonly peer: MemberId; readonly hasLeader: boolean }>();
   readonly #options: DraftLinksOptions;
   readonly #links = new Map<MemberId, Link>();
   #listener: NeighbourListener | null = null;
@@ -94,8 +96,14 @@ export class DraftLinks {
     if (link.state === 'waiting') throw new DecodeError('a draft came before the link was open');
     const bytes = link.channel.received(frame);
     if (frame.type === 'draft-receipt') this.advanced.emit();
-    if (link.state === 'open' && bytes !== null) this.#listener?.received(peer, decodeDraftMessage(bytes));
+    if (link.state === 'open' && bytes !== null) this.#deliver(peer, decodeDraftMessage(bytes));
     else if (link.state === 'overflowed' && link.channel.queuedBytes === 0) this.#offer(peer, link);
+  }
+
+  #deliver(peer: MemberId, message: DraftMessage): void {
+    const { type } = message;
+    if (type === 'led' || type === 'apart') this.standingHeard.emit({ peer, hasLeader: type === 'led' });
+    this.#listener?.received(peer, message);
   }
 
   #offer(peer: MemberId, link: Link): void {

@@ -136,9 +136,7 @@ function aboutOthers({ peers, port }: ReportFacts): NetworkFinding[] {
 
   const failed = ({ reach }: PeerLine): boolean => reach !== null && failsToReach.includes(reach.outcome);
   // A recent failure counts more than an older connection from the same laptop.
-  const reachedUs = peers.some(
-    (peer) => peer.reach?.outcome === 'connected' || (peer.connection?.direction === 'incoming' && !failed(peer)),
-  );
+  const reachedUs = peers.some((peer) => peer.reach?.outcome === 'connected' || (hasDialedUs(peer) && !failed(peer)));
   const [first, ...others] = peers.filter(failed);
   if (first?.reach && !reachedUs && port.number !== null) {
     const names = [first, ...others].map(nameOf);
@@ -153,6 +151,8 @@ function aboutOthers({ peers, port }: ReportFacts): NetworkFinding[] {
   return found;
 }
 
+const hasDialedUs = ({ connection }: PeerLine): boolean =>
+  connection?.direction === 'incoming' && connection.through === undefined;
 const failsToReach: readonly string[] = ['no-answer', 'refused', 'no-route', 'other-peer'];
 
 function lately(agoMs: number | null, withinMs: number): boolean {
@@ -193,10 +193,11 @@ const nameOf = ({ name }: PeerLine): string => name;
 export function peerTestVerdict(steps: readonly PeerTestStepLine[]): PeerTestVerdict {
   const handshakes = steps.flatMap((step) => (step.type === 'handshake' && step.result !== null ? [step.result] : []));
   const isProved = handshakes.some(({ outcome }) => outcome === 'proved');
+  const isCarried = steps.some((step) => step.type === 'addresses' && step.isCarried === true);
   for (const step of steps) {
     if (step.type !== 'hello' || step.result === null) continue;
     if (step.result.outcome !== 'answered') return step.result.outcome;
-    if (!isProved) return 'works-incoming-only';
+    if (!isProved) return isCarried ? 'works-through-member' : 'works-incoming-only';
     return verdictOfWayBack(steps);
   }
   if (isProved) return 'silent';

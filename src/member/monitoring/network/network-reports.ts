@@ -138,9 +138,13 @@ function peerLine(
     name: members.get(peer) ?? (name === null ? short : fitName(name, short)),
     isMember: members.has(peer),
     appVersion: version === null ? null : fitName(version, '?'),
-    connection: connection === null ? null : { address: connection.address, direction: connection.direction },
+    connection: connection === null ? null : connectionLine(connection),
     reach: reach === null ? null : { outcome: reach.outcome, tookMs: reach.tookMs, agoMs: reach.agoMs },
   };
+}
+
+function connectionLine({ address, direction, through }: NonNullable<PeerFacts['connection']>): PeerLine['connection'] {
+  return { address, direction, ...(through !== undefined && { through }) };
 }
 
 function stepLine(step: PeerTestStep): PeerTestStepLine {

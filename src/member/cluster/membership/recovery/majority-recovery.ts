@@ -10,6 +10,7 @@ import type { RecoveryFacts } from '../../../../storage/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Absences } from './absences.ts';
+import type { LedNeighbours } from './led-neighbours.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
@@ -24,6 +25,7 @@ export interface MajorityRecoveryOptions {
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
   readonly connected: ConnectedPeers;
   readonly absences: Absences;
+  readonly ledNeighbours: Pick<LedNeighbours, 'any'>;
   readonly directory: MemberDirectory;
 }
 
@@ -58,7 +60,7 @@ export class MajorityRecovery {
 
   /** Null: there is a leader, or enough members are connected to elect one. */
   lostMajority(nowMs: number): LostMajority | null {
-    const { network, consensus, connected, directory, absences } = this.#options;
+    const { network, consensus, connected, directory, absences, ledNeighbours } = this.#options;
     const { configuration, leader } = consensus.status();
     const isHere = (member: MemberId): boolean => member === network.self || connected.has(member);
     // After a conversion from an earlier release, nobody votes until one laptop recovers the cluster.
@@ -69,6 +71,7 @@ export class MajorityRecovery {
     }
     this.#lostSinceMs ??= nowMs;
     const missing = fullMembersOf(configuration).filter((member) => !isHere(member));
+    const led = ledNeighbours.any();
     return {
       sinceMs: this.#lostSinceMs,
       missing: missing.map((member) => ({
@@ -77,6 +80,7 @@ export class MajorityRecovery {
         name: directory.nameOf(member),
         sinceMs: absences.awaySinceMs(member),
       })),
+      ...(led !== null && { neighbourWithLeader: directory.nameOf(led) }),
     };
   }
 
@@ -95,7 +99,7 @@ export class MajorityRecovery {
   }
 
   #requireLostMajority(typedName: string): void {
-    const { network, identity, consensus, directory } = this.#options;
+    const { network, identity, consensus, directory, ledNeighbours } = this.#options;
     const { leader, configuration, lastIndex } = consensus.status();
     const refused = (reason: string): ApiError => new ApiError('refused', `${reason} Nothing was changed.`);
     if (isObserver(configuration, network.self)) {
@@ -107,6 +111,12 @@ export class MajorityRecovery {
     if (leader !== null) {
       const subject = leader === network.self ? 'This laptop' : directory.nameOf(leader);
       throw refused(`${subject} is the leader, so the cluster has a majority and needs no recovery.`);
+    }
+    const led = ledNeighbours.any();
+    if (led !== null) {
+      throw refused(
+        `${directory.nameOf(led)} reaches the leader, so the cluster still works. A recovery would split it.`,
+      );
     }
     if (!isMember(configuration, network.self) || lastIndex < (identity.introduction?.configurationIndex ?? 0)) {
       throw refused('This laptop has not received all notes yet, so it must not continue alone.');

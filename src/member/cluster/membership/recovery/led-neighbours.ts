@@ -1,0 +1,72 @@
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import type { MemberId } from '../../../../raft/types.ts';
+import { delay, type LaptopClock } from '../../../../system/clock.ts';
+import type { ClusterEvents } from '../../../shared/cluster-events.ts';
+import type { ConnectedPeers } from '../peers/connected-peers.ts';
+
+export interface LedNeighboursOptions {
+  readonly clock: LaptopClock;
+  readonly notes: Pick<NotesState, 'featureLevel'>;
+  readonly connected: Pick<ConnectedPeers, 'all'>;
+  readonly events: Pick<ClusterEvents, 'updateStatus'>;
+}
+
+interface LeaderAnswer {
+  readonly atMs: number;
+  /** The first answer of those that have named a leader without a break. Null: the neighbour has none. */
+  readonly ledSinceMs: number | null;
+}
+
+/** A neighbour notices a lost majority up to an election timeout later than this laptop. */
+const steadyMs = 1_500;
+/** Neighbours answer every second. */
+const outdatedMs = 3_500;
+/** After its start, a laptop waits 3 s for a leader before it asks. */
+const longestWaitMs = 6_000;
+const checkMs = 100;
+
+/**
+ * Knows the connected members that have a leader while this laptop has none. The laptops tell each other this to share drafts,
+ * so neighbours of earlier releases count too.
+ */
+export class LedNeighbours {
+  readonly #options: LedNeighboursOptions;
+  readonly #answers = new Map<MemberId, LeaderAnswer>();
+  #reported: MemberId | null = null;
+
+  constructor(options: LedNeighboursOptions) {
+    this.#options = options;
+  }
+
+  heard(peer: MemberId, hasLeader: boolean): void {
+    const atMs = this.#options.clock.awakeMs();
+    this.#answers.set(peer, { atMs, ledSinceMs: hasLeader ? (this.#answerOf(peer)?.ledSinceMs ?? atMs) : null });
+    const led = this.any();
+    if (led !== this.#reported) this.#options.events.updateStatus();
+    this.#reported = led;
+  }
+
+  /** Returns a neighbour that has a leader, or null. */
+  any(): MemberId | null {
+    return this.#options.connected.all().find((peer) => isSteadilyLed(this.#answerOf(peer))) ?? null;
+  }
+
+  /** Resolves when one neighbour has a leader, when all have said that they have none, or when the rest stays silent. */
+  async answered(): Promise<void> {
+    const { clock, notes, connected } = this.#options;
+    // Drafts begin with feature level 2.
+    if (notes.featureLevel < 2) return;
+    const areAllApart = (): boolean => connected.all().every((peer) => this.#answerOf(peer)?.ledSinceMs === null);
+    const endMs = clock.awakeMs() + longestWaitMs;
+    while (this.any() === null && !areAllApart() && clock.awakeMs() < endMs) await delay(clock, checkMs);
+  }
+
+  #answerOf(peer: MemberId): LeaderAnswer | null {
+    const answer = this.#answers.get(peer);
+    return answer !== undefined && this.#options.clock.awakeMs() - answer.atMs <= outdatedMs ? answer : null;
+  }
+}
+
+function isSteadilyLed(answer: LeaderAnswer | null): boolean {
+  return answer !== null && answer.ledSinceMs !== null && answer.atMs - answer.ledSinceMs >= steadyMs;
+}

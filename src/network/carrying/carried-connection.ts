@@ -1,0 +1,59 @@
+import type { Connection, Stream } from '@libp2p/interface';
+import { AbstractMultiaddrConnection, type SendResult } from '@libp2p/utils';
+import { multiaddr } from '@multiformats/multiaddr';
+import type { Uint8ArrayList } from 'uint8arraylist';
+import { asMemberId, type MemberId } from '../../raft/types.ts';
+import { peerOf } from '../transport/addresses.ts';
+import { turnBytes, type Lane } from './lane.ts';
+
+/** Returns the member that carries `connection`. Null: the connection is direct. */
+export function carrierOf({ direct, remoteAddr }: Connection): MemberId | null {
+  const carrier = direct ? null : peerOf(remoteAddr);
+  return carrier === null ? null : asMemberId(carrier);
+}
+
+/** Calls `onEnd` when either side ends a carried stream. Half a connection is of no use. */
+export function onStreamEnd(stream: Stream, onEnd: () => void): void {
+  stream.addEventListener('close', onEnd);
+  stream.addEventListener('remoteCloseWrite', onEnd);
+  if (stream.status !== 'open') queueMicrotask(onEnd);
+}
+
+/**
+ * A stream through a carrier, in the place of a TCP connection. libp2p runs Noise and yamux on it. The address names the
+ * peer, so Noise rejects anybody else, whatever the carrier claims.
+ */
+export class CarriedConnection extends AbstractMultiaddrConnection {
+  readonly #stream: Stream;
+  readonly #lane: Lane;
+
+  constructor(stream: Stream, lane: Lane, { carrier, peer }: { readonly carrier: MemberId; readonly peer: MemberId }) {
+    const remoteAddr = multiaddr(`/p2p/${carrier}/p2p-circuit/p2p/${peer}`);
+    super({ remoteAddr, direction: stream.direction, log: stream.log, maxMessageSize: turnBytes });
+    this.#stream = stream;
+    this.#lane = lane;
+    stream.addEventListener('message', ({ data }) => this.onData(data));
+    onStreamEnd(stream, () => this.abort(new Error('the way through the carrier ended')));
+  }
+
+  sendData(data: Uint8ArrayList): SendResult {
+    const sentBytes = data.byteLength;
+    return { sentBytes, canSendMore: this.#lane.send(this.#stream, data, () => this.safeDispatchEvent('drain')) };
+  }
+
+  sendReset(error: Error): void {
+    this.#stream.abort(error);
+  }
+
+  sendPause(): void {
+    this.#stream.pause();
+  }
+
+  sendResume(): void {
+    this.#stream.resume();
+  }
+
+  sendClose(): Promise<void> {
+    return this.#stream.close();
+  }
+}

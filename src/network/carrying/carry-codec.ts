@@ -1,0 +1,34 @@
+/** Encodes and decodes the messages of `/raftpad/carry/1` and `/raftpad/neighbours/1`. */
+import type { MemberId } from '../../raft/types.ts';
+import { decoding } from '../../wire/checks.ts';
+import { raftpad } from '../../wire/generated/raftpad.js';
+import { maxMembers, memberId, memberIds } from '../codec/entry-codec.ts';
+
+export type CarryAsk =
+  /** Asks a carrier to pass the stream on to `member`. */
+  | { readonly type: 'to'; readonly member: MemberId }
+  /** A carrier brings the stream of `member`. */
+  | { readonly type: 'from'; readonly member: MemberId };
+
+export function encodeCarryAsk({ type, member }: CarryAsk): Uint8Array {
+  return raftpad.CarryAsk.encode(type === 'to' ? { to: member } : { from: member });
+}
+
+export function decodeCarryAsk(bytes: Uint8Array): CarryAsk {
+  return decoding('carry request', () => {
+    const { to, from } = raftpad.CarryAsk.decode(bytes);
+    if (to !== undefined) return { type: 'to', member: memberId(to, 'to') };
+    return { type: 'from', member: memberId(from, 'from') };
+  });
+}
+
+export function encodeNeighbours(members: Iterable<MemberId>): Uint8Array {
+  return raftpad.NeighbourList.encode({ members: [...members] });
+}
+
+export function decodeNeighbours(bytes: Uint8Array): readonly MemberId[] {
+  return decoding('neighbours', () => {
+    const { members } = raftpad.NeighbourList.decode(bytes, { limits: { members: maxMembers } });
+    return memberIds(members, 'members');
+  });
+}

@@ -1,0 +1,170 @@
+import type { Connection, Stream } from '@libp2p/interface';
+import { asMemberId, type MemberId } from '../../raft/types.ts';
+import { DecodeError } from '../../wire/checks.ts';
+import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
+import type { Notices } from '../shared/notices.ts';
+import { RateLimit } from '../shared/rate-limit.ts';
+import { timeout } from '../shared/timeout.ts';
+import { DialRace, longDial } from '../transport/dialing.ts';
+import { exchangeFrames, readFrame, writeFrame } from '../transport/framing.ts';
+import type { Host } from '../transport/host.ts';
+import { ping, reduceWindowUpdates, skipUnheardEvents } from '../transport/libp2p-patches.ts';
+import { networkLimits, protocols, type PeerDirectory } from '../types.ts';
+import { CarriedConnection, onStreamEnd } from './carried-connection.ts';
+import { decodeCarryAsk, encodeCarryAsk, type CarryAsk } from './carry-codec.ts';
+import { Lane } from './lane.ts';
+import type { NeighboursProtocol } from './neighbours-protocol.ts';
+
+/** A stream of this protocol, and the neighbour at its other end. */
+interface Leg {
+  readonly neighbour: MemberId;
+  readonly stream: Stream;
+  readonly lane: Lane;
+}
+
+/** Two legs that this laptop joins as a carrier. */
+type Passage = readonly [from: Leg, to: Leg];
+
+const answerTimeoutMs = 5_000;
+/** The streams in each direction with one neighbour. More than the largest cluster has members. */
+const maxStreams = 64;
+/** A removed member is carried this much longer, so that the entry which removed it still arrives. */
+const lastEntriesMs = 1_000;
+const agreed = new Uint8Array(0);
+
+/**
+ * `/raftpad/carry/1`: connects two members through a common neighbour, the carrier, which copies their bytes. Noise runs from
+ * end to end, so the carrier can neither read nor change them. All three must consider each other members.
+ */
+export class CarryProtocol {
+  readonly #host: Host;
+  readonly #directory: Pick<PeerDirectory, 'membershipOf'>;
+  readonly #neighbours: Pick<NeighboursProtocol, 'connectionWith' | 'carriersTo'>;
+  readonly #notices: Notices;
+  readonly #lanes = new WeakMap<Connection, Lane>();
+  readonly #passages = new Set<Passage>();
+  readonly #asks = new RateLimit({ burst: 100, perSecond: 10 });
+
+  constructor(
+    host: Host,
+    directory: Pick<PeerDirectory, 'membershipOf'>,
+    neighbours: Pick<NeighboursProtocol, 'connectionWith' | 'carriersTo'>,
+    notices: Notices,
+  ) {
+    this.#host = host;
+    this.#directory = directory;
+    this.#neighbours = neighbours;
+    this.#notices = notices;
+  }
+
+  async start(): Promise<void> {
+    const handler = (stream: Stream, connection: Connection): void => void this.#answer(stream, connection);
+    const limits = { maxInboundStreams: maxStreams, maxOutboundStreams: maxStreams };
+    await this.#host.libp2p.handle(protocols.carry, handler, limits);
+  }
+
+  /** Stops carrying for laptops that are no longer members. */
+  membersChanged(): void {
+    const isOutdated = (passage: Passage): boolean => passage.some(({ neighbour }) => !this.#isMember(neighbour));
+    if ([...this.#passages].some(isOutdated)) setTimeout(() => this.#closeWhere(isOutdated), lastEntriesMs).unref();
+  }
+
+  /** Opens a connection through any neighbour that reaches `peer`. Throws UnreachableError. */
+  connect(peer: MemberId, signal: AbortSignal): Promise<Connection> {
+    const dial = async (carrier: MemberId, until: AbortSignal, onReached: () => void): Promise<Connection> => {
+      const { stream, lane } = await this.#ask(carrier, { type: 'to', member: peer }, until);
+      onReached();
+      try {
+        const carried = new CarriedConnection(stream, lane, { carrier, peer });
+        return await this.#host.internals.upgrader.upgradeOutbound(carried, { signal: until });
+      } catch (error) {
+        stream.abort(new Error(reasonOf(error)));
+        throw error;
+      }
+    };
+    return new DialRace(this.#neighbours.carriersTo(peer), dial, longDial).run(signal);
+  }
+
+  /** Resolves when the neighbour has agreed. It refuses by resetting the stream. */
+  async #ask(neighbour: MemberId, ask: CarryAsk, signal: AbortSignal): Promise<Leg> {
+    const connection = this.#neighbours.connectionWith(neighbour);
+    if (connection === null) throw new UnreachableError('no neighbour');
+    const stream = await connection.newStream(protocols.carry, { signal });
+    try {
+      await exchangeFrames(stream, encodeCarryAsk(ask), networkLimits.publicFrameBytes, signal);
+    } catch (error) {
+      stream.abort(new Error(reasonOf(error)));
+      throw new UnreachableError(`the neighbour did not agree: ${reasonOf(error)}`);
+    }
+    return this.#legOf(stream, connection);
+  }
+
+  async #answer(stream: Stream, connection: Connection): Promise<void> {
+    const peer = asMemberId(connection.remotePeer.toString());
+    if (!this.#isMember(peer)) {
+      stream.abort(new ProtocolError('members only'));
+      this.#notices.raise('stranger-refused', peer, 'it opened the carry protocol, which is for members only');
+      return;
+    }
+    const timed = timeout(null, answerTimeoutMs);
+    try {
+      // A carried connection is no neighbour's, so nothing is carried twice.
+      if (this.#neighbours.connectionWith(peer) !== connection) throw new UnreachableError('no neighbour');
+      if (!this.#asks.take(peer, performance.now())) throw new UnreachableError('too many requests');
+      const { type, member } = decodeCarryAsk(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
+      if (member === peer || !this.#isMember(member)) throw new UnreachableError('no other member');
+      const leg = this.#legOf(stream, connection);
+      await (type === 'to' ? this.#passOn(leg, member, timed.signal) : this.#accept(leg, member, timed.signal));
+    } catch (error) {
+      if (error instanceof DecodeError || error instanceof ProtocolError) {
+        this.#notices.raise('bad-frame', peer, `carry: ${error.message}`);
+      }
+      stream.abort(new Error(reasonOf(error)));
+    } finally {
+      timed.clear();
+    }
+  }
+
+  async #accept({ neighbour, stream, lane }: Leg, peer: MemberId, signal: AbortSignal): Promise<void> {
+    writeFrame(stream, agreed);
+    const carried = new CarriedConnection(stream, lane, { carrier: neighbour, peer });
+    await this.#host.internals.upgrader.upgradeInbound(carried, { signal });
+  }
+
+  async #passOn(from: Leg, target: MemberId, signal: AbortSignal): Promise<void> {
+    const to = await this.#ask(target, { type: 'from', member: from.neighbour }, signal);
+    // A member has one passage to each other member. It has given up an older one.
+    this.#closeWhere(([first, second]) => first.neighbour === from.neighbour && second.neighbour === target);
+    const passage: Passage = [from, to];
+    this.#passages.add(passage);
+    from.stream.addEventListener('message', ({ data }) => to.lane.send(to.stream, data));
+    to.stream.addEventListener('message', ({ data }) => from.lane.send(from.stream, data));
+    for (const { stream } of passage) onStreamEnd(stream, () => this.#close(passage));
+    writeFrame(from.stream, agreed);
+    // A removal may have come during the request.
+    this.membersChanged();
+  }
+
+  #closeWhere(isOver: (passage: Passage) => boolean): void {
+    for (const passage of this.#passages) if (isOver(passage)) this.#close(passage);
+  }
+
+  #close(passage: Passage): void {
+    this.#passages.delete(passage);
+    for (const { stream } of passage) stream.abort(new Error('no longer carried'));
+  }
+
+  #legOf(stream: Stream, connection: Connection): Leg {
+    reduceWindowUpdates(stream);
+    skipUnheardEvents(stream);
+    // A neighbour could send receipts and still not extend the window of this stream.
+    stream.maxWriteBufferLength = 2 * networkLimits.carriedWindowBytes;
+    const lane = this.#lanes.get(connection) ?? new Lane(() => ping(connection));
+    this.#lanes.set(connection, lane);
+    return { neighbour: asMemberId(connection.remotePeer.toString()), stream, lane };
+  }
+
+  #isMember(peer: MemberId): boolean {
+    return this.#directory.membershipOf(peer).type === 'member';
+  }
+}

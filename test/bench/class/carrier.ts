@@ -1,0 +1,69 @@
+import type { MemberStatus } from '../../../src/api/contract.ts';
+import { idOf, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
+import { median, prefixed, type Figures } from '../figures.ts';
+import type { BenchOptions, Report } from '../types.ts';
+import { memoryMb, pidOf, sleep, time } from '../usage.ts';
+import { Classroom, timeoutMs } from './classroom.ts';
+import { Typists } from './typists.ts';
+
+/** The streams of a large group rest after 3 s. */
+const settlingSeconds = 5;
+
+/**
+ * Measures a group before and after its Wi-Fi begins to keep clients apart. One further member has a cable, and then carries all
+ * connections. It does not lead, so every commit passes through it.
+ */
+export async function carrier({ members, seconds }: BenchOptions): Promise<Report> {
+  const [size = 20] = members ?? [];
+  if (!Number.isInteger(size) || size < 2 || size > 39) throw new Error('A carrier has 2 to 39 members behind it.');
+  const room = await Classroom.open(null);
+  try {
+    const machines = await room.addMachines(size + 1);
+    await room.start(machines);
+    await room.join();
+    const [wired, wireless] = room.members;
+    if (wired === undefined || wireless === undefined) throw new Error('the members have not started');
+    const measure = async (): Promise<Figures> => {
+      await letLead(wireless, room.members);
+      return await idleAndTyping(room, wired, seconds ?? 30);
+    };
+    const direct = await measure();
+
+    for (const machine of machines.slice(1)) await machine.isolate();
+    const isCarried = ({ cluster }: MemberStatus): boolean =>
+      cluster?.members.filter(({ through }) => through === idOf(wired)).length === size - 1;
+    const untilCarried = (member: MemberProcess): Promise<unknown> =>
+      member.until('it is carried', isCarried, timeoutMs);
+    const connectMs = await time(() => Promise.all(room.members.slice(1).map(untilCarried)));
+    const carried = { connectSeconds: connectMs / 1000, ...(await measure()) };
+    return { figures: { ...prefixed('carrier.direct', direct), ...prefixed('carrier.carried', carried) } };
+  } finally {
+    await room.close();
+  }
+}
+
+async function letLead(member: MemberProcess, all: readonly MemberProcess[]): Promise<void> {
+  for (let attempt = 0; attempt < 5 && (await leaderOf(all)) !== member; attempt += 1) {
+    await member.call('handOver', { to: idOf(member) }).catch(() => undefined);
+    await sleep(1);
+  }
+  if ((await leaderOf(all)) !== member) throw new Error('The leader could not be changed.');
+}
+
+async function idleAndTyping(room: Classroom, wired: MemberProcess, seconds: number): Promise<Figures> {
+  const typists = await Typists.open(room.members, room.members.length - 1);
+  await sleep(settlingSeconds);
+  const termBefore = await room.highestTerm();
+  const idle = await room.cpuSecondsDuring(() => sleep(seconds));
+  const typing = await room.cpuSecondsDuring(() => typists.type(seconds));
+  const perLetter = (cpuSeconds: number): number => (1000 * cpuSeconds) / typists.letterCount;
+  return {
+    'idle.wired.cpuPercent': (100 * (idle.followers.get(wired) ?? NaN)) / seconds,
+    'typing.wired.cpuMs': perLetter(typing.followers.get(wired) ?? NaN),
+    'typing.leader.cpuMs': perLetter(typing.leader),
+    'typing.follower.cpuMs': perLetter(median([...typing.followers.values()])),
+    'wired.memoryMb': memoryMb(pidOf(wired)),
+    elections: (await room.highestTerm()) - termBefore,
+    ...prefixed('typing', await typists.figures()),
+  };
+}

@@ -1,0 +1,109 @@
+import { afterEach, expect, test } from 'vitest';
+import { appendText, notesHere, writeNote } from '../member/support/notes.ts';
+import { step } from '../story.ts';
+import { expectAllConnected, expectEverythingWorks, expectTextPasses, shortLog } from './support/everything-works.ts';
+import { joinNearby, Lan, type Laptop, leaderAmong } from './support/lan.ts';
+import { allCommit, arrange, reaches, shapes } from './support/shapes.ts';
+
+let lan: Lan;
+afterEach(() => lan.close());
+
+type Five = [Laptop, Laptop, Laptop, Laptop, Laptop];
+
+/** Returns five voters that keep their votes. The leader is the first. */
+async function fiveVoters(): Promise<Five> {
+  lan = await Lan.open();
+  const laptops = await lan.clusterWith({ votes: 'keep' }, 'Ana', 'Bo', 'Chen', 'Dora', 'Eva');
+  const leader = await leaderAmong(laptops);
+  return [leader, ...laptops.filter((laptop) => laptop !== leader)] as Five;
+}
+
+/** A transfer fails after an election timeout, which is too short on a busy machine. */
+async function letLead({ member, id }: Laptop): Promise<void> {
+  const leads = async (): Promise<boolean> => {
+    await member.call('handOver', { to: id }).catch(() => undefined);
+    return (await member.now()).cluster?.role === 'leader';
+  };
+  await expect.poll(leads, { interval: 500 }).toBe(true);
+}
+
+async function expectCommitsSoon(laptops: readonly Laptop[], shape: keyof typeof shapes): Promise<void> {
+  await arrange(laptops, shapes[shape]);
+  const cutAtMs = performance.now();
+  await allCommit(laptops);
+  const tookMs = performance.now() - cutAtMs;
+  console.log(`${shape}: each laptop had a commit after ${Math.round(tookMs)} ms`);
+  expect(tookMs).toBeLessThan(lan.allowedMs(10_000, cutAtMs));
+}
+
+test('on a Wi-Fi that keeps clients apart, everything works through a wired member, and then through another', async () => {
+  lan = await Lan.open();
+  const options = { ...shortLog, votes: 'keep' } as const;
+  const add = async (name: string, isWired = false): Promise<Laptop> => {
+    const machine = await lan.network.addMachine();
+    if (!isWired) await machine.isolate();
+    return await lan.add(name, machine, options);
+  };
+  const [shelf, desk, ana, bo, chen] = await Promise.all([
+    add('Shelf', true),
+    add('Desk', true),
+    add('Ana'),
+    add('Bo'),
+    add('Chen'),
+  ]);
+  await shelf.member.call('create', { clusterName: 'Hotel' });
+  await joinNearby(shelf, ana, bo);
+  await Promise.all([reaches(ana, bo, shelf), reaches(bo, ana, shelf)]);
+  await letLead(bo);
+  await expectEverythingWorks([shelf, ana, bo], { inviter: ana, newcomer: chen });
+
+  await joinNearby(shelf, desk);
+  await expectAllConnected([shelf, desk, ana, bo, chen]);
+  await shelf.kill();
+  await Promise.all([reaches(ana, bo, desk), reaches(bo, chen, desk), reaches(chen, ana, desk)]);
+  await expectTextPasses([ana, bo, chen], await writeNote(ana.member, 'Without Shelf'));
+});
+
+test('five members commit with one link cut and in a star, and return to direct connections', async () => {
+  const laptops = await fiveVoters();
+  const [leader, home, hub, ...others] = laptops;
+  const old = await writeNote(leader.member, 'Old plan', 'outdated');
+
+  await step('a laptop loses the leader, and stays part of the group', async () => {
+    await expectCommitsSoon(laptops, 'one link cut');
+    await leader.member.call('notes.delete', { note: old });
+    await expect.poll(() => notesHere(home.member)).toEqual([]);
+    expect((await home.member.now()).cluster).toMatchObject({ lostMajority: null, writable: true });
+  });
+
+  await step('all but one lose each other', async () => {
+    await expectCommitsSoon([hub, leader, home, ...others], 'star');
+    await Promise.all([home, ...others].map((laptop) => reaches(leader, laptop, hub)));
+  });
+
+  await step('the network is whole again, and nothing is carried', async () => {
+    await arrange(laptops, shapes.whole);
+    const pairs = laptops.flatMap((laptop) => laptops.map((other) => [laptop, other] as const));
+    await Promise.all(pairs.map(([laptop, other]) => reaches(laptop, other, null)));
+  });
+});
+
+test('in a chain, a laptop three steps from the leader shares its text, and may not go on alone', async () => {
+  const [leader, second, third, fourth, fifth] = await fiveVoters();
+  const note = await writeNote(leader.member, 'Minutes', 'Monday\n');
+  await expect.poll(() => notesHere(fifth.member)).toEqual([['Minutes', 'Monday\n']]);
+  await arrange([second, leader, third, fourth, fifth], shapes.chain);
+  await Promise.all([reaches(fifth, third, fourth), reaches(fourth, leader, third), reaches(second, third, leader)]);
+  // Any laptop may have won an election meanwhile.
+  await letLead(leader);
+  await fifth.member.until('it has no leader', ({ cluster }) => cluster?.leader === null);
+
+  await fifth.member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Far away\n' }] });
+  await expect.poll(() => notesHere(second.member)).toEqual([['Minutes', 'Far away\nMonday\n']]);
+  await appendText(second.member, note, 'Tuesday\n');
+  const shownText = async (): Promise<string> => (await fifth.member.call('notes.read', { note, local: true })).text;
+  await expect.poll(shownText).toBe('Far away\nMonday\nTuesday\n');
+  // At first, the reason is that three of five could elect a leader.
+  const refusal = (): Promise<unknown> => fifth.member.call('recover', { clusterName: "Ana's" }).catch(String);
+  await expect.poll(refusal).toContain('reaches the leader');
+});

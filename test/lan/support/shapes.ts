@@ -1,0 +1,43 @@
+import type { Laptop } from './lan.ts';
+
+/** Tells if the laptops at two positions of a list reach each other. The first position is the smaller one. */
+type Shape = (first: number, second: number) => boolean;
+
+export const shapes = {
+  whole: () => true,
+  /** All reach only the first laptop. */
+  star: (first) => first === 0,
+  /** Only the first two laptops do not reach each other. */
+  'one link cut': (first, second) => first !== 0 || second !== 1,
+  /** Each laptop reaches the one before it and the one after it. */
+  chain: (first, second) => second === first + 1,
+} as const satisfies Record<string, Shape>;
+
+/** Silently drops the packets between all laptops that the shape keeps apart. Replaces the previous shape. */
+export async function arrange(laptops: readonly Laptop[], shape: Shape): Promise<void> {
+  const isApart = (a: number, b: number): boolean => a !== b && !shape(Math.min(a, b), Math.max(a, b));
+  const arrangeAt = async ({ machine }: Laptop, position: number): Promise<void> => {
+    const apart = laptops.filter((_, other) => isApart(position, other));
+    await machine.stopDropping();
+    if (apart.length > 0) await machine.dropFrom(...apart.map((other) => other.machine));
+  };
+  await Promise.all(laptops.map(arrangeAt));
+}
+
+/** Resolves when `laptop` reaches `other` through `carrier`, or directly if that is null. */
+export async function reaches(laptop: Laptop, other: Laptop, carrier: Laptop | null): Promise<void> {
+  await laptop.member.until(
+    `it reaches ${other.name} through ${carrier?.name ?? 'nobody'}`,
+    ({ cluster }) => {
+      const line = cluster?.members.find(({ member }) => member === other.id);
+      return line?.connected === true && line.through === carrier?.id;
+    },
+    60_000,
+  );
+}
+
+/** Resolves when each laptop has had a write committed. */
+export async function allCommit(laptops: readonly Laptop[]): Promise<void> {
+  const write = { name: 'reached', value: '', timeoutMs: 60_000 };
+  await Promise.all(laptops.map(({ member }) => member.call('registers.set', write)));
+}

@@ -1,0 +1,60 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Laptop } from '../support/lan.ts';
+import { allCommit, arrange, shapes } from '../support/shapes.ts';
+
+export interface PartialFigures {
+  readonly shapes: number;
+  /** The longest time from a change of the shape until each laptop had a write committed. Chains do not count. */
+  readonly longestWaitMs: number;
+}
+
+/** Longer than the members need to notice a cut and to find a carrier. */
+const shortestHoldMs = 10_000;
+const longestHoldMs = 14_000;
+const shapeNames = ['star', 'one link cut', 'chain', 'random links'] as const;
+
+/**
+ * Changes which laptops reach each other until `endMs`, and then connects all again. In half of the shapes, the first laptop, which is
+ * the middle of a star, crashes and starts again.
+ *
+ * @throws if a laptop cannot commit for a minute, although all have a neighbour in common
+ */
+export async function changeShapes(
+  laptops: readonly Laptop[],
+  random: () => number,
+  endMs: number,
+  log: (line: string) => void,
+): Promise<PartialFigures> {
+  let figures: PartialFigures = { shapes: 0, longestWaitMs: 0 };
+  while (performance.now() < endMs) {
+    const name = shapeNames[Math.floor(random() * shapeNames.length)] ?? 'star';
+    const order = shuffled(laptops, random);
+    const holdMs = shortestHoldMs + random() * (longestHoldMs - shortestHoldMs);
+    const startMs = performance.now();
+    await arrange(order, name === 'random links' ? randomLinks(order.length, random) : shapes[name]);
+    if (name !== 'chain') await allCommit(order);
+    const waitMs = Math.round(performance.now() - startMs);
+    const crashes = random() < 0.5;
+    log(
+      `  ${name} of ${order.map((laptop) => laptop.name).join(', ')}: ${waitMs} ms${crashes ? ', then a crash' : ''}`,
+    );
+    figures = { shapes: figures.shapes + 1, longestWaitMs: Math.max(figures.longestWaitMs, waitMs) };
+    await delay(Math.max(0, startMs + holdMs - performance.now()));
+    if (!crashes) continue;
+    await order[0]?.kill();
+    await order[0]?.restart();
+  }
+  await arrange(laptops, shapes.whole);
+  return figures;
+}
+
+/** A star, and about half of the other links. */
+function randomLinks(size: number, random: () => number): (first: number, second: number) => boolean {
+  const isLinked = Array.from({ length: size * size }, () => random() < 0.5);
+  return (first, second) => shapes.star(first) || isLinked[first * size + second] === true;
+}
+
+export function shuffled<T>(items: readonly T[], random: () => number): readonly T[] {
+  const keyed = items.map((item) => ({ item, key: random() }));
+  return keyed.sort((a, b) => a.key - b.key).map(({ item }) => item);
+}
