@@ -1,5 +1,6 @@
 /** The calls of the clients in a run. A client begins a call only after a response to its last one. */
-import type { CheckedRequest, CheckedResponse } from '../../api/checked-run/checked-run.ts';
+import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
+import type { ProgramAnswer } from '../protocol/protocol.ts';
 import { commandNumber } from './logs.ts';
 
 export interface ClientCall {
@@ -13,7 +14,12 @@ export interface ClientCall {
   /** The commands that servers appended when they got a request. Their form is the program's own. */
   readonly commands: Set<string>;
   /** Any of them can be the one that the network does not lose, so each one must be right. */
-  readonly responses: { readonly step: number; readonly value: string }[];
+  readonly responses: {
+    readonly step: number;
+    readonly value: string;
+    /** The commands that the server applied in that step. */
+    readonly commands: readonly string[];
+  }[];
 }
 
 export interface CallResponse {
@@ -65,12 +71,16 @@ export class ClientCalls {
   }
 
   /** Returns the responses that count. A client ignores those to its earlier calls. */
-  deliver(server: number, responded: readonly CheckedResponse[], step: number): CallResponse[] {
+  deliver(
+    server: number,
+    { responded, applied }: Pick<ProgramAnswer, 'responded' | 'applied'>,
+    step: number,
+  ): CallResponse[] {
     const delivered: CallResponse[] = [];
     for (const { client, number, value } of responded) {
       const call = this.of(client).at(-1);
       if (call?.request.number !== number || !call.servers.has(server)) continue;
-      call.responses.push({ step, value });
+      call.responses.push({ step, value, commands: applied.flatMap(({ command }) => command ?? []) });
       delivered.push({ call, value });
     }
     return delivered;

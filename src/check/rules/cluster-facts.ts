@@ -29,6 +29,8 @@ interface ServerFacts {
   /** The last index in `apply` since the start, before the current step. */
   lastApplied: number;
   highestCommitIndex: number;
+  /** The state machine comes from a snapshot. */
+  isRestored: boolean;
 }
 
 /** The facts about one server in one term. */
@@ -71,6 +73,7 @@ export class ClusterFacts {
       saved: null,
       lastApplied: 0,
       highestCommitIndex: 0,
+      isRestored: false,
     }));
   }
 
@@ -119,13 +122,15 @@ export class ClusterFacts {
     const after = state.snapshot ? { ...state, log: [...this.#discarded(event, state), ...state.log] } : state;
     const keptEntries = commonLength(before.log, after.log);
     this.#recordClients(event, after.log.slice(keptEntries), step);
-    const responses = this.calls.deliver(me, answer.responded, step);
+    const responses = this.calls.deliver(me, answer, step);
     const transition = { ...answer, me, event, before, after, keptEntries, reply: replyIn(answer.sent), responses };
 
     server.state = after;
     server.highestCommitIndex = Math.max(server.highestCommitIndex, before.commitIndex, snapshotIndex(after));
     if (answer.save !== null) server.saved = { ...server.saved, ...answer.save };
     if (event.event === 'start') server.lastApplied = 0;
+    server.isRestored =
+      (server.isRestored && event.event !== 'start') || answer.applied.some(({ isSnapshot }) => isSnapshot);
     this.#recordInTerm(transition);
     return transition;
   }

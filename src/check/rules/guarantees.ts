@@ -49,9 +49,13 @@ export class Guarantees {
       this.#entries.set(key, first);
       if (first.command === command && first.previousTerm === own.previousTerm) continue;
       const other = first.by === me ? 'an earlier log of the same server' : `the log of ${nameOf(first.by)}`;
+      const difference =
+        first.command === command
+          ? 'another term before it'
+          : `${describeCommand(command)} instead of ${describeCommand(first.command)}`;
       yield [
         'log-matching',
-        `The log of ${nameOf(me)} has term ${term} at index ${index} like ${other}, but differs up to there.`,
+        `The log of ${nameOf(me)} has term ${term} at index ${index} like ${other}, but ${difference}.`,
       ];
     }
   }

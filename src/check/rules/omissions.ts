@@ -114,6 +114,12 @@ function* heartbeatOmissions(step: Transition, forgotten: number | undefined, fa
     yield needsSnapshot(step, forgotten, facts)
       ? missingSnapshot(me, forgotten)
       : ['leaders-1', `${name} sends no heartbeat to ${nameOf(forgotten)}.`];
+  for (const { to, message } of sent)
+    if (message.event === 'InstallSnapshot' && (before.nextIndex?.[to] ?? 0) > message.args.lastIncludedIndex)
+      yield [
+        'snapshot-sending',
+        `${name} sends the snapshot to ${nameOf(to)} again and again, although nextIndex lies behind its end.`,
+      ];
   // A leader may hold leaderCommit down to the end of the request.
   const [stale] = sent.flatMap(({ message: { event, args } }) =>
     event === 'AppendEntries' &&
@@ -148,11 +154,14 @@ function* followerOmissions({ me, before, after, reply, resetsTimer }: Transitio
   const name = nameOf(me);
   const reachable = Math.min(args.leaderCommit, args.prevLogIndex + args.entries.length);
   if (!resetsTimer) yield unresetTimer(me);
-  const place = args.prevLogIndex < snapshotIndex(before) ? ', inside the snapshot' : '';
+  const hint =
+    args.prevLogIndex < snapshotIndex(before)
+      ? ' Entries in a snapshot always match: skip them, and store the rest.'
+      : '';
   if (!reply?.isYes && termAt(before.log, args.prevLogIndex) === args.prevLogTerm)
     yield [
       'append-entries-2',
-      `The log of ${name} matches at index ${args.prevLogIndex}${place}, but ${name} does not accept.`,
+      `The log of ${name} matches at index ${args.prevLogIndex}, but ${name} does not accept.${hint}`,
     ];
   if (reply?.isYes && after.commitIndex < reachable)
     yield [
@@ -185,8 +194,11 @@ function* leaderOmissions(
     yield ['leaders-3', `${name} answers one success with ${sent.length} requests, so the messages multiply.`];
   else if (isUncommitted && matchIndex < confirmed)
     yield ['leaders-3', `${nameOf(from)} confirms entry ${confirmed}, but ${name} leaves matchIndex at ${matchIndex}.`];
-  else if (!holders.includes(from))
-    yield ['leaders-3', `${nameOf(from)} accepts, but does not get the entries of ${name} up to index ${log.length}.`];
+  else if (!holders.includes(from) || (isUncommitted && matchIndex < log.length))
+    yield [
+      'leaders-3',
+      `${nameOf(from)} accepts, but the requests of ${name} do not bring the entries up to index ${log.length}.`,
+    ];
   else if (holders.length >= facts.majority && isUncommitted)
     yield ['leaders-4', `A majority has entry ${log.length}, but ${name} does not commit it.`];
 }

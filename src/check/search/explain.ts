@@ -11,11 +11,14 @@ const searchRuns = 250;
 /** Shrinking can get stuck. A result with more steps than this is worth another try. */
 const readableSteps = 24;
 const maxTries = 4;
+/** Only messages that never end make a run this long. Each further try would cost as much. */
+const endlessSteps = 5_000;
 
 /** A broken rule alone convinces nobody, so this also looks for a run in which the same rule does damage. */
 export async function explain(program: RaftProgram, failed: Trial, random: Random): Promise<Trial> {
   if (failed.hasProgramEnded) return failed;
   const first = await new Shrinker(program, failed).shrink();
+  if (first.steps.length > endlessSteps) return first;
   let best = first;
   /** A run whose damage remained when shrinking removed the first broken rule. It shows a second mistake. */
   let other: Trial | null = null;

@@ -65,7 +65,7 @@ function findingLines({ run, differsAtStep }: FailedRun): string[] {
     `  ${text}`,
     `  The rule: ${checkedRules[rule].text}`,
   ]);
-  if (damage === null) lines.push('No run showed damage from this yet, but the proof of Raft relies on the rule.');
+  if (damage === null) lines.push('No run showed damage from this yet, but the rule must hold all the same.');
   else {
     const place = `at step ${damage.step + omittedSteps}`;
     lines.push(damage.kind === 'program' ? `Program error ${place}` : `Damage ${place}: ${damageTitles[damage.kind]}`);

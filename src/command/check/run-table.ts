@@ -60,7 +60,7 @@ function eventText(step: CheckedStep, sent: Map<number, SentMessage>): string {
   const [first] = step.sent;
   const entries = applied.filter(({ isSnapshot }) => !isSnapshot).map(({ index }) => index);
   const results = [
-    ...(first !== undefined && 'reply' in first ? [isYes(first) ? 'says yes' : 'says no'] : []),
+    ...(first !== undefined && 'reply' in first ? [`says ${answerIn(first)}`] : []),
     ...applied.filter(({ isSnapshot }) => isSnapshot).map(({ index }) => `restores up to ${index}`),
     ...(entries.length > 0
       ? [`applies ${entries.length > 3 ? `${entries[0] ?? 0} to ${entries.at(-1) ?? 0}` : entries.join(' ')}`]
@@ -95,16 +95,17 @@ function causeText(event: CheckedStep['event'], sent: Map<number, SentMessage>):
 }
 
 function messageText(message: CheckedMessage): string {
-  if ('reply' in message) return `${message.kind} ${isYes(message) ? 'yes' : 'no'}`;
+  if ('reply' in message) return `${message.kind} ${answerIn(message)}`;
   if (message.kind === 'RequestVote') return message.kind;
   if (message.kind === 'InstallSnapshot') return `InstallSnapshot up to ${message.args.lastIncludedIndex}`;
   const { entries, prevLogIndex } = message.args;
   return `AppendEntries [${termsText(entries)}] after ${prevLogIndex}`;
 }
 
-function isYes({ args, reply }: Extract<CheckedMessage, { reply: unknown }>): boolean {
-  if ('voteGranted' in reply) return reply.voteGranted;
-  return 'success' in reply ? reply.success : reply.term <= args.term;
+function answerIn({ reply }: Extract<CheckedMessage, { reply: unknown }>): string {
+  if ('voteGranted' in reply) return reply.voteGranted ? 'yes' : 'no';
+  if ('success' in reply) return reply.success ? 'yes' : 'no';
+  return `term ${reply.term}`;
 }
 
 function stateCells({ state }: CheckedStep): string[] {

@@ -202,7 +202,9 @@ export class ModelServer {
 
   #sendEntries(to: number, limit: number): void {
     const prevLogIndex = this.#nextIndex[to]! - 1;
-    if (prevLogIndex < this.#snapshots.index) return this.#sendSnapshot(to);
+    const isOffByOne =
+      prevLogIndex > 0 && prevLogIndex === this.#snapshots.index && this.#has('sends its snapshot once too often');
+    if (prevLogIndex < this.#snapshots.index || isOffByOne) return this.#sendSnapshot(to);
     const batch = this.#has('single entries') ? 1 : this.#has('ten entries') ? 10 : Infinity;
     const entries = this.#log.slice(prevLogIndex, prevLogIndex + Math.min(limit, batch));
     const isMisdated = this.#has('sends currentTerm as prevLogTerm') && prevLogIndex > 0;

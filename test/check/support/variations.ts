@@ -202,6 +202,7 @@ const snapshotMistakes = {
   'refuses requests into its snapshot': { rule: 'append-entries-2' },
   'takes matchIndex from its newest snapshot': { rule: 'snapshot-sending' },
   'trusts an old reply to its snapshot': { rule: 'snapshot-sending' },
+  'sends its snapshot once too often': { rule: 'snapshot-sending' },
   'never sends its snapshot': { rule: 'snapshot-sending' },
   'ignores the reply to its snapshot': { rule: 'snapshot-sending' },
 } as const satisfies Record<string, PlantedMistake>;
