@@ -87,6 +87,8 @@ export function drawStyles(random: () => number): Style[] {
   if (styles.has('reads without the log')) styles.add('no-op');
   // The leader must follow the hint.
   if (styles.has('points behind its snapshot')) styles.add('fast backtracking');
+  // Each request would undo the step back.
+  if (styles.has('pipelining')) styles.delete('steps back at each refusal');
   // Together, these would never send an entry.
   if (styles.has('sends only at heartbeats')) styles.delete('empty heartbeats');
   return [...styles];
