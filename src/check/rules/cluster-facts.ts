@@ -20,8 +20,8 @@ export interface Transition extends Omit<ProgramAnswer, 'state'> {
 }
 
 /** The name of a rule, and a sentence about the step. A mistake that `only delays` cannot break a property of figure 3. */
-export type BrokenRule = readonly [CheckedRule, string, 'only delays'?];
-export type BrokenRules = Generator<BrokenRule>;
+export type RuleWithSentence = readonly [CheckedRule, string, 'only delays'?];
+export type BrokenRules = Generator<RuleWithSentence>;
 
 interface ServerFacts {
   state: CheckedState;

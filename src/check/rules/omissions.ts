@@ -3,7 +3,7 @@
  * It only explains a run that makes no progress, or earns advice.
  */
 import { nameOf, type AppendArgs } from '../protocol/protocol.ts';
-import type { BrokenRule, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
+import type { RuleWithSentence, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { ruleOfApplying } from './commit-rules.ts';
 import { isUpToDate, snapshotIndex, termAt } from './logs.ts';
 import { isIgnored, resultRules } from './term-rules.ts';
@@ -139,14 +139,14 @@ function needsSnapshot({ after }: Transition, follower: number, facts: ClusterFa
   return termAt(facts.server(follower).state.log, index) !== termAt(after.log, index);
 }
 
-function missingSnapshot(leader: number, follower: number): BrokenRule {
+function missingSnapshot(leader: number, follower: number): RuleWithSentence {
   return [
     'snapshot-sending',
     `${nameOf(follower)} needs entries that ${nameOf(leader)} has discarded, but gets no snapshot.`,
   ];
 }
 
-function unresetTimer(follower: number): BrokenRule {
+function unresetTimer(follower: number): RuleWithSentence {
   return ['followers', `${nameOf(follower)} hears from the leader, but does not reset the election timer.`];
 }
 
