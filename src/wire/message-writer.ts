@@ -62,7 +62,7 @@ export class MessageWriter {
   string(value: string): void {
     if (!/^[ -~]{0,127}$/.test(value)) return this.#append(protonsWriter().string(value).finish());
     this.#varint(value.length);
-    this.reserve(value.length);
+    this.#reserve(value.length);
     for (let at = 0; at < value.length; at += 1) this.#block[this.#end++] = value.charCodeAt(at);
   }
 
@@ -74,7 +74,7 @@ export class MessageWriter {
 
   /** Ends a nested message. A length of several bytes moves the content back. */
   ldelim(): void {
-    this.reserve(longestVarintBytes);
+    this.#reserve(longestVarintBytes);
     const from = this.#start + (this.#nested.pop() ?? 0);
     const length = this.#end - from;
     const shift = varintBytes(length) - 1;
@@ -84,7 +84,7 @@ export class MessageWriter {
   }
 
   #varint(value: number): void {
-    if (this.#end + longestVarintBytes > this.#block.length) this.reserve(longestVarintBytes);
+    if (this.#end + longestVarintBytes > this.#block.length) this.#reserve(longestVarintBytes);
     if (value < varintBase) this.#block[this.#end++] = value;
     else this.#end = this.#putVarint(value, this.#end);
   }
@@ -99,13 +99,13 @@ export class MessageWriter {
   }
 
   #append(bytes: Uint8Array): void {
-    this.reserve(bytes.length);
+    this.#reserve(bytes.length);
     this.#block.set(bytes, this.#end);
     this.#end += bytes.length;
   }
 
   /** Moves the present message to a new block if necessary. Earlier messages keep the old one. */
-  reserve(bytes: number): void {
+  #reserve(bytes: number): void {
     if (this.#end + bytes <= this.#block.length) return;
     const written = this.#block.subarray(this.#start, this.#end);
     this.#block = new Uint8Array(2 * written.length + bytes + blockBytes);
@@ -116,7 +116,7 @@ export class MessageWriter {
 }
 
 /** Examples: 127 takes one byte, and 128 takes two. */
-export function varintBytes(value: number): number {
+function varintBytes(value: number): number {
   let bytes = 1;
   for (let limit = varintBase; value >= limit; limit *= varintBase) bytes += 1;
   return bytes;

@@ -12,7 +12,6 @@ import { validAuthors, type WithAuthors } from '../../notes/text/edit-authors.ts
 import { limits, type ChangeJson, type Command } from '../../notes/types.ts';
 import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { decodeSetRegister, encodeSetRegister } from './register-codec.ts';
 
 /** Raise the level of a command when its meaning changes after a release. */
 function levelOf({ type }: LogCommand): number {
@@ -31,17 +30,12 @@ export type DigestCommand =
 export type LogCommand = Command | DigestCommand | WithheldLines;
 
 export function encodeCommand(command: LogCommand): Uint8Array {
-  if (command.type === 'set-register') return encodeSetRegister(command);
   const body = raftpad.Command.encode(commandToWire(command));
   return raftpad.CommandEnvelope.encode({ featureLevel: levelOf(command), body });
 }
 
 /** Throws DecodeError if the bytes are not a command of `featureLevel` or below. */
 export function decodeCommand(bytes: Uint8Array, featureLevel = supportedFeatureLevel): LogCommand {
-  return decodeSetRegister(bytes) ?? decodeAnyCommand(bytes, featureLevel);
-}
-
-export function decodeAnyCommand(bytes: Uint8Array, featureLevel: number): LogCommand {
   return decoding('command', () => {
     const envelope = raftpad.CommandEnvelope.decode(bytes);
     const needed = wholeNumber(envelope.featureLevel, 'command.featureLevel');
@@ -59,7 +53,7 @@ const countLimits = {
   withholdLines: { names: 1_024 },
 };
 
-function commandToWire(command: Exclude<LogCommand, { type: 'set-register' }>): raftpad.Command {
+function commandToWire(command: LogCommand): raftpad.Command {
   switch (command.type) {
     case 'create-note':
       return { createNote: { note: command.note, title: command.title, ...timeToWire(command), ...dateMark(command) } };
@@ -114,6 +108,8 @@ function commandToWire(command: Exclude<LogCommand, { type: 'set-register' }>): 
       const { note, base, places, oldTitle, newTitle, target, titledIndex } = command;
       return { updateLinks: { note, base, places: [...places], oldTitle, newTitle, target, titledIndex } };
     }
+    case 'set-register':
+      return { setRegister: { name: command.name, value: command.value } };
     case 'compare-and-set-register': {
       const { name, expected, value } = command;
       return { compareAndSetRegister: expected === null ? { name, value } : { name, expected, value } };

@@ -27,7 +27,7 @@ export class Proposals {
   readonly #propose: (payload: Uint8Array) => Sequence;
   /**
    * Oldest first. V8 keeps the removed entries of a `Map` until it collects the whole heap. With 512 commands in flight, an array
-   * saves the leader a sixth of its processor time (`bench commit`).
+   * saves the leader a sixth of its processor time (`bench commit --parts registers`).
    */
   #waiters: ProposalWaiter[] = [];
   /** One timer for all waiters. It fires at the first deadline or before. Nearly every command is applied long before its own. */

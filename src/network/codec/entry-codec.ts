@@ -12,7 +12,6 @@ import type {
 import { asLogIndex, asMemberId, asSequence, asTerm } from '../../raft/types.ts';
 import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { encodeCommandEntries } from './command-entries.ts';
 
 /** A larger configuration is treated as damaged. */
 export const maxMembers = 256;
@@ -22,7 +21,7 @@ const maxEntries = 65_536;
 
 /**
  * The entries that were encoded last. A leader sends the same entries to all followers in one turn of the event loop.
- * Without this cache, the leader of five members needs 20 % more processor time (`bench commit`, 512 writes in flight).
+ * Without this cache, the leader of five members needs 20 % more processor time (`bench commit --parts registers`).
  */
 let lastEncoded: { readonly entries: readonly LogEntry[]; readonly bytes: Uint8Array } | null = null;
 
@@ -31,8 +30,7 @@ export function encodeEntries(entries: readonly LogEntry[]): Uint8Array {
   if (last?.entries.length === entries.length && entries.every((entry, at) => entry === last.entries[at])) {
     return last.bytes;
   }
-  const hasOnlyCommands = entries.every((entry) => entry.kind === 'command');
-  const bytes = hasOnlyCommands ? encodeCommandEntries(entries) : raftpad.Entries.encode(entriesToWire(entries));
+  const bytes = raftpad.Entries.encode(entriesToWire(entries));
   if (last === null) queueMicrotask(() => (lastEncoded = null));
   lastEncoded = { entries, bytes };
   return bytes;

@@ -5,7 +5,6 @@
  */
 import type { Connection, ConnectionEncrypter, MessageStream, SecuredConnection, Stream } from '@libp2p/interface';
 import { Uint8ArrayList } from 'uint8arraylist';
-import { isNoiseCipher, reuseKeys } from './noise-cipher.ts';
 
 /**
  * Makes the connections of `encrypter` (noise) cheaper.
@@ -15,7 +14,6 @@ import { isNoiseCipher, reuseKeys } from './noise-cipher.ts';
  * - After the last message of each packet, noise throws and catches an error to find that no complete length follows.
  */
 export function patchNoise<E, C extends ConnectionEncrypter<E>>(encrypter: C): C {
-  if ('crypto' in encrypter && isNoiseCipher(encrypter.crypto)) reuseKeys(encrypter.crypto);
   const secureInbound = encrypter.secureInbound.bind(encrypter);
   const secureOutbound = encrypter.secureOutbound.bind(encrypter);
   encrypter.secureInbound = async (connection, options) =>
