@@ -4,6 +4,8 @@ import { mostInFlight, registerName, registerValue, serveLoads, type Send } from
 
 /** Ten words and a line break. */
 const typedLine = 'tents boats lamps ropes maps bread cheese apples water matches\n';
+/** A busy machine must lead to a slow result, not to an error. */
+const timeoutMs = 120_000;
 
 serveLoads(async () => {
   const [, , dataDirectory = '', writes] = process.argv;
@@ -23,7 +25,7 @@ async function typeLetters(member: ControlClient): Promise<Send> {
     const page = pages[slot]!;
     const at = page.length++;
     const splices = [{ from: at, to: at, insert: typedLine.charAt(at % typedLine.length) }];
-    void member.call('notes.edit', { note: page.note, splices, committed: true }).then(done);
+    void member.call('notes.edit', { note: page.note, splices, committed: true, timeoutMs }).then(done);
   };
 }
 
@@ -31,6 +33,6 @@ function setRegisters(member: ControlClient): Send {
   const values: string[] = [];
   return (slot, done) => {
     const value = (values[slot] ??= registerValue(slot).toString('base64'));
-    void member.call('registers.set', { name: registerName(slot), value }).then(done);
+    void member.call('registers.set', { name: registerName(slot), value, timeoutMs }).then(done);
   };
 }
