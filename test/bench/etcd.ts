@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { Etcd3 } from 'etcd3';
+import { ScriptError } from '../../build/project.ts';
 import { pidOf } from './usage.ts';
 
 /** A cluster of etcd servers on loopback, with the default settings. */
@@ -26,6 +27,7 @@ export class EtcdCluster {
     const peers = numbers.map((number) => `m${number}=${peerUrl(number)}`).join();
     const servers = numbers.map((number) => startServer(number, join(folder, `etcd-${number}`), peers));
     try {
+      await Promise.all(servers.map(untilSpawned));
       return new EtcdCluster(servers, await findLeader(numbers.map(clientUrl)));
     } catch (error) {
       await stop(servers);
@@ -54,12 +56,15 @@ function startServer(number: number, folder: string, peers: string): ChildProces
     logger: 'zap',
   };
   const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
-  const server = spawn('etcd', args, { stdio: ['ignore', 'ignore', 'inherit'] });
-  server.once('error', (error) => {
-    console.error(`Could not start etcd (${error.message}). On Debian: apt-get install etcd-server`);
-    process.exit(1);
-  });
-  return server;
+  return spawn('etcd', args, { stdio: ['ignore', 'ignore', 'inherit'] });
+}
+
+async function untilSpawned(server: ChildProcess): Promise<void> {
+  try {
+    await once(server, 'spawn');
+  } catch (error) {
+    throw new ScriptError(`Could not start etcd (${String(error)}). On Debian: apt-get install etcd-server`);
+  }
 }
 
 async function findLeader(endpoints: readonly string[]): Promise<string> {
