@@ -36,6 +36,12 @@ async function addRouter(addresses: Readonly<Record<string, string>>): Promise<M
   return router;
 }
 
+/** Hides the first network of a router behind its address in the second. */
+async function translateAddresses(router: Machine): Promise<void> {
+  await router.run('nft', 'add table ip nat; add chain ip nat out { type nat hook postrouting priority 100; }');
+  await router.run('nft', 'add rule ip nat out oifname eth1 masquerade');
+}
+
 /** The first laptop creates a group, and invites the others. */
 async function formGroup(founder: Laptop, ...others: readonly Laptop[]): Promise<void> {
   await founder.member.call('create', { clusterName: 'Office', votes: 'keep' });
@@ -117,3 +123,28 @@ test(
     await expectEverythingWorks(laptops, { inviter: laptops[1], newcomer: await add('Chen', 'home of Chen') });
   },
 );
+
+test('a group works through a forwarded port that its always-on member announces', async () => {
+  lan = await Lan.open();
+  const officeRouter = await addRouter({ office: '10.1.0.1', internet: '198.51.100.10' });
+  await translateAddresses(officeRouter);
+  await officeRouter.run('nft', 'add chain ip nat in { type nat hook prerouting priority -100; }');
+  await officeRouter.run('nft', 'add rule ip nat in iifname eth1 tcp dport 4000 dnat to 10.1.0.10:47101');
+  await translateAddresses(await addRouter({ home: '192.168.1.1', internet: '198.51.100.20' }));
+  const announce = '198.51.100.10:4000';
+  const [shelf, ana, bo, chen] = [
+    await lan.add('Shelf', await machineAt('office', '10.1.0.10'), { ...shortLog, announce }),
+    await lan.add('Ana', await machineAt('office', '10.1.0.11'), shortLog),
+    await lan.add('Bo', await machineAt('home', '192.168.1.20'), shortLog),
+    await lan.add('Chen', await machineAt('internet', '198.51.100.30'), shortLog),
+  ];
+  await formGroup(shelf, ana, bo);
+  await bo.restart();
+
+  // Chen cannot reach his inviter.
+  await expectEverythingWorks([shelf, ana, bo], { inviter: ana, newcomer: chen });
+
+  expect((await bo.member.call('testPeer', { member: shelf.id })).verdict).toBe('works-behind-router');
+  const findings = (await bo.member.call('network', {})).findings.map(({ type }) => type);
+  expect(findings).toEqual(expect.arrayContaining(['all-well', 'behind-router']));
+});

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { reasonOf } from '../../../src/network/errors.ts';
 import { DialRace, shortDial } from '../../../src/network/transport/dialing.ts';
 import { startPair, stopAllApps } from '../support/apps.ts';
 
@@ -63,7 +64,7 @@ describe('a race of addresses', () => {
         setTimeout(() => resolve(address), 300);
       });
     const race = new DialRace(addresses, dial, timeouts);
-    const ending = race.run(never).catch((error: Error) => error.message);
+    const ending = race.run(never).catch(reasonOf);
     const resultAfter = async (ms: number): Promise<string> => {
       await vi.advanceTimersByTimeAsync(ms);
       return await Promise.race([ending, Promise.resolve('running')]);
