@@ -18,6 +18,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import { joinDoubts } from '../text/doubts.ts';
 import { doubtsOfMerge } from './doubts/doubts-of-merge.ts';
 import { alignColumns } from './lines/columns.ts';
+import { keepOrderOfEachAuthor } from './lines/crossed-edits.ts';
 import { followDistantJoins } from './lines/distant-joins.ts';
 import { doubtDisplacedLines } from './lines/doubts.ts';
 import { takeBackEarlyMerges } from './lines/early-merges.ts';
@@ -78,6 +79,7 @@ export function mergeFinely(
 /** Each rule changes the alignment for the next ones. Moves and columns come before the merge of texts, and the order of lines after it. */
 function applyRules(alignment: AlignedLines, sign: Signer): Passage[] {
   const effort = new Effort();
+  keepOrderOfEachAuthor(alignment);
   takeBackEarlyMerges(alignment, effort);
   const tagChanges = setAsideTagEdits(alignment);
   renumberFootnotes(alignment);

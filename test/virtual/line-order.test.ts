@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { Random } from '../../src/simulation/shared/random.ts';
+import { checkHistory, type WrittenLine } from '../lan/support/history-checker.ts';
+import type { Laptop } from './support/laptop.ts';
+import { Office } from './support/office.ts';
+
+type End = 'top' | 'bottom';
+
+/** Five scripts add lines so fast that some are on their way to the log when the group falls apart into pairs. */
+async function play(end: End, seed: number): Promise<{ lines: WrittenLine[]; note: string; text: string }> {
+  const random = new Random(seed);
+  const office = await Office.open({ laptops: 5, seed });
+  const { time, laptops } = office;
+  const note = await office.createNote('');
+  const lines: WrittenLine[] = [];
+  const add = (laptop: Laptop): Promise<unknown> => {
+    const line = `${laptop.name} ${lines.length}`;
+    lines.push({ client: laptop.name, note, line, acknowledged: true });
+    return end === 'bottom'
+      ? laptop.call('notes.append', { note, text: line })
+      : laptop.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `${line}\n` }] });
+  };
+  const write = async (count: number, longestPauseMs: number): Promise<void> => {
+    for (let i = 0; i < count; i += 1) {
+      await time.finish(Promise.all(laptops.filter(() => random.below(2) === 0).map(add)));
+      await time.pass(random.below(longestPauseMs));
+    }
+  };
+  try {
+    await write(3 + random.below(4), 4);
+    office.arrange('BC', 'DE');
+    await write(8, 2_000);
+    office.arrange('ABCDE');
+    await write(4, 500);
+    const { text } = (await office.gather())[0]!;
+    return { lines, note, text };
+  } finally {
+    await office.close();
+  }
+}
+
+// With these seeds, the log and a draft get two edits in different orders.
+it.each<[End, number]>([
+  ['top', 41],
+  ['top', 47],
+  ['bottom', 26],
+  ['bottom', 36],
+])('lines that each laptop adds at the %s keep their order through a split (seed %i)', async (end, seed) => {
+  const { lines, note, text } = await play(end, seed);
+  const newestFirst = end === 'top' ? text : text.split('\n').reverse().join('\n');
+  expect(checkHistory({ lines, registers: [] }, new Map([['Ana', new Map([[note, newestFirst]])]]))).toEqual([]);
+});
