@@ -25,7 +25,7 @@ export interface LevelRules {
   readonly guardsEditsAfterBreak: boolean;
   /** A note stores the places where a merge has guessed (text/doubts.ts), and `settle-doubt` exists. */
   readonly storesDoubts: boolean;
-  /** A draft with only mechanical edits prevents no deletion, leaves its note in the bin, and is not its last change. */
+  /** A draft with only mechanical edits prevents no deletion, leaves its note in the bin, and keeps `beforeRetag`. */
   readonly knowsMechanicalEdits: boolean;
   /** The bin remembers that a note was deleted because it has moved to another group. */
   readonly knowsMoves: boolean;

@@ -292,12 +292,7 @@ export interface AcceptedEdit {
   readonly afterBreak?: true;
 }
 
-export interface NoteSummary {
-  readonly note: NoteId;
-  readonly title: string;
-  readonly pinned: boolean;
-  /** The number of accepted edits. */
-  readonly version: number;
+export interface ChangeSummary {
   /** The log index of the last change, to sort notes without a clock. */
   readonly changedIndex: number;
   /** The member that made the last change. */
@@ -306,6 +301,16 @@ export interface NoteSummary {
   readonly changedByVisitor?: string | undefined;
   /** The time of the last change on the clock of that member, in milliseconds since 1970. */
   readonly changedAtMs: number;
+}
+
+export interface NoteSummary extends ChangeSummary {
+  readonly note: NoteId;
+  readonly title: string;
+  readonly pinned: boolean;
+  /** The number of accepted edits. */
+  readonly version: number;
+  /** Present if the last change only renamed or removed tags: the last change of any other kind. From feature level 4 on. */
+  readonly beforeRetag?: ChangeSummary | undefined;
   /** Present if `changedAtMs` is the date of an imported text, so that `changedIndex` says nothing about its age. */
   readonly dated?: true;
   /** The first characters of the text, on one line. */

@@ -1,7 +1,7 @@
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { Action } from '../../ui/action.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
-import { isBulk, updateNoteList, type ListChange } from './note-list.ts';
+import { asWritten, isBulk, lastChangedFirst, updateNoteList, type ListChange } from './note-list.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 
@@ -95,7 +95,8 @@ export class NoteListState {
 
   async load(): Promise<void> {
     try {
-      this.#take((await this.#connection.call('notes.list', {})).notes);
+      const { notes } = await this.#connection.call('notes.list', {});
+      this.#take(lastChangedFirst(notes.map(asWritten)));
     } catch (error) {
       // A laptop without a cluster has no notes: the welcome screen speaks for that.
       this.#notes = ['not-a-member', 'damaged'].includes(failureCode(error)) ? null : this.#notes;
@@ -139,8 +140,9 @@ export class NoteListState {
     if (this.#selected === note) this.#selected = null;
   }
 
-  #changed(change: ListChange): void {
+  #changed(event: ListChange): void {
     if (this.#notes === null) return;
+    const change = { ...event, notes: event.notes.map(asWritten) };
     const changed = Object.fromEntries(change.notes.map((line) => [line.note, line]));
     for (const line of this.#notes) {
       const next = changed[line.note];

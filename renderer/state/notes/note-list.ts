@@ -8,11 +8,20 @@ export function isBulk(event: Events['notes']): boolean {
   return event.type === 'changed' && event.notes.length >= 8;
 }
 
+/** For people, a renamed tag is no change: its notes keep their places, dates and authors, and none becomes unread. */
+export function asWritten(line: NoteLine): NoteLine {
+  return line.beforeRetag === undefined ? line : { ...line, changedByVisitor: undefined, ...line.beforeRetag };
+}
+
 /** Returns the list after a change, the last changed note first. */
 export function updateNoteList(lines: readonly NoteLine[], { notes, deleted }: ListChange): readonly NoteLine[] {
   const gone = new Set([...deleted, ...notes.map(({ note }) => note)]);
   const others = lines.filter(({ note }) => !gone.has(note));
-  return inListOrder([...notes, ...others].sort((a, b) => b.changedIndex - a.changedIndex));
+  return lastChangedFirst([...notes, ...others]);
+}
+
+export function lastChangedFirst(lines: readonly NoteLine[]): readonly NoteLine[] {
+  return inListOrder([...lines].sort((a, b) => b.changedIndex - a.changedIndex));
 }
 
 export interface NoteGroup {

@@ -49,7 +49,7 @@ export class UnreadNotes {
     if (index === unseen[0]) return true;
     if (this.#key === null || line.dated === true || isOwnChange(line, this.#place.self)) return false;
     if (line.changedAtMs === atMs) return false;
-    const hasNewDraft = line.draftHolders !== null && line.onlyRetagged !== true;
+    const hasNewDraft = line.draftHolders !== null && line.beforeRetag === undefined;
     return hasNewDraft || line.changedIndex > Math.max(index, this.#readIndex);
   }
 

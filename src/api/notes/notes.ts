@@ -113,15 +113,8 @@ export interface NoteResults {
   search: { hits: readonly SearchHit[] | null };
 }
 
-/** A note in the list of notes. */
-export interface NoteLine {
-  readonly note: string;
-  readonly title: string;
-  /** Pins are the same for the whole group. */
-  readonly pinned: boolean;
-  readonly version: number;
-  /** The first characters of the text. */
-  readonly preview: string;
+/** The last change of a note. */
+export interface ChangeLine {
   /** The log entry of the last change. Sort by it to show the last changed note first. */
   readonly changedIndex: number;
   /** The name of the member that made the last change. */
@@ -131,6 +124,19 @@ export interface NoteLine {
   readonly changedByVisitor?: string | undefined;
   /** The time of the last change on the clock of that member, and at most the present time here. 0: not known. */
   readonly changedAtMs: number;
+}
+
+/** A note in the list of notes. */
+export interface NoteLine extends ChangeLine {
+  readonly note: string;
+  readonly title: string;
+  /** Pins are the same for the whole group. */
+  readonly pinned: boolean;
+  readonly version: number;
+  /** The first characters of the text. */
+  readonly preview: string;
+  /** Present if the last change only renamed or removed tags: the last change of any other kind. */
+  readonly beforeRetag?: ChangeLine;
   /** Present if `changedAtMs` is the date of an imported text. The time then decides the place in the list. */
   readonly dated?: true;
   /** A hash of each comment of other people. Absent if there is none. */
@@ -139,8 +145,6 @@ export interface NoteLine {
   readonly waiting: boolean;
   /** The members that are known to have the present draft of the note on disk, this one first. Null: there is no draft. */
   readonly draftHolders: readonly string[] | null;
-  /** Present if the draft only renames or removes tags, which does not count as a change. */
-  readonly onlyRetagged?: true;
 }
 
 /** A deleted note. */

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
-import type { NoteCapture } from './note-capture.ts';
+import type { HeldChange, NoteCapture } from './note-capture.ts';
 import { doubtBytes } from './note-doubts.ts';
 import { stampBytes } from './note-stamps.ts';
 import { cutLength, historyBlockBytes, idLength, stampBlockBytes } from './state-format.ts';
@@ -33,10 +33,10 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
   block.clear();
   writeId(block, note.id);
   block.text(note.title);
-  block.number(Number(note.pinned) + 2 * Number(note.isDated) + 4 * Number(note.doubts.length > 0));
-  block.number(note.changedIndex);
-  block.text(note.changedBy);
-  block.number(note.changedAtMs);
+  const flags = [note.pinned, note.isDated, note.doubts.length > 0, note.beforeRetag !== null];
+  block.number(flags.reduce((sum, isSet, bit) => sum + Number(isSet) * 2 ** bit, 0));
+  writeChange(block, note);
+  if (note.beforeRetag !== null) writeChange(block, note.beforeRetag);
   block.number(note.text.length);
   block.number(version);
   block.number(weights.length);
@@ -53,6 +53,12 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
     block.number(progress.atMs);
   }
   return block.view();
+}
+
+function writeChange(block: ByteWriter, { changedIndex, changedBy, changedAtMs }: HeldChange): void {
+  block.number(changedIndex);
+  block.text(changedBy);
+  block.number(changedAtMs);
 }
 
 function* textBlocks(block: ByteWriter, text: Text): Generator<Uint8Array> {

@@ -19,15 +19,22 @@ export interface EditorProgress {
   readonly atMs: number;
 }
 
+/** The values of a note's last change: see `NoteSummary`. */
+export interface HeldChange {
+  readonly changedIndex: number;
+  /** See `authorId`. */
+  readonly changedBy: string;
+  readonly changedAtMs: number;
+}
+
 /** A note at one moment. Its values are shared with the note and never change. */
-export interface NoteCapture {
+export interface NoteCapture extends HeldChange {
   readonly id: NoteId;
   readonly title: string;
   readonly pinned: boolean;
   readonly text: Text;
-  readonly changedIndex: number;
-  readonly changedBy: string;
-  readonly changedAtMs: number;
+  /** See `NoteSummary.beforeRetag`. */
+  readonly beforeRetag: HeldChange | null;
   /** See `NoteSummary.dated`. */
   readonly isDated: boolean;
   /** Sorted by number. */

@@ -6,7 +6,7 @@ import { stampBytes } from './note-stamps.ts';
 
 /** Hashes a note in small steps. `history`: the hash of its recent edits. */
 export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<void, Hash128> {
-  const { id, title, text, changedIndex, changedBy, changedAtMs, editors } = capture;
+  const { id, title, text, changedIndex, changedBy, changedAtMs, beforeRetag, editors } = capture;
   const { version, weights } = capture.history;
   const hasher = new Hasher().text(id).text(title).number(changedIndex).text(changedBy).number(changedAtMs);
   hasher.word(Number(capture.pinned) + 2 * Number(capture.isDated)).number(editors.size);
@@ -25,6 +25,8 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
   if (capture.stamps !== null) hasher.bytes(stampBytes(capture.stamps, editors));
   for (const held of capture.titles) hasher.text(held.title).number(held.index);
   if (capture.doubts.length > 0) hasher.bytes(doubtBytes(capture.doubts));
+  if (beforeRetag !== null)
+    hasher.number(beforeRetag.changedIndex).text(beforeRetag.changedBy).number(beforeRetag.changedAtMs);
   // Hash lines, because the structure of CodeMirror's tree depends on earlier edits.
   hasher.number(text.lines);
   let unitsInStep = 0;

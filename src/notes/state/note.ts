@@ -18,7 +18,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep, retitle } from '../stamps/steps.ts';
 import { isByPerson, linkChanges, linkStep, mechanicalMark } from './link-update.ts';
 import type { LinksCommand } from './link-update.ts';
-import type { EditorProgress, NoteCapture } from './note-capture.ts';
+import type { EditorProgress, HeldChange, NoteCapture } from './note-capture.ts';
 import { hashOfNote } from './note-hash.ts';
 import type { AcceptedMerge } from './note-merge.ts';
 import { editName, logStamp, unpacked } from './note-stamps.ts';
@@ -30,6 +30,7 @@ import { limits } from '../types.ts';
 import type {
   AcceptedEdit,
   ApplyContext,
+  ChangeSummary,
   Command,
   EditorId,
   HeldTitle,
@@ -78,10 +79,8 @@ export class Note {
   #editors: ReadonlyMap<EditorId, EditorProgress>;
   /** The same map while no capture uses it; null if it must be copied before the next change. */
   #ownEditors: Map<EditorId, EditorProgress> | null = null;
-  #changedIndex: number;
-  /** See `authorId`. */
-  #changedBy: string;
-  #changedAtMs: number;
+  #lastChange: HeldChange;
+  #beforeRetag: HeldChange | null;
   #isDated: boolean;
   /** The hash of the current state, if known. */
   #hash: Hash128 | null = null;
@@ -99,9 +98,9 @@ export class Note {
     this.#titles = capture.titles;
     this.#doubts = capture.doubts;
     this.#editors = capture.editors;
-    this.#changedIndex = capture.changedIndex;
-    this.#changedBy = capture.changedBy;
-    this.#changedAtMs = capture.changedAtMs;
+    const { changedIndex, changedBy, changedAtMs } = capture;
+    this.#lastChange = { changedIndex, changedBy, changedAtMs };
+    this.#beforeRetag = capture.beforeRetag;
     this.#isDated = capture.isDated;
   }
 
@@ -114,6 +113,7 @@ export class Note {
       changedIndex: context.index,
       changedBy: context.member,
       changedAtMs: validTime(atMs),
+      beforeRetag: null,
       isDated: dated === true,
       editors: new Map(),
       history: noEdits,
@@ -149,12 +149,12 @@ export class Note {
   }
 
   get changedIndex(): number {
-    return this.#changedIndex;
+    return this.#lastChange.changedIndex;
   }
 
   /** For a visitor, this is the host. */
   get changedBy(): EditorId {
-    return authorWithId(this.#changedBy).editor;
+    return authorWithId(this.#lastChange.changedBy).editor;
   }
 
   /** The number of accepted edits. */
@@ -302,8 +302,8 @@ export class Note {
   ): AcceptedEdit {
     const numberOf = (author: Author): number =>
       this.hasRoomFor(author.editor) ? this.#numberOfAuthor(author) : this.#numberOf(bringer);
-    const isChange = isWriting || !rules.knowsMechanicalEdits;
-    const mark = isChange ? { sequence: 0, continues: false } : mechanicalMark;
+    const isRetag = !isWriting && rules.knowsMechanicalEdits;
+    const mark = isRetag ? mechanicalMark : { sequence: 0, continues: false };
     this.#history.push({ author: this.#numberOf(bringer), changes, ...mark });
     for (const { authors, ...version } of versions) {
       const numbered = new Map(authors.map(({ author, startMs }) => [numberOf(author), startMs]));
@@ -313,7 +313,9 @@ export class Note {
     [this.#text, this.#stamps] = [merged.text, merged];
     this.#doubts = joinDoubts(followDoubts(this.#doubts, changes, merged.text), doubts);
     this.#retitle(merged.title.text, index);
-    if (lastChange !== null && isChange) this.#touch(lastChange, lastChange.atMs, lastChange.visitor);
+    const lastWriting = this.#beforeRetag ?? this.#lastChange;
+    if (lastChange !== null) this.#touch(lastChange, lastChange.atMs, lastChange.visitor);
+    if (isRetag) this.#beforeRetag = lastWriting;
     this.#changed();
     const { sequence, continues } = mark;
     return { version: this.version, editor: bringer, sequence, changes: changesToJson(changes), continues };
@@ -364,16 +366,13 @@ export class Note {
   }
 
   summary(): NoteSummary {
-    const { editor, visitor } = authorWithId(this.#changedBy);
     return {
       note: this.id,
       title: this.#title,
       pinned: this.#pinned,
       version: this.version,
-      changedIndex: this.#changedIndex,
-      changedBy: editor,
-      ...(visitor !== undefined && { changedByVisitor: visitor }),
-      changedAtMs: this.#changedAtMs,
+      ...summaryOf(this.#lastChange),
+      ...(this.#beforeRetag !== null && { beforeRetag: summaryOf(this.#beforeRetag) }),
       ...(this.#isDated ? { dated: true } : {}),
       preview: previewOf(this.#text),
     };
@@ -386,9 +385,8 @@ export class Note {
       title: this.#title,
       pinned: this.#pinned,
       text: this.#text,
-      changedIndex: this.#changedIndex,
-      changedBy: this.#changedBy,
-      changedAtMs: this.#changedAtMs,
+      ...this.#lastChange,
+      beforeRetag: this.#beforeRetag,
       isDated: this.#isDated,
       editors: this.#editors,
       history: this.#history.capture(),
@@ -465,10 +463,10 @@ export class Note {
 
   #touch(context: ApplyContext, atMs: number | undefined, visitor: string | null = null): void {
     const id = authorId(authorOf(context.member, visitor));
-    this.#changedIndex = context.index;
-    this.#changedBy = visitor === null || isId(id) ? id : context.member;
-    this.#isDated &&= atMs === this.#changedAtMs;
-    this.#changedAtMs = validTime(atMs);
+    const changedBy = visitor === null || isId(id) ? id : context.member;
+    this.#isDated &&= atMs === this.#lastChange.changedAtMs;
+    this.#lastChange = { changedIndex: context.index, changedBy, changedAtMs: validTime(atMs) };
+    this.#beforeRetag = null;
     this.#changed();
   }
 
@@ -476,6 +474,11 @@ export class Note {
     this.#hash = null;
     this.#changes += 1;
   }
+}
+
+function summaryOf({ changedIndex, changedBy, changedAtMs }: HeldChange): ChangeSummary {
+  const { editor, visitor } = authorWithId(changedBy);
+  return { changedIndex, changedBy: editor, ...(visitor !== undefined && { changedByVisitor: visitor }), changedAtMs };
 }
 
 function refused(reason: NoEffectReason): EditResult {

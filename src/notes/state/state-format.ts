@@ -9,10 +9,11 @@
  *     sizes    = notes, notes in the bin, deleted, registers, members, feature level, invites, cluster name,
  *                in format 2: writer of the log, staged merges
  *     then for each note
- *       head     = id, title, flags, changedIndex, changedBy, changedAtMs, text units, version, edits,
+ *       head     = id, title, flags, last change, if the flags say so: the change before the retag, text units, version, edits,
  *                  in format 2: former titles, (former title, log index)*, log index of the title,
  *                  (editor, sequence, last accepted sequence, version, atMs)*
- *       flags    = 1 for a pinned note, plus 2 for a dated one in format 2, plus 4 for one with doubts in format 4
+ *       flags    = the sum of 1 (pinned), in format 2: 2 (dated), in format 4: 4 (doubts) and 8 (retagged last)
+ *       change   = changedIndex, changedBy, changedAtMs
  *       text*    = up to `cutLength` UTF-16 units of the text, as UTF-8 to the end of the block
  *       edits*   = record* (edit-record.ts): the latest edits of the note, oldest first
  *       past     = record* (revision-record.ts): the revisions of the note, oldest first

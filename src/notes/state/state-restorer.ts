@@ -11,7 +11,7 @@ import { InviteTable, inviteKeyBytes } from './invite-table.ts';
 import type { InviteState } from './invite-table.ts';
 import { MemberColors } from './member-colors.ts';
 import { isId } from './valid-values.ts';
-import type { EditorProgress, NoteCapture } from './note-capture.ts';
+import type { EditorProgress, HeldChange, NoteCapture } from './note-capture.ts';
 import { isLogWriter, isVouchingLog, isWriter } from '../stamps/clock.ts';
 import { parseDoubts } from './note-doubts.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
@@ -224,11 +224,10 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const head = new ByteReader(yield);
   const id = readId(head);
   const title = head.text();
-  const flags = head.number(rules.storesDoubts ? 7 : 3);
-  const changedIndex = head.number();
-  const changedBy = head.text();
-  if (!isId(changedBy)) throw damaged('the author of a change has no valid ID');
-  const changedAtMs = head.number();
+  const flags = head.number(rules.storesDoubts ? 15 : 3);
+  const hasFlag = (flag: number): boolean => (flags & flag) !== 0;
+  const lastChange = readChange(head);
+  const beforeRetag = hasFlag(8) ? readChange(head) : null;
   const units = head.number(limits.noteLength);
   const version = head.number();
   const edits = head.number(Math.min(limits.historyLength, version));
@@ -240,16 +239,15 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   while (!history.complete) history.read(yield);
   const revisions = Revisions.decode(yield, text.length, rules);
   const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors, origin) : null;
-  const doubts = flags >= 4 ? parseDoubts(yield, text) : [];
+  const doubts = hasFlag(4) ? parseDoubts(yield, text) : [];
   return {
     id,
     title,
-    pinned: flags % 2 === 1,
-    isDated: flags % 4 >= 2,
+    pinned: hasFlag(1),
+    isDated: hasFlag(2),
     text,
-    changedIndex,
-    changedBy,
-    changedAtMs,
+    ...lastChange,
+    beforeRetag,
     editors,
     history: history.finish(text.length),
     revisions,
@@ -257,6 +255,12 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     titles,
     doubts,
   };
+}
+
+function readChange(reader: ByteReader): HeldChange {
+  const change = { changedIndex: reader.number(), changedBy: reader.text(), changedAtMs: reader.number() };
+  if (!isId(change.changedBy)) throw damaged('the author of a change has no valid ID');
+  return change;
 }
 
 function readTitles(reader: ByteReader, present: string): HeldTitle[] {

@@ -1,9 +1,9 @@
 import type { Text } from '@codemirror/state';
-import type { NoteLine } from '../../../api/contract.ts';
+import type { ChangeLine, NoteLine } from '../../../api/notes/notes.ts';
 import { inListOrder } from '../../../api/notes/note-order.ts';
 import { previewOf } from '../../../notes/state/note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import type { NoteId, NoteSummary } from '../../../notes/types.ts';
+import type { ChangeSummary, NoteId, NoteSummary } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { systemClock, type LaptopClock } from '../../../system/clock.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
@@ -49,9 +49,8 @@ export class NoteList {
     const local = documents.local(note);
     const known = summary ?? (local !== null && documents.isArriving(note) ? this.#newSummary(note, local.text) : null);
     if (known === null || local?.isDeleted === true) return null;
-    const isOnlyRetagged = local?.isOnlyRetagged === true;
     const shown = {
-      ...(isOnlyRetagged ? known : withLastChange(known, local)),
+      ...withLastChange(known, local),
       title: local?.title ?? known.title,
       pinned: local?.pinned ?? known.pinned,
     };
@@ -60,7 +59,6 @@ export class NoteList {
     const line = {
       ...noteLine(shown, (member) => directory.nameOf(member), documents.isWaiting(note)),
       ...(comments.length > 0 && { comments }),
-      ...(isOnlyRetagged && { onlyRetagged: true as const }),
     };
     if (local?.hasDraft !== true) return line;
     return { ...line, preview: previewOf(local.text), draftHolders: [self, ...local.holders] };
@@ -95,18 +93,29 @@ function withLastChange(summary: NoteSummary, local: LocalNote | null): NoteSumm
   const changedAtMs = local?.changedAtMs ?? null;
   if (local === null || changedAtMs === null) return summary;
   const { editor, visitor } = local.changedBy ?? { editor: local.editor };
-  return { ...summary, changedAtMs, changedBy: editor, changedByVisitor: visitor };
+  const beforeRetag = local.isOnlyRetagged ? (summary.beforeRetag ?? summary) : undefined;
+  return { ...summary, changedAtMs, changedBy: editor, changedByVisitor: visitor, beforeRetag };
 }
 
 export function noteLine(summary: NoteSummary, nameOf: (member: string) => string, waiting: boolean): NoteLine {
-  const { changedBy, changedAtMs } = summary;
+  const { beforeRetag, ...rest } = summary;
   return {
-    ...summary,
-    changedBy: nameOf(changedBy),
-    changedByMember: changedBy,
-    changedAtMs: pastTime(changedAtMs),
+    ...rest,
+    ...changeLine(summary, nameOf),
+    ...(beforeRetag !== undefined && { beforeRetag: changeLine(beforeRetag, nameOf) }),
     waiting,
     draftHolders: null,
+  };
+}
+
+function changeLine(change: ChangeSummary, nameOf: (member: string) => string): ChangeLine {
+  const { changedIndex, changedBy, changedByVisitor, changedAtMs } = change;
+  return {
+    changedIndex,
+    changedBy: nameOf(changedBy),
+    changedByMember: changedBy,
+    ...(changedByVisitor !== undefined && { changedByVisitor }),
+    changedAtMs: pastTime(changedAtMs),
   };
 }
 

@@ -90,19 +90,26 @@ it('a name that is no tag changes nothing', async () => {
   expect(await readText(eva, note)).toBe('#year');
 });
 
-it('a rename needs no majority, reaches the others later, and is the last change of no note', async () => {
+it('a rename needs no majority, reaches the others later, and the list still names the change before it', async () => {
   const [dee, eli] = (await laptops.cluster('Dee', 'Eli')) as [MemberProcess, MemberProcess];
   const note = await writeNote(dee, 'Train', 'Seats #trip');
   const { changedIndex, changedAtMs } = (await dee.call('notes.list', { linearizable: true, ...patiently })).notes[0]!;
+  const beforeRetag = { changedIndex, changedAtMs };
   await eli.end('SIGKILL');
   expect(await dee.call('tags.rename', { tag: 'trip', to: 'travel' })).toMatchObject({ changed: 1 });
   expect(await dee.call('tags.notes', { tag: 'travel' })).toEqual({ notes: [note] });
-  expect((await dee.call('notes.list', {})).notes).toMatchObject([{ changedAtMs, onlyRetagged: true }]);
+  expect((await dee.call('notes.list', {})).notes).toMatchObject([{ beforeRetag, waiting: true }]);
   const back = await laptops.restart(eli);
   await expect.poll(() => readText(back, note), { timeout: 60_000 }).toBe('Seats #travel');
   await expect
     .poll(async () => (await back.call('notes.list', {})).notes, { timeout: 60_000 })
-    .toMatchObject([{ changedIndex, changedAtMs, waiting: false }]);
+    .toMatchObject([{ beforeRetag, waiting: false }]);
+  const renamed = (await back.call('notes.list', {})).notes[0]!;
+  expect(renamed.changedIndex).toBeGreaterThan(changedIndex);
+  expect(renamed.changedAtMs).toBeGreaterThan(changedAtMs);
+
+  await back.call('notes.append', { note, text: 'Window seat', committed: true, ...patiently });
+  expect((await back.call('notes.list', {})).notes[0]).not.toHaveProperty('beforeRetag');
 });
 
 it('a rename in 500 notes loses no word of a colleague who types, nor of one who is away', async () => {
