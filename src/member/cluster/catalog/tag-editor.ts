@@ -40,7 +40,7 @@ type EditOutcome =
 type ProgressListener = (progress: TagProgress) => void;
 
 /** The edits of so many notes share one write to the disk. */
-const notesPerWrite = 8;
+const notesPerWrite = 16;
 /** Each write waits this long for a majority, so that keystrokes never queue behind hundreds of notes. */
 const commitWaitMs = 500;
 const undoableChanges = 10;
