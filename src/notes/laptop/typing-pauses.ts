@@ -1,5 +1,6 @@
+import { LineHistories } from '../merging/places/line-histories.ts';
 import { covers, firstStamp, hasSeen, isLogWriter, newestStamp, type Clock } from '../stamps/clock.ts';
-import { alignLines, type MergeSide } from '../stamps/merge.ts';
+import { alignLines, type AlignedLine, type MergeSide } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
 import type { DraftKeeper } from './draft-keeper.ts';
@@ -75,9 +76,11 @@ function overlapOf(theirs: StampedNote, own: StampedNote): Overlap | null {
   const earlier = [...theirs.earlier, ...own.earlier];
   const onceCommon = earlier.filter(({ stamp }) => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp));
   const oldLines = new Set(onceCommon.map(({ id }) => id));
+  const histories = new LineHistories([theirs, own]);
   const sidesInPlace = new Set<MergeSide>();
   let overlap: Overlap | null = null;
-  for (const each of alignLines(theirs, own, firstStamp)) {
+  for (const aligned of alignLines(theirs, own, firstStamp)) {
+    const each = withoutFalseConflict(aligned, histories);
     if (each.type === 'conflict' || (each.type === 'unseen' && oldLines.has(each.line.id))) return 'same-text';
     const isRow = each.line.text.trimStart().startsWith('|');
     if (each.type === 'common' && !isRow) sidesInPlace.clear();
@@ -87,6 +90,14 @@ function overlapOf(theirs: StampedNote, own: StampedNote): Overlap | null {
     overlap = 'same-gap';
   }
   return overlap;
+}
+
+/** A merge gives a line a new stamp, also if it has taken the text of one side. That side may have typed on from this text. */
+function withoutFalseConflict(aligned: AlignedLine, histories: LineHistories): AlignedLine {
+  if (aligned.type !== 'conflict') return aligned;
+  if (histories.hasMovedOnFrom(aligned.theirs, 1)) return { type: 'common', line: aligned.own, side: 'own' };
+  if (histories.hasMovedOnFrom(aligned.own, 0)) return { type: 'common', line: aligned.theirs, side: 'theirs' };
+  return aligned;
 }
 
 /** The commit of another laptop's draft is no typing. Otherwise, laptops that return together would wait for each other in turn. */
