@@ -164,8 +164,8 @@ describe('notes as files', () => {
     const report = ana.get('export-report');
     await report.getByRole('heading', { name: 'Saved as all.docx' }).waitFor();
     expect(await report.getByRole('listitem').allTextContents()).toEqual([
-      expect.stringMatching(/^1\s+Links to notes outside the file.*In “Offsite”/s),
-      expect.stringMatching(/^1\s+Properties/),
+      expect.stringMatching(/^1 ×\s+Links to notes outside the file.*In “Offsite”/s),
+      expect.stringMatching(/^1 ×\s+Properties/),
     ]);
     await checkScreen(ana, 'export-report');
     await ana.page.keyboard.press('Enter');

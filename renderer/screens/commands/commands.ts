@@ -70,7 +70,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   },
   'for-me': { icon: 'mention', run: (app) => app.show('for-me') },
   'mark-read': {
-    icon: 'check',
+    icon: 'dot',
     run({ notes, unread }) {
       unread.seeAll(notes.notes ?? []);
       for (const line of notes.notes ?? []) seenComments.see(line);

@@ -286,7 +286,7 @@
         <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tagsOf(isMenuOpen)}</small></CommandItem>
         <CommandItem id="authors" data-testid="show-authors" />
         <hr />
-        <CommandItem id="copy" data-testid="copy-markdown" />
+        <CommandItem id="duplicate" />
         <CommandItem id="export" data-testid="export-note" />
         <CommandItem id="print" data-testid="print-note" />
         <hr />

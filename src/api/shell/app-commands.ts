@@ -185,7 +185,7 @@ const declared = {
     needs: 'edited-note',
   },
   duplicate: { name: { en: 'Duplicate', 'zh-CN': '创建副本' }, keywords: 'copy note 复制 笔记', needs: 'edited-note' },
-  copy: { name: { en: 'Copy as Markdown', 'zh-CN': '复制为 Markdown' }, needs: 'edited-note' },
+  copy: { name: { en: 'Copy as Markdown', 'zh-CN': '复制为 Markdown' }, needs: 'edited-note', menu: 'file' },
   transfer: {
     name: { en: 'Copy or move to another group…', 'zh-CN': '复制或移动到其他小组…' },
     keywords: 'private 私人',

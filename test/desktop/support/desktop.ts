@@ -410,7 +410,7 @@ export class DesktopApp {
 
   /** Chooses an item of the menu of the open note. */
   async chooseInMenu(
-    item: 'insert' | 'pin-note' | 'add-tag' | 'show-authors' | 'copy-markdown' | 'transfer-note' | 'delete-note',
+    item: 'insert' | 'pin-note' | 'add-tag' | 'show-authors' | 'transfer-note' | 'delete-note',
   ): Promise<void> {
     await this.get('menu-button').click();
     await this.get(item).click();

@@ -17,7 +17,7 @@
       {#each outcome.losses as { kind, count, notes } (kind)}
         {@const named = notes.slice(0, maxNamedNotes)}
         <li>
-          <b>{count}</b>
+          <b>{count} ×</b>
           <div>
             {t.files.losses[kind]}
             {#if namesNotes}<div class="hint">{t.files.lostIn(named, notes.length - named.length)}</div>{/if}
@@ -46,7 +46,7 @@
   }
   b {
     flex: none;
-    min-width: 32px;
+    min-width: 44px;
     font-weight: 600;
     text-align: end;
   }

@@ -30,6 +30,8 @@
   {/if}
   <Menu label={t.list.menu} testId="list-menu">
     <CommandItem id="from-template" data-testid="from-template" />
+    <CommandItem id="import" />
+    <CommandItem id="import-archive" />
     <CommandItem id="mark-read" data-testid="mark-read" />
     {#if app.listFilter.tag !== null}
       {@const { tag } = app.listFilter}
