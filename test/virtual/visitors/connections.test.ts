@@ -24,6 +24,18 @@ describe('a link', () => {
     expect(await call(ana, 'visits.list', {})).toEqual({ visits: [], port: null });
   });
 
+  it('that expires while its extension is being saved stays ended', async () => {
+    const { time, ana, visit } = await sharedWork();
+    const { clock } = ana.member.lifecycle.requireCluster().parts;
+    const dateMs = clock.dateMs() + visitDurationsMs.hour;
+    const rename = ana.disk.rename.bind(ana.disk);
+    vi.spyOn(ana.disk, 'rename').mockImplementationOnce((from, to) => {
+      vi.spyOn(clock, 'dateMs').mockReturnValue(dateMs);
+      return rename(from, to);
+    });
+    await expect(time.finish(ana.call('visits.extend', { visit }))).rejects.toMatchObject({ code: 'refused' });
+  });
+
   it('warns of its end, and its host moves the end for the visitors, the group and the next start', async () => {
     const { office, time, ana, bo, visit, mia, call, restart } = await sharedWork();
     const link = async () => (await call(ana, 'visits.list', {})).visits[0]!;

@@ -82,6 +82,14 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
   };
 }
 
+it('the unfinished photo of a visitor who leaves is forgotten', async () => {
+  const { view } = await stagedVisit();
+  const send = (offset: number) => view.host.photos.addPiece(view, { content: 'AQID', offset, bytes: 12 });
+  await send(0);
+  view.end();
+  await expect(send(3)).rejects.toThrow('does not continue');
+});
+
 describe('a note that is not shared', () => {
   it('is not even opened on the host', async () => {
     const { parts, salaries, ask } = await stagedVisit();

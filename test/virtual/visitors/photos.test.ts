@@ -59,6 +59,15 @@ describe('a photo of a visitor', () => {
     expect(await add(second.content, eva)).toBe(second.name);
   });
 
+  it('is refused with the first piece that its link has no space for, and the earlier pieces are forgotten', async () => {
+    const { time, noor } = await writingVisit();
+    const send = (offset: number) => time.finish(noor.call('images.addPiece', { content: 'AQID', offset, bytes: 12 }));
+    await send(0);
+    limitTo({ photoBytes: 10 });
+    await expect(send(3)).rejects.toMatchObject({ code: 'photos-full' });
+    await expect(send(6)).rejects.toMatchObject({ code: 'invalid-request' });
+  });
+
   it('does not share the last place of a link with one that arrives at the same time', async () => {
     limitTo({ photos: 1 });
     const { time, mia, noor } = await writingVisit();
