@@ -8,14 +8,14 @@ import { readConversation, Room, type Json, type Step } from './conversation-ste
 
 const releases = readdirSync(import.meta.dirname).filter((name) => /^[0-9a-f]{7,40}$/.test(name));
 
-/** The parts of a release's API that today's does not have. The section "Upgrading" of docs/api.md must list each one. */
+/** The parts of a release's API that today's does not have. docs/releases.md must list each one. */
 const gone: Readonly<Record<string, { readonly events: string[]; readonly fields: string[] }>> = {
   '3ccad12': { events: ['notes'], fields: ['notes.preview', 'invites.expiresAtMs', 'readInvite.expiresAtMs'] },
 };
 
-it('the replay skips only what the documentation lists under "Upgrading"', async () => {
-  const api = await readFile(path.join(import.meta.dirname, '../../docs/api.md'), 'utf8');
-  const section = api.split(/^## /m).find((text) => text.startsWith('Upgrading')) ?? '';
+it('the replay skips only what the documentation lists under "Upgrading scripts"', async () => {
+  const page = await readFile(path.join(import.meta.dirname, '../../docs/releases.md'), 'utf8');
+  const section = page.split(/^## /m).find((text) => text.startsWith('Upgrading scripts')) ?? '';
   const listed = [...section.matchAll(/^\| (.+?) +\|/gm)].map(([, firstColumn]) => firstColumn);
   for (const { events, fields } of Object.values(gone)) {
     for (const topic of events) expect(listed).toContain(`event \`${topic}\``);
