@@ -292,7 +292,7 @@ export interface AcceptedEdit {
   readonly afterBreak?: true;
 }
 
-export interface ChangeSummary {
+export interface LatestChange {
   /** The log index of the last change, to sort notes without a clock. */
   readonly changedIndex: number;
   /** The member that made the last change. */
@@ -303,14 +303,14 @@ export interface ChangeSummary {
   readonly changedAtMs: number;
 }
 
-export interface NoteSummary extends ChangeSummary {
+export interface NoteSummary extends LatestChange {
   readonly note: NoteId;
   readonly title: string;
   readonly pinned: boolean;
   /** The number of accepted edits. */
   readonly version: number;
   /** Present if the last change only renamed or removed tags: the last change of any other kind. From feature level 4 on. */
-  readonly beforeRetag?: ChangeSummary | undefined;
+  readonly beforeRetag?: LatestChange | undefined;
   /** Present if `changedAtMs` is the date of an imported text, so that `changedIndex` says nothing about its age. */
   readonly dated?: true;
   /** The first characters of the text, on one line. */

@@ -30,10 +30,10 @@ import { limits } from '../types.ts';
 import type {
   AcceptedEdit,
   ApplyContext,
-  ChangeSummary,
   Command,
   EditorId,
   HeldTitle,
+  LatestChange,
   NoEffectReason,
   NoteId,
   NoteSummary,
@@ -476,7 +476,7 @@ export class Note {
   }
 }
 
-function summaryOf({ changedIndex, changedBy, changedAtMs }: HeldChange): ChangeSummary {
+function summaryOf({ changedIndex, changedBy, changedAtMs }: HeldChange): LatestChange {
   const { editor, visitor } = authorWithId(changedBy);
   return { changedIndex, changedBy: editor, ...(visitor !== undefined && { changedByVisitor: visitor }), changedAtMs };
 }

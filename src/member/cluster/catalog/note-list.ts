@@ -3,7 +3,7 @@ import type { ChangeLine, NoteLine } from '../../../api/notes/notes.ts';
 import { inListOrder } from '../../../api/notes/note-order.ts';
 import { previewOf } from '../../../notes/state/note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import type { ChangeSummary, NoteId, NoteSummary } from '../../../notes/types.ts';
+import type { LatestChange, NoteId, NoteSummary } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { systemClock, type LaptopClock } from '../../../system/clock.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
@@ -108,7 +108,7 @@ export function noteLine(summary: NoteSummary, nameOf: (member: string) => strin
   };
 }
 
-function changeLine(change: ChangeSummary, nameOf: (member: string) => string): ChangeLine {
+function changeLine(change: LatestChange, nameOf: (member: string) => string): ChangeLine {
   const { changedIndex, changedBy, changedByVisitor, changedAtMs } = change;
   return {
     changedIndex,
