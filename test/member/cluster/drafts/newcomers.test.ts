@@ -67,13 +67,13 @@ it.each([
   await newcomer.call('presence.show', { selection: { note, epoch, version, anchor: 0, head: 0 } });
   await expect.poll(() => people, patience).toMatchObject([{ member: idOf(newcomer), note }]);
 
-  // The newcomer does not know this new address.
+  // The newcomer learns this new address only from its neighbour.
   const farAgain = await laptops.startIn(far.dataDirectory, far.options);
   const all = [newcomer, nearAgain, farAgain];
   await expect.poll(() => shown(farAgain, note), patience).toContain('New here');
   await addLine(farAgain, note, 'Back again\n', all);
   await addLine(newcomer, note, 'Welcome\n', all);
-  expect((await farAgain.now()).cluster?.newcomers).toContainEqual(expect.objectContaining({ name, connected: false }));
+  expect((await farAgain.now()).cluster?.newcomers).toContainEqual(expect.objectContaining({ name }));
 
   await Promise.all(all.map((laptop) => laptop.end('SIGKILL')));
   const alone = await laptops.restart(far);

@@ -79,6 +79,7 @@ function hostAt(featureLevel: number) {
       clusterName: 'Class',
       nameOf: () => 'Ana',
       admitters: () => [{ member: host, name: 'Ana', addresses: [] }],
+      contactsForInvite: () => [{ member: host, name: 'Ana', addresses: [] }],
       introduce: () => undefined,
       approvalFor: () => ({ type: 'approved' }),
     },
