@@ -44,6 +44,8 @@ beforeAll(async () => {
   await writeFile(desktop.file('plan.png'), content);
   await ana.call('images.add', { path: desktop.file('plan.png') });
   pictureMarkdown = `![plan](attachments/${name})`;
+  // The tree of tags follows the notes with a delay, and would appear in the middle of a test.
+  await app.page.locator('[data-tag=money]').waitFor();
 });
 afterAll(() => ana.close());
 
