@@ -87,7 +87,10 @@ describe('a person among colleagues', () => {
       await appendText(bo, older, ' Again, @Ana.\n\nAnd @Ana.');
       await unread().toEqual(['Older', 'Minutes']);
       await expect.poll(notified).toEqual([expect.stringContaining('Minutes'), expect.stringContaining('Older')]);
-      await ana.get('mention').filter({ hasText: /And @Ana/ }).waitFor();
+      await ana
+        .get('mention')
+        .filter({ hasText: /And @Ana/ })
+        .waitFor();
     });
 
     await step('a click leads to the line, and the marks outlast a reload until all are read', async () => {
