@@ -12,5 +12,7 @@ export function liftAboveFields(element: HTMLElement): void {
   let lift = 0;
   for (const field of fields)
     if (field.top < bottom - lift && field.bottom > top - lift) lift = bottom - field.top + gap;
-  element.style.bottom = `${Math.min(lift, top)}px`;
+  // While a page loads, the element lies above the window.
+  const spaceAbove = Math.max(0, top);
+  element.style.bottom = `${Math.min(lift, spaceAbove)}px`;
 }
