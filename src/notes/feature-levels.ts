@@ -19,6 +19,8 @@ export interface LevelRules {
   readonly vouches: boolean;
   /** An edit that touches text which another edit has deleted goes back to its author, who may have made it a draft by now. */
   readonly returnsEditsOfDeletedText: boolean;
+  /** So does an edit that would glue words to a line which another edit has added (text/added-lines.ts). */
+  readonly returnsEditsAtAddedLines: boolean;
   /** The edit of a merge keeps the words behind a new line break in place (stamps/across-lines.ts), and with them the cursors. */
   readonly followsSplitLines: boolean;
   /** An edit from a break goes back to its author if it has missed another such edit or a merge (`afterBreak`). */
@@ -52,6 +54,7 @@ const level1: LevelRules = {
   hasStamps: false,
   vouches: false,
   returnsEditsOfDeletedText: false,
+  returnsEditsAtAddedLines: false,
   followsSplitLines: false,
   guardsEditsAfterBreak: false,
   storesDoubts: false,
@@ -73,6 +76,7 @@ const level2: LevelRules = {
   hasStamps: true,
   vouches: false,
   returnsEditsOfDeletedText: false,
+  returnsEditsAtAddedLines: false,
   followsSplitLines: false,
   guardsEditsAfterBreak: false,
   storesDoubts: false,
@@ -96,6 +100,7 @@ const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true, return
 const level4: LevelRules = {
   ...level3,
   snapshotFormat: 4,
+  returnsEditsAtAddedLines: true,
   followsSplitLines: true,
   guardsEditsAfterBreak: true,
   storesDoubts: true,

@@ -7,6 +7,7 @@ import type { OutboxEntries } from '../session/outbox-records.ts';
 import { stalledMs } from '../session/waiting-commands.ts';
 import { findingsAbout } from '../stamps/findings.ts';
 import type { Applied } from '../state/applied.ts';
+import { gluesAddedLine } from '../text/added-lines.ts';
 import { disturbs, takesLineOf, type Disturbance } from '../text/disturbance.ts';
 import type { Splice } from '../text/splices.ts';
 import type { ApplyContext, Command, EditorId, NoteId, Outcome } from '../types.ts';
@@ -350,8 +351,10 @@ export class Dispatcher {
     if (this.#contact.isBehind) return !meets(disturbs);
     // The log returns a guarded edit that has missed another laptop's return, so that this laptop can check it first.
     if (edits.some((edit) => session.needsMergeWith(edit))) return false;
-    // Below feature level 3, a draft would not help: the log still glues the edit in flight to another line.
-    return !(rulesOf(this.#parts.notes.featureLevel).returnsEditsOfDeletedText && meets(takesLineOf));
+    // A draft helps only if the log returns the edit in flight. Otherwise the log still glues it to another line.
+    const rules = rulesOf(this.#parts.notes.featureLevel);
+    if (rules.returnsEditsOfDeletedText && meets(takesLineOf)) return false;
+    return !(rules.returnsEditsAtAddedLines && meets(gluesAddedLine));
   }
 
   /** Returns true if a snapshot has edits over which the waiting ones must not, or cannot, be rebased. */

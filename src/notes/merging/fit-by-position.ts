@@ -3,6 +3,7 @@ import { ChangeSet, type Text } from '@codemirror/state';
 import { sharedEnds } from '../stamps/pair-lines.ts';
 import { stampWhole } from '../stamps/stamped-note.ts';
 import { applyStep } from '../stamps/steps.ts';
+import { gluesAddedLine } from '../text/added-lines.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { disturbs } from '../text/disturbance.ts';
 import type { Edit } from '../text/rebase.ts';
@@ -30,7 +31,8 @@ const letters = /^\p{L}+$/u;
 const longestSlip = 2;
 
 export function fitByPosition(base: Text, theirs: ChangeSet, own: Edit, closeness: Closeness): boolean {
-  if (closeness !== 'same-place' && disturbs(theirs, own, base)) return false;
+  const glues = closeness === 'same-place' ? gluesAddedLine : disturbs;
+  if (glues(theirs, own, base)) return false;
   const spots = spotsOf(theirs, own.changes);
   const sentences = sharedGroups(spots, (from, to) => isOneSentence(base, from, to));
   const mayShare = (spot: ChangedSpot): boolean => closeness !== 'apart' && addsPlainWords(spot, base);

@@ -1,6 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
+import { gluesAddedLine } from '../text/added-lines.ts';
 import { changedPlaces, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
@@ -49,6 +50,7 @@ export function rebaseEdit(
     // Ana's `D` is held up in a broken connection, while Bo deletes its line. A rebase would glue it to a word of another line.
     if (rules.returnsEditsOfDeletedText && touchesAny(rebased.changes, deletedRanges(accepted.changes)))
       return 'base-too-old';
+    if (rules.returnsEditsAtAddedLines && gluesAddedLine(accepted.changes, rebased)) return 'base-too-old';
     rebased = rebaseOver(rebased, accepted);
   }
   if (rebased.changes.newLength > limits.noteLength) return 'too-large';

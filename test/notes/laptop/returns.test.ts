@@ -210,6 +210,35 @@ describe('an edit that is on its way while another one takes its line', () => {
   });
 });
 
+describe('an edit that is on its way while another one adds a line', () => {
+  function officeWithTwo() {
+    const office = new Office({ laptops: 3, text: 'Tent\nRope\nGas' });
+    move(office, 'ABC');
+    const [ana, bo] = office.laptops as [TestLaptop, TestLaptop];
+    return { office, ana, bo };
+  }
+
+  it.each([
+    ['above', 'Tent\n', 'Map\n', '\nRope'],
+    ['below', 'Rope', '\nMap', 'Rope\n'],
+  ])('%s the line that it deletes leaves the new line whole', (_where, before, added, deleted) => {
+    const { office, ana, bo } = officeWithTwo();
+    change(ana, before, '', added);
+    change(bo, '', deleted, '');
+    office.wait(8_000);
+    expect(ana.text(note)).toBe('Tent\nMap\nGas');
+  });
+
+  it('at the place of its Enter gets a line of its own', () => {
+    const { office, ana, bo } = officeWithTwo();
+    type(office, bo, 'Tent', '\n');
+    change(ana, 'Tent\n', '', 'Map\n');
+    change(bo, 'Tent\n', '', 'Soap');
+    office.wait(8_000);
+    expect(ana.text(note)!.split('\n').sort()).toEqual(['Gas', 'Map', 'Rope', 'Soap', 'Tent']);
+  });
+});
+
 it('a word that is typed after a short break, but before the news of the others, is not glued', () => {
   const { office, ana, bo } = officeIn(['ABCD']);
   office.arrange('ACD');

@@ -33,3 +33,11 @@ it.each<[string, string, Change, Change, Closeness | 'never']>([
   expect(neededCloseness(base, theirs, own)).toBe(needed);
   expect(neededCloseness(base, own, theirs)).toBe(needed);
 });
+
+it('does not type on in front of a new line of a colleague, even at one place', () => {
+  const base = Text.of(['Tent', '']);
+  const insertion = (insert: string): ChangeSet => ChangeSet.of({ from: base.length, insert }, base.length, '\n');
+  const own = { changes: insertion('Soap'), continues: true };
+  expect(fitByPosition(base, insertion('Map'), own, 'same-place')).toBe(true);
+  expect(fitByPosition(base, insertion('Map\n'), own, 'same-place')).toBe(false);
+});
