@@ -155,8 +155,10 @@ export class SessionDraft {
 
   /** Returns the change from the committed text to the local one. */
   pendingChanges(): ChangeDesc {
-    const version = this.#version;
-    this.#uncommitted ??= changeBetween(this.#committed ?? newNote('', null), version).desc;
+    const [committed, version] = [this.#committed ?? newNote('', null), this.#version];
+    // Each draft begins and ends with the committed text.
+    if (version.text === committed.text) this.#uncommitted ??= ChangeSet.empty(version.text.length).desc;
+    this.#uncommitted ??= changeBetween(committed, version).desc;
     const waiting = this.#waiting.changes();
     return waiting === null ? this.#uncommitted : this.#uncommitted.composeDesc(waiting.desc);
   }

@@ -5,7 +5,7 @@ import { isWritableTag } from '../../../notes/markdown/tags/tag-names.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { lateSplices } from '../../../notes/text/late-changes.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import { nextTurn, type LaptopClock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
 import { ApiError } from '../../errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -37,6 +37,7 @@ type EditOutcome =
   | { readonly type: 'skipped'; readonly note: NoteId }
   | { readonly type: 'unchanged' };
 
+type Planner<Item> = (item: Item) => Generator<void, PlannedEdit>;
 type ProgressListener = (progress: TagProgress) => void;
 
 /** The edits of so many notes share one write to the disk. */
@@ -72,7 +73,7 @@ export class TagEditor {
       if (edits === undefined)
         throw new ApiError('refused', 'This change cannot be undone any more. The history of each note has its text.');
       this.#undoable.delete(change);
-      return this.#editAll(edits, (edit) => edit, onProgress);
+      return this.#editAll(edits, asPlanned, onProgress);
     });
   }
 
@@ -82,21 +83,14 @@ export class TagEditor {
     return edits.map(({ note, base, changes }) => ({ note, before: base, after: changes?.apply(base) ?? base }));
   }
 
-  async #editAll<Item>(
-    items: readonly Item[],
-    plan: (item: Item) => PlannedEdit | Promise<PlannedEdit>,
-    onProgress: ProgressListener,
-  ): Promise<TagChange> {
-    const turns = new SerialQueue();
-    // Heartbeats wait for one note at most.
-    const editInOwnTurn = async (item: Item): Promise<EditOutcome> =>
-      this.#apply(await turns.run(() => nextTurn(this.#options.clock).then(() => plan(item))));
+  async #editAll<Item>(items: readonly Item[], plan: Planner<Item>, onProgress: ProgressListener): Promise<TagChange> {
     const undo: PlannedEdit[] = [];
     const skipped: NoteId[] = [];
     for (let done = 0; done < items.length; done += notesPerWrite) {
       onProgress({ done, total: items.length });
       const batch = items.slice(done, done + notesPerWrite);
-      for (const outcome of await Promise.all(batch.map(editInOwnTurn))) {
+      const outcomes = await runInSlices(this.#options.clock, this.#startEdits(batch, plan), sliceMs, {});
+      for (const outcome of await Promise.all(outcomes ?? [])) {
         if (outcome.type === 'edited') undo.push(outcome.undo);
         else if (outcome.type === 'skipped') skipped.push(outcome.note);
       }
@@ -104,10 +98,25 @@ export class TagEditor {
     return { change: this.#remember(undo), changed: undo.length, skipped };
   }
 
-  async #plan(note: NoteId, edit: TagEdit): Promise<PlannedEdit> {
-    const { clock, documents, notes } = this.#options;
+  /** Plans all edits before the first one begins, so that they share their writes and frames. */
+  *#startEdits<Item>(items: readonly Item[], plan: Planner<Item>): Generator<void, Promise<EditOutcome>[]> {
+    const planned: PlannedEdit[] = [];
+    for (const item of items) planned.push(yield* plan(item));
+    const outcomes: Promise<EditOutcome>[] = [];
+    for (const edit of planned) {
+      const outcome = this.#apply(edit);
+      // The caller gets a failure when all edits have begun.
+      outcome.catch(() => undefined);
+      outcomes.push(outcome);
+      yield;
+    }
+    return outcomes;
+  }
+
+  *#plan(note: NoteId, edit: TagEdit): Generator<void, PlannedEdit> {
+    const { documents, notes } = this.#options;
     const base = (documents.local(note) ?? notes.document(note))?.text ?? Text.empty;
-    const changes = await runInSlices(clock, tagChanges(base, edit), sliceMs, {});
+    const changes = yield* tagChanges(base, edit);
     return { note, base, changes, isMechanical: edit.type === 'rename' || edit.type === 'remove' };
   }
 
@@ -148,6 +157,11 @@ export class TagEditor {
     for (const oldest of [...this.#undoable.keys()].slice(0, -undoableChanges)) this.#undoable.delete(oldest);
     return change;
   }
+}
+
+function* asPlanned(edit: PlannedEdit): Generator<void, PlannedEdit> {
+  yield;
+  return edit;
 }
 
 function requireWritable(name: string): void {
