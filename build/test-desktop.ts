@@ -5,6 +5,7 @@
  * - `--packaged` runs the tests in `test/desktop/packaged/` with the app that `npm run package` created.
  * - `--chromium` runs the tests of the editor in the browser of the system instead of Electron.
  * - `--mac` does the same, and makes the pages believe that they are on a Mac.
+ * - `--pictures` runs no tests, but takes the pictures of the manual.
  *
  * The tests read these variables: RAFTPAD_EXECUTABLE is the app, RAFTPAD_ARGUMENTS contains its first arguments as a JSON
  * array, RAFTPAD_MEMBER is the bundle of the member, and RAFTPAD_BROWSER is the browser, if there is one. RAFTPAD_PACKAGED is
@@ -56,6 +57,10 @@ await runScript(async () => {
     RAFTPAD_IN_BROWSER: String(inBrowser),
     RAFTPAD_AS_MAC: String(asMac),
   };
+  if (passedOn.includes('--pictures')) {
+    const [program, ...args] = await isolated([process.execPath, 'test/desktop/pictures/main.ts']);
+    return run(program, args, { env: environment });
+  }
   const config = packaged ? 'test/desktop/packaged/vitest.config.ts' : 'test/desktop/vitest.config.ts';
   const options = ['--config', config, ...(inBrowser ? ['--tags-filter', '!electron'] : [])];
   const jobOf = async (chosen: readonly string[]): Promise<Job> => {
