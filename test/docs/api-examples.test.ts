@@ -21,7 +21,7 @@ import { png } from '../member/support/images.ts';
 import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
 import { untilDraft } from '../member/support/until-draft.ts';
 import { inOwnNetwork } from '../namespace.ts';
-import { callExamples, eventExamples, namesInTable, projectDirectory, shellExamples } from './support/api-page.ts';
+import { callExamples, eventExamples, namesInList, projectDirectory, shellExamples } from './support/api-page.ts';
 import { ExampleRunner } from './support/example-runner.ts';
 import { typeNamesIn } from './support/shown-value.ts';
 
@@ -30,7 +30,7 @@ afterEach(() => laptops.close());
 
 it('the page has an example of each method and each event', () => {
   expect(new Set(callExamples().map(({ method }) => method))).toEqual(new Set(Object.keys(methods)));
-  expect(new Set(namesInTable('Events'))).toEqual(new Set(eventTopics));
+  expect(new Set(namesInList('Events'))).toEqual(new Set(eventTopics));
 });
 
 it('the types and error codes that the page names exist', () => {
@@ -39,14 +39,14 @@ it('the types and error codes that the page names exist', () => {
   const declared = [...contract.matchAll(/^export (?:interface|type) (\w+)/gm)].map(([, name]) => name);
   const shown = [...callExamples().map(({ answer }) => answer), ...eventExamples().map(({ params }) => params)];
   expect(shown.flatMap(typeNamesIn).filter((name) => !declared.includes(name))).toEqual([]);
-  expect(errorCodes).toEqual(expect.arrayContaining(namesInTable('Errors')));
+  expect(errorCodes).toEqual(expect.arrayContaining(namesInList('Errors')));
 });
 
 it('the page lists the metrics that a member serves', async () => {
   const [ana] = await laptops.clusterOf([{ name: 'Ana', metricsPort: 0 }]);
   const answer = await fetch(/http:\S+\/metrics/.exec(ana!.output)![0]);
   const served = [...(await answer.text()).matchAll(/^# TYPE (\w+)/gm)].map(([, name = '']) => name);
-  const listed = namesInTable('Metrics').map((name) => name.replace(/\{.*/, ''));
+  const listed = namesInList('Metrics').map((name) => name.replace(/\{.*/, ''));
   expect(new Set(listed)).toEqual(new Set(served.map((name) => name.replace(/^process_.*/, 'process_*'))));
 });
 

@@ -18,12 +18,12 @@ export interface EventExample {
   readonly params: string;
 }
 
-/** The calls in tables and in blocks of code, in the order of the page. */
+/** The calls in lists and in blocks of code, in the order of the page. */
 export function callExamples(): CallExample[] {
   const lines = page.split('\n');
   return lines.flatMap((line, at) => {
     if (line.startsWith('→ ')) return [callInBlock(line, lines[at + 1] ?? '')];
-    return line.startsWith('| `') && line.includes(' → ') ? callsInRow(line) : [];
+    return line.startsWith('- `') && line.includes(' → ') ? callsInItem(line) : [];
   });
 }
 
@@ -33,9 +33,9 @@ function callInBlock(requestLine: string, responseLine: string): CallExample {
   return { method, params, answer: responseLine.replace(/^← \{"jsonrpc":"2.0","id":\d+,/, '{') };
 }
 
-/** Reads `| method | parameters or other parameters → result |`. */
-function callsInRow(row: string): CallExample[] {
-  const [request = '', response = ''] = row.split(' → ');
+/** Reads `- method: parameters or other parameters → result`. */
+function callsInItem(item: string): CallExample[] {
+  const [request = '', response = ''] = item.split(' → ');
   const [method = '', ...others] = codeIn(request);
   const [result] = codeIn(response);
   const allParams = others.filter((code) => code.startsWith('{'));
@@ -47,29 +47,29 @@ function callsInRow(row: string): CallExample[] {
   }));
 }
 
-/** The events in the table of their section, and in blocks of code. */
+/** The events in the list of their section, and in blocks of code. */
 export function eventExamples(): EventExample[] {
-  const inTable = rowsOf('Events').flatMap((row) => {
-    const [topic = '', ...others] = codeIn(row);
+  const inList = itemsOf('Events').flatMap((item) => {
+    const [topic = '', ...others] = codeIn(item);
     return others.filter((code) => /^[{A-Z]/.test(code)).map((params) => ({ topic, params }));
   });
   const inBlocks = [...page.matchAll(/^← \{"jsonrpc":"2.0","method":"(\w+)","params":(.*)\}$/gm)];
-  return [...inTable, ...inBlocks.map(([, topic = '', params = '']) => ({ topic, params }))];
+  return [...inList, ...inBlocks.map(([, topic = '', params = '']) => ({ topic, params }))];
 }
 
 export function shellExamples(): string[] {
   return [...page.matchAll(/^```sh\n([^]*?)^```/gm)].map(([, commands = '']) => commands);
 }
 
-/** Returns the names in the first column of the table in a section. */
-export function namesInTable(heading: string): string[] {
-  return rowsOf(heading).flatMap((row) => codeIn(row.split('|')[1] ?? ''));
+/** Returns the names before the colon of each item in a section. */
+export function namesInList(heading: string): string[] {
+  return itemsOf(heading).flatMap((item) => codeIn(item.split(': ')[0] ?? ''));
 }
 
-function rowsOf(heading: string): string[] {
+function itemsOf(heading: string): string[] {
   const section = page.split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
   if (section === undefined) throw new Error(`docs/api.md has no section "${heading}".`);
-  return section.split('\n').filter((line) => line.startsWith('| `'));
+  return section.split('\n').filter((line) => line.startsWith('- `'));
 }
 
 function codeIn(text: string): string[] {
