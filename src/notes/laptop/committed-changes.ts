@@ -84,7 +84,11 @@ export class CommittedChanges {
     if (isCarriedDraft) this.#keepIfDeletedUnseen(note);
     const wasWaiting = open.session.isWaiting;
     this.#inUse.emit(open, open.session.applied(edit, this.#inUse.document(note)), edit.editor);
-    if (wasWaiting) this.#settled(open, index);
+    if (!wasWaiting) return;
+    if (open.session.isWaiting) return this.#settled(open, index);
+    this.#verify(open);
+    this.#inUse.confirmed(open, index);
+    this.#inUse.leaveIfDeleted(open);
   }
 
   /**

@@ -185,6 +185,12 @@ export class LocalNotes {
   tick(): void {
     this.#wantsTick = false;
     this.#dispatcher.tick();
+    this.saveConfirmed();
+  }
+
+  /** Call this before a stop. Committed edits otherwise stay in the outbox until the next tick. */
+  saveConfirmed(): void {
+    this.#inUse.saveConfirmed();
   }
 
   /** Returns the next write, if any. Call `written` before the next call. */

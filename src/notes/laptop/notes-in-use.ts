@@ -45,6 +45,8 @@ export class NotesInUse {
   readonly #behind = new Map<NoteId, unknown>();
   /** Notes that were read from the outbox or rescued, and have not sent anything yet. */
   readonly #arrived: NoteInUse[] = [];
+  /** Notes whose entry in the outbox still has an edit that is committed: see `confirmed`. */
+  readonly #unsaved = new Set<NoteInUse>();
   /** The number of sessions at which the idle ones are dropped. */
   #dropAt = idleSessions;
 
@@ -131,6 +133,7 @@ export class NotesInUse {
   changed(open: NoteInUse): void {
     const { outbox, host } = this.#parts;
     open.title = open.session.title ?? open.title;
+    this.#unsaved.delete(open);
     outbox.save(open.session);
     host.report({ type: 'changed', note: open.session.note });
   }
@@ -140,6 +143,27 @@ export class NotesInUse {
     const { note, settledCount: upTo } = open.session;
     this.#parts.host.report({ type: 'settled', note, upTo, result });
     this.changed(open);
+  }
+
+  /**
+   * Like `settled`, when the log has accepted the last waiting edit. The edit leaves the outbox with the next change of the note, or
+   * with `saveConfirmed`. An edit that follows at once so waits for one write instead of two. After a crash, a start finds the edit
+   * in the log, or sends it again with the same number.
+   */
+  confirmed(open: NoteInUse, index: number): void {
+    const { note, settledCount: upTo } = open.session;
+    const { host } = this.#parts;
+    this.#unsaved.add(open);
+    this.#parts.wantsTick();
+    host.report({ type: 'settled', note, upTo, result: index });
+    host.report({ type: 'changed', note });
+  }
+
+  /** Removes the confirmed edits from the outbox. */
+  saveConfirmed(): void {
+    for (const { session } of this.#unsaved)
+      if (this.#open.get(session.note)?.session === session) this.#parts.outbox.save(session);
+    this.#unsaved.clear();
   }
 
   emit({ session }: NoteInUse, change: DocumentChange, by?: EditorId): void {
@@ -214,9 +238,9 @@ export class NotesInUse {
 
   dropIdle(): void {
     if (this.#open.size <= this.#dropAt) return;
-    for (const [note, { clients, session }] of this.#open) {
+    for (const [note, open] of this.#open) {
       if (this.#open.size <= idleSessions) break;
-      if (clients === 0 && !session.isWaiting) this.#open.delete(note);
+      if (open.clients === 0 && !open.session.isWaiting && !this.#unsaved.has(open)) this.#open.delete(note);
     }
     // Thousands of drafts must not be searched again for each new session.
     this.#dropAt = Math.floor(this.#open.size / idleSessions) + Math.max(idleSessions, this.#open.size) - 1;

@@ -122,6 +122,11 @@ export class Documents {
     return this.#driver.writer.persistUnlessFull();
   }
 
+  /** See `LocalNotes.saveConfirmed`. */
+  saveConfirmed(): void {
+    this.#local.saveConfirmed();
+  }
+
   /** Sends nothing more. Callers that wait for a majority get `reason`. */
   stop(
     reason = new ApiError(
