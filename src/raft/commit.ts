@@ -3,7 +3,7 @@ import { invariant } from './invariant.ts';
 import { limits } from './limits.ts';
 import { findSpareFollowers } from './spare-followers.ts';
 import { asLogIndex } from './types.ts';
-import type { Core } from './core.ts';
+import type { Core, Leader } from './core.ts';
 import type { CommittedEntry, LogEntry, LogIndex } from './types.ts';
 
 /** Commits entries (§5.3, §5.4.2) and hands them to the state machine. */
@@ -24,8 +24,18 @@ export function advanceCommitIndex(core: Core): void {
   const committedBefore = core.commitIndex;
   if (core.log.termAt(index) === core.term) commitTo(core, index);
   if (core.commitIndex === committedBefore) return;
-  role.commitNoticeDueMs = core.nowMs + core.timing.commitNoticeMs;
+  scheduleCommitNotice(core, role);
   findSpareFollowers(core, role);
+}
+
+/**
+ * While commits follow each other closely, the next append probably brings the news. A commit after a quiet time, such as that of a
+ * typed letter, is announced at once. Without batches for spare followers, as in the lab, no time counts as quiet.
+ */
+function scheduleCommitNotice({ nowMs, timing }: Core, leader: Leader): void {
+  const wasQuiet = timing.spareBatchMs > 0 && nowMs - leader.committedAtMs > timing.spareBatchMs;
+  leader.commitNoticeDueMs = wasQuiet ? nowMs : nowMs + timing.commitNoticeMs;
+  leader.committedAtMs = nowMs;
 }
 
 /** Raises the commit index, which never decreases. */

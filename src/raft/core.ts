@@ -118,6 +118,8 @@ export interface Leader {
   active: { readonly atMs: number; readonly lastIndex: LogIndex };
   /** When peers get a notice of the last commit, unless an append tells them earlier. */
   commitNoticeDueMs: number;
+  /** When the commit index last rose. */
+  committedAtMs: number;
   /** The client sessions after the last log entry. The leader uses them to skip duplicates. */
   readonly sessionsAtEnd: SessionTable;
   reads: LeaderRead[];

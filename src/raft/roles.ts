@@ -86,6 +86,7 @@ export function becomeLeader(core: Core): void {
     pauseMs: core.timing.heartbeatMs,
     active: { atMs: core.nowMs, lastIndex: firstIndex },
     commitNoticeDueMs: Infinity,
+    committedAtMs: -Infinity,
     sessionsAtEnd: sessionsAtEndOfLog(core),
     reads: [],
     readRound: 0,

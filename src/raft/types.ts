@@ -521,7 +521,7 @@ export interface Timing {
   /** Each election timeout is random in [electionTimeoutMs, 2 * electionTimeoutMs). */
   readonly electionTimeoutMs: number;
   /**
-   * The time that a leader waits after a commit before it sends a commit notice. The next append often contains the new
+   * The time that a busy leader waits after a commit before it sends a commit notice. The next append often contains the new
    * commit index anyway. With one command in flight at a time, this saves a fifth of the processor time on each follower
    * (`npm run bench -- commit`).
    */

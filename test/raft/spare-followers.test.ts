@@ -19,6 +19,26 @@ function leaderWithSpare(): TestMember {
   return leader;
 }
 
+describe('The notice of a commit', () => {
+  /** Commits the next command with B, and returns the commit indexes that B hears of at once. */
+  function commitNext(leader: TestMember): number[] {
+    leader.propose(2);
+    leader.clear();
+    leader.accept(B, 4);
+    return leader.sentOf('append-request', B).map(({ leaderCommit }) => leaderCommit);
+  }
+
+  it('leaves at once after a quiet time', () => {
+    const leader = leaderWithSpare();
+    leader.pass(spareBatchMs + 1);
+    expect(commitNext(leader)).toEqual([4]);
+  });
+
+  it('waits for the next append while commits follow each other closely', () => {
+    expect(commitNext(leaderWithSpare())).toEqual([]);
+  });
+});
+
 describe('A follower that the last commit did not need', () => {
   it('gets commands that follow each other closely in one batch, in place of the commit notice', () => {
     const leader = leaderWithSpare();
