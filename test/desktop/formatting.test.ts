@@ -158,3 +158,15 @@ it.each([1280, 900])('the first comment of a colleague moves no text in a window
   else expect(card.x).toBeGreaterThan(text.x + text.width);
   if (width === 900) await checkScreen(app, 'comment-sheet');
 });
+
+it('a note that got its first comment while it was closed opens with the card in the margin', async () => {
+  await app.resize(1280, 600);
+  const note = await openNote('Left', 'We meet at nine.');
+  await openNote('Elsewhere', 'Another note');
+  const insert = `{==Today==}${commentOf('Bo', 'eeeeee', 'Or tomorrow?')} `;
+  await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }] });
+  await app.openNote('Left');
+  await app.get('comment-thread').waitFor();
+  expect(await app.get('comment-bubble').count()).toBe(0);
+  expect(await app.get('comment').innerText()).toContain('Or tomorrow?');
+});

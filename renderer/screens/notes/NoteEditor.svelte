@@ -272,7 +272,13 @@
     {#if view !== null}
       {@const shown = view}
       {#key view}
-        <Comments {view} host={commentHost(app)} isReadOnly={phase.type === 'deleted'} awaitsDoubts={doubts.hasAny}>
+        <Comments
+          {view}
+          host={commentHost(app)}
+          isReadOnly={phase.type === 'deleted'}
+          isOpening={phase.type === 'opening'}
+          awaitsDoubts={doubts.hasAny}
+        >
           {#snippet doubtCard(card, isActive)}<DoubtSides view={shown} {card} {isActive} />{/snippet}
         </Comments>
       {/key}

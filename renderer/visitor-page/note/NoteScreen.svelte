@@ -110,7 +110,14 @@
       data-testid="people-here"><Faces {people} size={26} most={3} /></span
     >
   {/if}
-  {#if view !== null}<Comments {view} host={commentHost(visit, view)} isReadOnly={!visit.canWrite} />{/if}
+  {#if view !== null}
+    <Comments
+      {view}
+      host={commentHost(visit, view)}
+      isReadOnly={!visit.canWrite}
+      isOpening={phase.type === 'opening'}
+    />
+  {/if}
 </TopBar>
 
 <div

@@ -30,13 +30,15 @@
   interface Props {
     view: EditorView;
     isReadOnly: boolean;
+    /** True while the editor shows the text of the last visit, which may lack comments. */
+    isOpening: boolean;
     host: CommentHost;
     /** Draws the card of a doubt. The page of a visitor has no doubts. */
     doubtCard?: Snippet<[card: DoubtCard, isActive: boolean]>;
     /** True if doubts are on their way to the editor. */
     awaitsDoubts?: boolean;
   }
-  let { view, isReadOnly, host, doubtCard, awaitsDoubts = false }: Props = $props();
+  let { view, isReadOnly, isOpening, host, doubtCard, awaitsDoubts = false }: Props = $props();
   provideCommentHost(untrack(() => host));
 
   /** In pixels. From this width on, the cards fit if the text moves aside. The window has it at its first size. */
@@ -54,7 +56,7 @@
   let opened = $state<string | null>(null);
   let width = $state(untrack(() => view.dom.clientWidth));
   /** The text moves aside when the note opens, or when the person opens a thread. The comments of others never move it. */
-  let mayMoveText = $state(untrack(() => awaitsDoubts || mayHaveCards(view.state)));
+  let mayMoveText = $state(false);
   const hasMargin = $derived(width >= (mayMoveText ? leastWidthForMargin : widthWithFreeMargin));
   const inSheet = $derived(hasMargin ? undefined : cards.find(({ key }) => key === opened));
   let hasOpenedFound = false;
@@ -65,6 +67,11 @@
   const sizes = new ResizeObserver(() => {
     width = view.dom.clientWidth;
     view.requestMeasure(measure);
+  });
+
+  $effect.pre(() => {
+    void isOpening;
+    untrack(() => (mayMoveText ||= awaitsDoubts || mayHaveCards(view.state)));
   });
 
   onMount(() => {
