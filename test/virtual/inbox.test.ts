@@ -130,6 +130,20 @@ describe('the inbox', () => {
     expect(Buffer.from(file).toString()).not.toMatch(/calls|books|pays|Minutes/);
   });
 
+  it('does not count a line from before the admission, also if its note changes right afterwards', async () => {
+    const { office, time, ana, bo, call, write } = await minutes('- [ ] @Dee books\n');
+    const dee = await office.addLaptop();
+    office.arrange('ABCD');
+    await call(dee, 'joinByInvite', { link: (await call(ana, 'createInvite', {})).link });
+    await time.pass(1_000);
+    await write(bo, '- [ ] @Dee pays\n');
+    const { tasks } = await call(dee, 'inbox.list', {});
+    expect(tasks.lines).toMatchObject([
+      { text: '@Dee pays', isNew: true },
+      { text: '@Dee books', isNew: false },
+    ]);
+  });
+
   it('counts the mention in a draft once', async () => {
     const { office, time, bo, inbox, write, count } = await minutes();
     office.arrange('A', 'B', 'C');

@@ -50,6 +50,7 @@ export class LogApplier implements Replica {
         noteRecovery(this.#parts.notes, entry);
         absences.configured(entry);
         admissions.committed(entry, !this.#isNews(entry.index));
+        if (this.#isOwnAdmission(entry.index)) this.#parts.mentionWatch.takeTextsAsKnown();
         events.updateStatus();
       } else if (entry.kind === 'command' && disposition === 'apply') {
         this.#applyCommand(entry);
@@ -77,6 +78,10 @@ export class LogApplier implements Replica {
    */
   #isNews(index: number): boolean {
     return !this.#isReplaying && index >= (this.#parts.identity.introduction?.configurationIndex ?? 0);
+  }
+
+  #isOwnAdmission(index: number): boolean {
+    return !this.#isReplaying && index === this.#parts.identity.introduction?.configurationIndex;
   }
 
   #applyCommand(entry: CommandEntry): void {

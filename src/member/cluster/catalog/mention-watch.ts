@@ -52,6 +52,11 @@ export class MentionWatch {
 
   start(): void {
     this.#isRunning = true;
+    this.takeTextsAsKnown();
+  }
+
+  /** No line of the present texts will be new. */
+  takeTextsAsKnown(): void {
     for (const { note, text } of localTexts(this.#options)) this.#lastTexts.set(note, text);
   }
 
@@ -69,7 +74,7 @@ export class MentionWatch {
     const { clock } = this.#options;
     const lastMs = clock.awakeMs();
     // The first notes of a laptop that is repaired are no news.
-    if (change.type === 'replaced' && this.#lastTexts.size === 0) return this.start();
+    if (change.type === 'replaced' && this.#lastTexts.size === 0) return this.takeTextsAsKnown();
     for (const note of change.type === 'replaced' ? [null] : change.notes)
       this.#changed.set(note, { sinceMs: this.#changed.get(note)?.sinceMs ?? lastMs, lastMs });
     this.#plan();
