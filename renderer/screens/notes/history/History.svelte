@@ -213,12 +213,12 @@
   }
   label {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 6px;
-    white-space: nowrap;
+    gap: 4px 6px;
   }
   select {
-    flex: 1;
+    flex: 1 180px;
     min-width: 0;
     min-height: 32px;
     margin-bottom: 4px;

@@ -23,8 +23,21 @@ export function versionName(version: VersionLine, self: string | null): string {
 export function changedWords({ start, lines }: ChangedText): string {
   return lines > 2
     ? i18n.messages.history.lines(lines)
-    : plainPreview(withSpelledOutComments(withCommentClosed(start))) || start;
+    : plainPreview(withCellsApart(withSpelledOutComments(withCommentClosed(start)))) || start;
 }
 
 const withCommentClosed = (excerpt: string): string =>
   withoutCutComment(excerpt) === excerpt ? excerpt : `${excerpt}…<<}`;
+
+/** Joins the rows of a table into one cell, which reads `Ana · tents, Bo · pegs`. */
+function withCellsApart(excerpt: string): string {
+  return excerpt.replace(/^\|.*(?:\n\|.*)*/gm, (table) => {
+    const rows = table.split('\n').map((row) => filledCells(row).join(' · '));
+    return `| ${rows.filter((row) => row !== '').join(', ')}`;
+  });
+}
+
+function filledCells(row: string): string[] {
+  const cells = row.split(/(?<!\\)\|/).map((cell) => cell.trim());
+  return cells.filter((cell) => /[^:-]/.test(cell));
+}
