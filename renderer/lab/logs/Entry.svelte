@@ -20,7 +20,9 @@
   }
   let { entry, word, title, isCommitted, isOnDisk, isContradicted, x, width, height }: Props = $props();
 
-  const wordSize = $derived(sizeToFit(word, width - 3, 8.5, Math.min(12, width / 2.7, height / 2.8)));
+  /** A hexagon is narrower at the height of the word. */
+  const padding = $derived(entry.kind === 'configuration' ? 10 : 3);
+  const wordSize = $derived(sizeToFit(word, width - padding, 8.5, Math.min(12, width / 2.7, height / 2.8)));
   const hasWord = $derived(word !== '' && height >= 22);
   const termSize = $derived(Math.min(hasWord ? 14 : 15, height * (hasWord ? 0.44 : 0.7)));
   const cut = $derived(Math.min(7, height / 4));
