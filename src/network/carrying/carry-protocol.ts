@@ -5,7 +5,7 @@ import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
 import type { Notices } from '../shared/notices.ts';
 import { RateLimit } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
-import { DialRace, longDial } from '../transport/dialing.ts';
+import { DialRace, type DialTimeouts } from '../transport/dialing.ts';
 import { exchangeFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
 import { ping, reduceWindowUpdates, skipUnheardEvents } from '../transport/libp2p-patches.ts';
@@ -39,7 +39,7 @@ const agreed = new Uint8Array(0);
 export class CarryProtocol {
   readonly #host: Host;
   readonly #directory: Pick<PeerDirectory, 'membershipOf'>;
-  readonly #neighbours: Pick<NeighboursProtocol, 'connectionWith' | 'carriersTo'>;
+  readonly #neighbours: Pick<NeighboursProtocol, 'connectionWith'>;
   readonly #notices: Notices;
   readonly #lanes = new WeakMap<Connection, Lane>();
   readonly #passages = new Set<Passage>();
@@ -48,7 +48,7 @@ export class CarryProtocol {
   constructor(
     host: Host,
     directory: Pick<PeerDirectory, 'membershipOf'>,
-    neighbours: Pick<NeighboursProtocol, 'connectionWith' | 'carriersTo'>,
+    neighbours: Pick<NeighboursProtocol, 'connectionWith'>,
     notices: Notices,
   ) {
     this.#host = host;
@@ -69,8 +69,13 @@ export class CarryProtocol {
     if ([...this.#passages].some(isOutdated)) setTimeout(() => this.#closeWhere(isOutdated), lastEntriesMs).unref();
   }
 
-  /** Opens a connection through any neighbour that reaches `peer`. Throws UnreachableError. */
-  connect(peer: MemberId, signal: AbortSignal): Promise<Connection> {
+  /** Opens a connection through any of `carriers`, of which the best is first. Throws UnreachableError. */
+  connect(
+    peer: MemberId,
+    carriers: readonly MemberId[],
+    signal: AbortSignal,
+    timeouts: DialTimeouts,
+  ): Promise<Connection> {
     const dial = async (carrier: MemberId, until: AbortSignal, onReached: () => void): Promise<Connection> => {
       const { stream, lane } = await this.#ask(carrier, { type: 'to', member: peer }, until);
       onReached();
@@ -82,7 +87,7 @@ export class CarryProtocol {
         throw error;
       }
     };
-    return new DialRace(this.#neighbours.carriersTo(peer), dial, longDial).run(signal);
+    return new DialRace(carriers, dial, timeouts).run(signal);
   }
 
   /** Resolves when the neighbour has agreed. It refuses by resetting the stream. */

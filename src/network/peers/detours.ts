@@ -1,10 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '@libp2p/interface';
 import type { MemberId } from '../../raft/types.ts';
+import { carrierOf } from '../carrying/carried-connection.ts';
 import { CarryProtocol } from '../carrying/carry-protocol.ts';
 import { NeighboursProtocol } from '../carrying/neighbours-protocol.ts';
 import type { Reconnector } from '../discovery/peer-discovery.ts';
 import type { Notices } from '../shared/notices.ts';
+import { longDial, shortDial } from '../transport/dialing.ts';
 import type { Host } from '../transport/host.ts';
 import { networkLimits, type PeerDirectory } from '../types.ts';
 
@@ -13,19 +15,20 @@ const headStartMs = 1_250;
 /** The time in which the neighbours say whom they reach. */
 const askMs = 250;
 
-type DetourLinks = Pick<Reconnector, 'onAnnounced' | 'onAddressChange'>;
-
 /** Connects through a carrier to the members that no address reaches. `PeerLink` keeps dialing, and returns to a direct way. */
 export class Detours {
   readonly #host: Host;
-  readonly #links: DetourLinks;
   readonly #neighbours: NeighboursProtocol;
   readonly #carry: CarryProtocol;
   readonly #searches = new Map<MemberId, AbortController>();
 
-  constructor(host: Host, directory: Pick<PeerDirectory, 'membershipOf'>, links: DetourLinks, notices: Notices) {
+  constructor(
+    host: Host,
+    directory: Pick<PeerDirectory, 'membershipOf'>,
+    links: Pick<Reconnector, 'onAnnounced'>,
+    notices: Notices,
+  ) {
     this.#host = host;
-    this.#links = links;
     this.#neighbours = new NeighboursProtocol(host, notices, (peer) => links.onAnnounced(peer));
     this.#carry = new CarryProtocol(host, directory, this.#neighbours, notices);
   }
@@ -36,12 +39,20 @@ export class Detours {
 
   /** An attempt to open the raft stream begins. Unless it succeeds soon, a carrier is tried. */
   dialing(peer: MemberId): void {
-    if (this.#searches.has(peer)) return;
-    const search = new AbortController();
-    this.#searches.set(peer, search);
-    void this.#search(peer, search.signal)
-      .catch(() => undefined) // the next attempt searches again
-      .finally(() => this.#searches.delete(peer));
+    this.#search(peer, async (signal) => {
+      await delay(headStartMs, undefined, { signal });
+      if (this.#hasPromisingConnection(peer)) return null;
+      const carriers = await this.#askForCarriers(peer, signal);
+      return this.#hasPromisingConnection(peer) ? null : this.#carry.connect(peer, carriers, signal, longDial);
+    });
+  }
+
+  /** The raft stream on `silent` is overdue. Its own carrier is not asked, because that would end a stream that may only be slow. */
+  bypass(peer: MemberId, silent: Connection): void {
+    this.#search(peer, async (signal) => {
+      const others = (await this.#askForCarriers(peer, signal)).filter((carrier) => carrier !== carrierOf(silent));
+      return this.#carry.connect(peer, others, signal, shortDial);
+    });
   }
 
   /** The raft stream with `peer` is open on `connection`. No other connection needs a carrier any more. */
@@ -65,15 +76,23 @@ export class Detours {
     this.#carry.membersChanged();
   }
 
-  async #search(peer: MemberId, signal: AbortSignal): Promise<void> {
-    await delay(headStartMs, undefined, { signal });
-    if (this.#hasPromisingConnection(peer)) return;
+  /** Runs one search for each peer at a time. `PeerLinks` hears of the new connection from libp2p, at both ends. */
+  #search(peer: MemberId, connect: (signal: AbortSignal) => Promise<Connection | null>): void {
+    if (this.#searches.has(peer)) return;
+    const search = new AbortController();
+    this.#searches.set(peer, search);
+    void connect(search.signal)
+      .then((carried) => {
+        if (search.signal.aborted) carried?.abort(new Error('no longer needed'));
+      })
+      .catch(() => undefined) // the next attempt searches again
+      .finally(() => this.#searches.delete(peer));
+  }
+
+  async #askForCarriers(peer: MemberId, signal: AbortSignal): Promise<MemberId[]> {
     this.#neighbours.ask();
     await delay(askMs, undefined, { signal });
-    if (this.#hasPromisingConnection(peer)) return;
-    const carried = await this.#carry.connect(peer, signal);
-    if (signal.aborted) carried.abort(new Error('no longer needed'));
-    else this.#links.onAddressChange(peer);
+    return this.#neighbours.carriersTo(peer);
   }
 
   /** On a new connection, the peer may only be slow. An older one may have been cut without a sign. */

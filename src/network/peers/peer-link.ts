@@ -1,5 +1,4 @@
 import type { Connection, Stream } from '@libp2p/interface';
-import { smallClusterSize } from '../../raft/small-cluster.ts';
 import { ProtocolError } from '../errors.ts';
 import { detectNewerVersion, isUnsupported, type VersionMismatch } from '../shared/protocol-versions.ts';
 import { decodePeerFrame, encodePeerFrame } from '../codec/frame-codec.ts';
@@ -7,6 +6,7 @@ import { FramedStream } from '../transport/framed-stream.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
 import type { NearbyPeer, PeerFrame } from '../types.ts';
+import { fewLinks, KeepAlive, keepAliveFrame, usualSilenceMs } from './keep-alive.ts';
 
 /** Connects to the peer of a link. */
 export interface PeerDialer {
@@ -19,13 +19,16 @@ export interface PeerDialer {
 interface PeerContact {
   /** Null: no stream is open. */
   readonly connection: Connection | null;
-  /** The time of the last frame of any stream, on the clock of `performance`. */
+  /** The time of the last bytes of any stream, on the clock of `performance`. */
   readonly heardAtMs: number;
 }
 
 export interface PeerLinkListener {
   onConnected(connection: Connection): void;
   onDisconnected(): void;
+  /** The stream on `connection` may be cut. Repeats every second, until the stream answers or ends. */
+  onOverdue(connection: Connection): void;
+  onAnswered(): void;
   onFrame(frame: PeerFrame): void;
   onBadFrame(reason: string): void;
   /** The peer runs another version of this protocol, although both are members. */
@@ -43,45 +46,18 @@ const minRetryMs = 250;
 /** The pause between two attempts to replace a carried connection. */
 const directRetryMs = 10_000;
 const failuresBeforeVersionCheck = 3;
-const keepAliveMs = 1_000;
-/** A stream is closed after this number of keep-alive intervals without a frame. */
-const maxSilentIntervals = 5;
-/** The same for a stream that is probably dead. */
-const maxSuspectIntervals = 2;
-/** The same for a resting stream, which has longer intervals. */
-const maxRestingIntervals = 3;
-/** A stream is busy when two frames follow each other within this time. */
-const busyGapMs = 1_000;
-/** A stream that was not busy for this time rests. */
-const restAfterMs = 30_000;
-const restingKeepAliveMs = 5_000;
 /** After a stream that lived this long, the next attempt starts immediately. */
 const stableAfterMs = 5_000;
-
-/** A small cluster has at most this number of links on each laptop. */
-const fewLinks = smallClusterSize - 1;
-/** Each further link spreads the attempts over this much more time. */
+/** Each link above `fewLinks` spreads the attempts over this much more time. */
 const turnMs = 300;
-/** Replaces `restAfterMs` among many links. */
-const earlyRestAfterMs = 3_000;
-
-const keepAliveFrame = new Uint8Array(0);
-const restingFrame = Uint8Array.of(1);
 
 interface OpenStream {
   readonly frames: FramedStream;
+  readonly keepAlive: KeepAlive;
   readonly connection: Connection;
   readonly openedAtMs: number;
   /** The first keep-alive frame was exchanged. */
   ready: boolean;
-  sentSinceTick: boolean;
-  sentAtMs: number;
-  busyAtMs: number;
-  isResting: boolean;
-  isPeerResting: boolean;
-  silentTicks: number;
-  /** The stream is probably dead. The next frame from the peer proves the opposite. */
-  isSuspect: boolean;
 }
 
 /**
@@ -92,16 +68,12 @@ interface OpenStream {
  *   that connection. One side that knows the other's address is therefore enough.
  * - **Ready.** The acceptor sends an empty frame first. The stream counts as open only after this frame, because a dialer
  *   learns later that its connection was rejected.
- * - **Keep-alive.** A quiet stream carries an empty frame every second. Without these frames, only the TCP timeout would
- *   reveal a peer that lost power.
- * - **Resting.** To save batteries, a stream with little traffic sends keep-alive frames every 5 s. A frame of one byte
- *   announces the longer interval, and an empty frame ends it. The peer answers the end of a rest immediately, so a member
- *   can quickly test a resting stream.
+ * - **Overdue.** A silent stream ends after 5 s (see `KeepAlive`), or as soon as a carrier reaches the peer. If the Wi-Fi of
+ *   either laptop only stalls, no carrier does, and the stream stays.
  * - **Carried.** While the stream runs through a carrier, both sides keep dialing. A stream on a direct connection then
  *   replaces it.
  * - **Many links.** A laptop in a large cluster spreads its handshakes over some seconds, except with a peer that it has a
- *   frame for, such as a follower of this leader. Its streams also rest sooner and longer, so that it sends as few
- *   keep-alive frames as in a cluster of nine.
+ *   frame for, such as a follower of this leader.
  */
 export class PeerLink {
   readonly #opensStream: boolean;
@@ -117,7 +89,6 @@ export class PeerLink {
   #dueAtMs: number | null = null;
   #retry: NodeJS.Timeout | null = null;
   #closed = false;
-  #keepAlive: NodeJS.Timeout;
 
   /** @param linkCount returns the number of this laptop's links */
   constructor(
@@ -130,7 +101,6 @@ export class PeerLink {
     this.#opensStream = role === 'opens-stream';
     this.#dialer = dialer;
     this.#listener = listener;
-    this.#keepAlive = this.#nextKeepAlive();
     this.#scheduleFirstAttempt();
   }
 
@@ -145,13 +115,7 @@ export class PeerLink {
   send(frame: PeerFrame): boolean {
     if (this.#dueAtMs !== null) this.#schedule(Math.max(0, this.#dueAtMs - performance.now()));
     if (this.#open === null || !this.#open.ready) return false;
-    const nowMs = performance.now();
-    if (nowMs - this.#open.sentAtMs < busyGapMs) {
-      this.#open.busyAtMs = nowMs;
-      this.#endRest(this.#open);
-    }
-    this.#open.sentAtMs = nowMs;
-    this.#open.sentSinceTick = true;
+    this.#open.keepAlive.sending();
     return this.#open.frames.send(encodePeerFrame(frame));
   }
 
@@ -164,7 +128,7 @@ export class PeerLink {
 
   /** The peer said hello. If the peer used another connection, the connection of the stream may be dead. */
   onHelloFrom(connection: Connection): void {
-    if (connection !== this.#open?.connection) this.#testStream();
+    if (connection !== this.#open?.connection) this.#open?.keepAlive.suspect();
     this.retryNow();
   }
 
@@ -172,25 +136,28 @@ export class PeerLink {
   onAddressChange(): void {
     if (this.#closed) return;
     this.#failures = 0;
-    this.#testStream();
+    this.#open?.keepAlive.suspect();
     if (this.#wantsAttempt) this.#scheduleSoon();
     else this.#attempt?.abort();
+  }
+
+  /** One of the two has opened a connection through a carrier. A silent stream gives way to it. */
+  onCarried(): void {
+    const open = this.#open;
+    if (open !== null && performance.now() - Math.max(open.openedAtMs, this.#heardAtMs) >= usualSilenceMs) drop(open);
+    if (this.#opensStream) this.onAddressChange();
+  }
+
+  /** The network may have changed. Tests a resting stream, and tries to replace a carried one. */
+  check(): void {
+    if (this.#open === null) return;
+    this.#open.keepAlive.wake();
+    if (this.#wantsAttempt) this.#scheduleSoon();
   }
 
   /** True if no attempt runs, and the stream is missing or carried. */
   get #wantsAttempt(): boolean {
     return !this.#closed && this.#attempt === null && this.#open?.connection.direct !== true;
-  }
-
-  #testStream(): void {
-    const open = this.#open;
-    if (open === null) return;
-    open.isSuspect = true;
-    // The peer answers the end of a rest, even of such a short one.
-    if (open.isPeerResting && !open.isResting) {
-      for (const frame of [restingFrame, keepAliveFrame]) open.frames.send(frame);
-    }
-    this.#endRest(open);
   }
 
   /** Replaces an older stream, which the peer has given up. */
@@ -209,7 +176,6 @@ export class PeerLink {
     if (this.#closed) return;
     this.#closed = true;
     this.#dueAtMs = null;
-    clearTimeout(this.#keepAlive);
     if (this.#retry !== null) clearTimeout(this.#retry);
     this.#attempt?.abort();
     this.#open?.frames.close();
@@ -298,23 +264,17 @@ export class PeerLink {
     const frames = new FramedStream(stream, {
       maxFrameBytes: networkLimits.raftFrameBytes,
       maxQueuedBytes: networkLimits.sendQueueBytes,
+      onBytes: () => this.#onBytes(open),
       onFrame: (bytes) => this.#onFrame(open, bytes),
       onBroken: (reason) => this.#listener.onBadFrame(reason),
       onClosed: () => this.#onClosed(open),
     });
-    const open: OpenStream = {
-      frames,
-      connection,
-      openedAtMs: performance.now(),
-      ready: false,
-      sentSinceTick: false,
-      sentAtMs: -Infinity,
-      busyAtMs: performance.now(),
-      isResting: false,
-      isPeerResting: false,
-      silentTicks: 0,
-      isSuspect: false,
-    };
+    const keepAlive = new KeepAlive(frames, this.#linkCount, {
+      onOverdue: () => this.#listener.onOverdue(connection),
+      onAnswered: () => this.#listener.onAnswered(),
+      onDead: () => drop(open),
+    });
+    const open: OpenStream = { frames, keepAlive, connection, openedAtMs: performance.now(), ready: false };
     this.#open = open;
     return open;
   }
@@ -330,24 +290,22 @@ export class PeerLink {
     this.#listener.onConnected(open.connection);
   }
 
-  #onFrame(open: OpenStream, bytes: Uint8Array): void {
-    open.silentTicks = 0;
+  #onBytes(open: OpenStream): void {
     this.#heardAtMs = performance.now();
-    open.isSuspect = false;
-    if (bytes.byteLength === restingFrame.byteLength) {
-      open.isPeerResting = true;
-    } else if (bytes.byteLength > 0) {
+    open.keepAlive.heard();
+  }
+
+  #onFrame(open: OpenStream, bytes: Uint8Array): void {
+    if (!open.keepAlive.take(bytes)) {
       if (!open.ready) throw new ProtocolError('a message came before the first keep-alive frame');
       this.#listener.onFrame(decodePeerFrame(bytes));
     } else if (!open.ready) {
       this.#becomeReady(open);
-    } else if (open.isPeerResting) {
-      open.isPeerResting = false;
-      this.#endRest(open);
     }
   }
 
   #onClosed(open: OpenStream): void {
+    open.keepAlive.stop();
     if (this.#open !== open) return;
     this.#open = null;
     if (open.ready) this.#listener.onDisconnected();
@@ -359,50 +317,6 @@ export class PeerLink {
       this.#scheduleFirstAttempt();
     }
   }
-
-  // Counts intervals, not time. A laptop that wakes up must first read the frames that wait in its sockets.
-  #onKeepAlive(): void {
-    const open = this.#open;
-    this.#keepAlive = this.#nextKeepAlive();
-    if (open === null) return;
-    open.silentTicks += 1;
-    if (open.silentTicks > maxSilentTicks(open, this.#restingMs)) {
-      open.frames.close();
-      // The next attempt must not use the dead connection.
-      open.connection.abort(new Error('the peer is silent'));
-      return;
-    }
-    const calmMs = this.#linkCount() > fewLinks ? earlyRestAfterMs : restAfterMs;
-    const isCalm = !open.isSuspect && performance.now() - open.busyAtMs >= calmMs;
-    if (open.ready && !open.isResting && isCalm) {
-      open.isResting = true;
-      open.silentTicks = 0;
-      open.frames.send(restingFrame);
-    } else if (open.ready && !open.sentSinceTick) {
-      open.frames.send(open.isResting ? restingFrame : keepAliveFrame);
-    }
-    open.sentSinceTick = false;
-  }
-
-  get #restingMs(): number {
-    return restingKeepAliveMs * Math.max(1, this.#linkCount() / fewLinks);
-  }
-
-  #nextKeepAlive(): NodeJS.Timeout {
-    const delayMs = this.#open?.isResting === true ? this.#restingMs : keepAliveMs;
-    return setTimeout(() => this.#onKeepAlive(), delayMs);
-  }
-
-  #endRest(open: OpenStream): void {
-    if (!open.isResting) return;
-    open.isResting = false;
-    // The peer ends its rest too, so a cut stream is closed as soon as a busy one.
-    open.isPeerResting = false;
-    open.silentTicks = 0;
-    open.frames.send(keepAliveFrame);
-    clearTimeout(this.#keepAlive);
-    this.#keepAlive = this.#nextKeepAlive();
-  }
 }
 
 /** All members notice a restarted member at the same time, and must not dial together. */
@@ -410,8 +324,8 @@ function jittered(delayMs: number): number {
   return delayMs * (0.5 + Math.random() / 2);
 }
 
-function maxSilentTicks({ isSuspect, isResting, isPeerResting }: OpenStream, restingMs: number): number {
-  if (isResting) return maxRestingIntervals;
-  if (isSuspect) return maxSuspectIntervals;
-  return isPeerResting ? maxSilentIntervals + (2 * restingMs) / keepAliveMs : maxSilentIntervals;
+/** Also closes the connection, because the next attempt must not use a dead one. */
+function drop({ frames, connection }: OpenStream): void {
+  frames.close();
+  connection.abort(new Error('the peer is silent'));
 }

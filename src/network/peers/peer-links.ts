@@ -33,6 +33,9 @@ export class PeerLinks implements Reconnector {
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => this.#accept(stream, connection);
     await this.#host.libp2p.handle(protocols.raft, handler, { maxInboundStreams: 4, maxOutboundStreams: 4 });
+    this.#host.libp2p.addEventListener('connection:open', ({ detail: { direct, remotePeer } }) => {
+      if (!direct) this.#links.get(asMemberId(remotePeer.toString()))?.onCarried();
+    });
     await this.#detours.start();
   }
 
@@ -113,6 +116,12 @@ export class PeerLinks implements Reconnector {
           this.#detours.disconnected(peer);
           this.#listener.onPeerDisconnected(peer);
         },
+        onOverdue: (connection) => {
+          this.#detours.bypass(peer, connection);
+          // A cut rarely comes alone, and the carrier may be behind a link that rests or is carried itself.
+          for (const link of this.#links.values()) link.check();
+        },
+        onAnswered: () => this.#detours.cancel(peer),
         onFrame: (frame) => this.#listener.onFrame(peer, frame),
         onBadFrame: (reason) => this.#notices.raise('bad-frame', peer, `raft: ${reason}`),
         onVersionMismatch: (mismatch) => this.#discovery.onRaftChecked(peer, mismatch),

@@ -8,6 +8,8 @@ import { reduceWindowUpdates, skipUnheardEvents } from './libp2p-patches.ts';
 export interface FramedStreamOptions {
   readonly maxFrameBytes: number;
   readonly maxQueuedBytes: number;
+  /** Bytes have arrived, perhaps only a part of a frame. */
+  readonly onBytes?: () => void;
   /** Throws DecodeError or ProtocolError for an invalid frame. The stream is then reset, and `onBroken` gets the reason. */
   readonly onFrame: (frame: Uint8Array) => void;
   /** The peer broke the protocol. `onClosed` follows. */
@@ -98,6 +100,7 @@ export class FramedStream {
 
   #onMessage(data: Uint8Array | Uint8ArrayList): void {
     if (this.#closed) return;
+    this.#options.onBytes?.();
     // An error thrown in a listener ends the process: right for our own bugs, but not for invalid data of a peer.
     try {
       for (const frame of this.#decoder.push(data)) {

@@ -23,8 +23,8 @@ const pauseLimitMs = 3_000;
 const gracefulPauseLimitMs = 2_000;
 /** The clients add their lines at one place and never pause, so a merge waits for 4 s. */
 const linePauseLimitMs = 4_000 + pauseLimitMs;
-/** A quiet stream is closed up to 20 s after a cut, and a new shape can cut the ways through carriers too. */
-const partialWaitLimitMs = 30_000;
+/** From a new shape until each laptop has had a commit. A cut usually costs less than half of this. */
+const partialWaitLimitMs = 10_000;
 /** A hostile member also changes lines. Then a merge waits for 20 s. */
 const hostileLinePauseLimitMs = 20_000 + pauseLimitMs;
 

@@ -4,6 +4,7 @@ import type { Stream } from '@libp2p/interface';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { encodeCarryAsk, type CarryAsk } from '../../../src/network/carrying/carry-codec.ts';
 import { encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
+import { Detours } from '../../../src/network/peers/detours.ts';
 import { exchangeFrames } from '../../../src/network/transport/framing.ts';
 import { protocols } from '../../../src/network/types.ts';
 import { asLogIndex } from '../../../src/raft/types.ts';
@@ -13,28 +14,34 @@ import { HostilePeer } from '../support/hostile-peer.ts';
 
 /** Nobody can dial these ports, as behind a router. */
 const closedPorts = new Set<number>();
+const sockets: net.Socket[] = [];
 const hostilePeers: HostilePeer[] = [];
 
 beforeEach(() => {
   const connect = net.connect;
-  const connectUnlessClosed = (options: net.TcpNetConnectOpts): net.Socket =>
-    closedPorts.has(options.port) ? new net.Socket() : connect(options);
+  const connectUnlessClosed = (options: net.TcpNetConnectOpts): net.Socket => {
+    const socket = closedPorts.has(options.port) ? new net.Socket() : connect(options);
+    sockets.push(socket);
+    return socket;
+  };
   vi.spyOn(net, 'connect').mockImplementation(connectUnlessClosed as typeof connect);
 });
 afterEach(async () => {
   await Promise.all(hostilePeers.splice(0).map((peer) => peer.stop()));
   await stopAllApps();
+  for (const socket of sockets.splice(0)) socket.destroy();
   closedPorts.clear();
   vi.restoreAllMocks();
 });
 
 const addressOf = ({ network }: App): string => network.addresses()[0]!;
+const portOf = (app: App): number => Number(addressOf(app).split('/')[4]);
 
 /** Ana and Bo reach only the carriers. Ana has the smaller PeerId. */
 async function keptApart(carrierCount = 1): Promise<readonly [ana: App, bo: App, ...carriers: [App, ...App[]]]> {
   const pair = await startPair();
   const carriers = (await Promise.all(Array.from({ length: carrierCount }, () => startApp()))) as [App, ...App[]];
-  for (const app of pair) closedPorts.add(Number(addressOf(app).split('/')[4]));
+  for (const app of pair) closedPorts.add(portOf(app));
   makeMembers([...pair, ...carriers]);
   await untilConnected([...pair, ...carriers]);
   return [...pair, ...carriers];
@@ -85,6 +92,22 @@ test('two members that cannot dial each other exchange frames through a third, u
   await ana.until(() => isDirect(ana, bo), 'Ana has a direct stream');
   await bo.until(() => isDirect(bo, ana), 'Bo has a direct stream');
   expect([...ana.notices, ...bo.notices, ...shelf.notices]).toEqual([]);
+});
+
+test('a carrier replaces a silently cut stream before the stream times out', async () => {
+  const [ana, bo] = await startPair();
+  makeMembers([ana, bo]);
+  await untilConnected([ana, bo]);
+  const direct = [...sockets];
+  const shelf = await startApp();
+  makeMembers([ana, bo, shelf]);
+  await untilConnected([ana, bo, shelf]);
+
+  // This search would begin only after the end of the stream.
+  vi.spyOn(Detours.prototype, 'dialing').mockReturnValue();
+  for (const app of [ana, bo]) closedPorts.add(portOf(app));
+  for (const socket of direct) socket.removeAllListeners('data').cork();
+  await ana.until(() => ana.network.carrierOf(bo.self) === shelf.self, 'Shelf carries');
 });
 
 test('a removed member is not carried any more, even if the other end has not heard of the removal', async () => {

@@ -1,11 +1,11 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import type { Uint8ArrayList } from 'uint8arraylist';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { PeerLink } from '../../../src/network/peers/peer-link.ts';
+import { PeerLink, type PeerLinkListener } from '../../../src/network/peers/peer-link.ts';
 import { someFrame } from '../support/apps.ts';
 
 /** Connects both ends of one stream without a network. */
-const wire = { isCut: false, writes: 0 };
+const wire = { isCut: false, writes: 0, held: [] as [StreamEnd, Uint8Array][] };
 class StreamEnd extends EventTarget {
   readonly status = 'open';
   readonly writableNeedsDrain = false;
@@ -13,26 +13,46 @@ class StreamEnd extends EventTarget {
 
   send(data: Uint8Array | Uint8ArrayList): void {
     wire.writes += 1;
-    if (!wire.isCut) this.other?.dispatchEvent(Object.assign(new Event('message'), { data }));
+    if (wire.isCut) wire.held.push([this.other!, data.subarray()]);
+    else this.other?.receive(data);
+  }
+  receive(data: Uint8Array | Uint8ArrayList): void {
+    this.dispatchEvent(Object.assign(new Event('message'), { data }));
   }
   abort(): void {
     this.dispatchEvent(new Event('close'));
   }
 }
 
+const ignore = (): void => undefined;
+const deafListener: PeerLinkListener = {
+  onConnected: ignore,
+  onDisconnected: ignore,
+  onOverdue: ignore,
+  onAnswered: ignore,
+  onFrame: ignore,
+  onBadFrame: ignore,
+  onVersionMismatch: ignore,
+};
+
 let links: PeerLink[];
+let linkCount: number;
+/** The latest news of each link. */
+let overdue: boolean[];
 const connectionOf = (): Connection => ({ direct: true, abort: () => undefined }) as unknown as Connection;
 let connection: Connection;
 beforeEach(() => {
   vi.useFakeTimers();
-  Object.assign(wire, { isCut: false, writes: 0 });
-  links = [1, 2].map(() => {
-    const ignore = (): void => undefined;
+  Object.assign(wire, { isCut: false, writes: 0, held: [] });
+  linkCount = 4;
+  overdue = [false, false];
+  links = [0, 1].map((at) => {
     const fail = (): Promise<never> => Promise.reject(new Error('no network'));
     return new PeerLink(
       'accepts-stream',
       { connect: fail, connectDirectly: fail, sayHello: fail },
-      { onConnected: ignore, onDisconnected: ignore, onFrame: ignore, onBadFrame: ignore, onVersionMismatch: ignore },
+      { ...deafListener, onOverdue: () => (overdue[at] = true), onAnswered: () => (overdue[at] = false) },
+      () => linkCount,
     );
   });
   const ends = [new StreamEnd(), new StreamEnd()] as const;
@@ -58,18 +78,10 @@ test('a stream without traffic rests and stays open', async () => {
 });
 
 test('many links spread their first attempts, but one with a frame to send begins at once', async () => {
-  const ignore = (): void => undefined;
   const connect = vi.fn(() => new Promise<never>(ignore));
-  const listener = {
-    onConnected: ignore,
-    onDisconnected: ignore,
-    onFrame: ignore,
-    onBadFrame: ignore,
-    onVersionMismatch: ignore,
-  };
   const random = vi.spyOn(Math, 'random').mockReturnValue(0.5);
   const dialer = { connect, connectDirectly: connect, sayHello: connect };
-  const many = [1, 2].map(() => new PeerLink('opens-stream', dialer, listener, () => 38));
+  const many = [1, 2].map(() => new PeerLink('opens-stream', dialer, deafListener, () => 38));
   random.mockRestore();
   links.push(...many);
   many[0]!.send(someFrame(1));
@@ -129,4 +141,69 @@ test('a dead resting stream is closed within 6 s once it has frames to send', as
   for (const round of [1, 2]) links[0]!.send(someFrame(round));
   await vi.advanceTimersByTimeAsync(6_100);
   expect(links[0]!.connected).toBe(false);
+});
+
+test('a cut stream that has rested for minutes is overdue 3 s after a write, and gives way to a carrier', async () => {
+  await vi.advanceTimersByTimeAsync(600_000);
+  wire.isCut = true;
+  await vi.advanceTimersByTimeAsync(2_000);
+  for (const round of [1, 2]) links[0]!.send(someFrame(round));
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(overdue).toEqual([true, false]);
+  expect(areConnected()).toEqual([true, true]);
+  for (const link of links) link.onCarried();
+  expect(areConnected()).toEqual([false, false]);
+});
+
+test('a stream survives a stall of four seconds, and a carrier that comes too late', async () => {
+  await vi.advanceTimersByTimeAsync(10_500);
+  wire.isCut = true;
+  await vi.advanceTimersByTimeAsync(4_000);
+  expect(overdue).toEqual([true, true]);
+  wire.isCut = false;
+  for (const [end, data] of wire.held) end.receive(data);
+  expect(overdue).toEqual([false, false]);
+  for (const link of links) link.onCarried();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(areConnected()).toEqual([true, true]);
+});
+
+test('a frame that needs ten seconds on a slow link does not make its stream overdue', async () => {
+  await vi.advanceTimersByTimeAsync(10_500);
+  wire.isCut = true;
+  links[0]!.send(someFrame(1, 10_000));
+  await vi.advanceTimersByTimeAsync(1);
+  const [end, data] = wire.held[0]!;
+  for (let from = 0; from < 10_000; from += 1_000) {
+    end.receive(data.subarray(from, from + 1_000));
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect([overdue[1], links[1]!.connected]).toEqual([false, true]);
+  }
+});
+
+test('a check ends a dead stream of a large cluster within 6 s, and lets a living one rest again', async () => {
+  linkCount = 39;
+  await vi.advanceTimersByTimeAsync(100_000);
+  wire.writes = 0;
+  links[0]!.check();
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(wire.writes).toBeLessThanOrEqual(6);
+  expect(areConnected()).toEqual([true, true]);
+
+  wire.isCut = true;
+  links[0]!.check();
+  await vi.advanceTimersByTimeAsync(6_000);
+  // No frame waits, so the search for a carrier takes its turn among the other links.
+  expect([overdue[0], links[0]!.connected]).toEqual([false, false]);
+});
+
+test('a check also wakes a peer that rests alone', async () => {
+  for (let round = 0; round < 100; round += 1) {
+    links[0]!.send(someFrame(round));
+    await vi.advanceTimersByTimeAsync(500);
+  }
+  wire.isCut = true;
+  links[0]!.check();
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(overdue[0]).toBe(true);
 });
