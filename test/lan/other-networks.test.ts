@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { expectAllConnected, expectEverythingWorks, shortLog } from './support/everything-works.ts';
-import { Lan, type Laptop } from './support/lan.ts';
+import { Lan, type Laptop, letLead } from './support/lan.ts';
 import { MeshVpn } from './support/mesh-vpn.ts';
 import type { Machine } from './support/virtual-network.ts';
 
@@ -78,11 +78,7 @@ test('a group works across two subnets without multicast, after all laptops but 
   await place(chen.machine, 'wired', '10.1.0.23');
   await Promise.all([ana.restart(), bo.restart()]);
   // The log cannot help Chen, because he does not know where its leader is.
-  const boLeads = async (): Promise<boolean> => {
-    await bo.member.call('handOver', { to: bo.id }).catch(() => undefined);
-    return (await bo.member.now()).cluster?.leader === bo.id;
-  };
-  await expect.poll(boLeads).toBe(true);
+  await letLead(bo);
   await chen.restart();
 
   await expectEverythingWorks([ana, bo, chen], { inviter: chen, newcomer: await add('Dee', 'wifi', '10.2.0.14') });

@@ -1,8 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
+import { lanTiming } from '../../src/raft/types.ts';
 import { appendText, notesHere, writeNote } from '../member/support/notes.ts';
 import { step } from '../story.ts';
 import { expectAllConnected, expectEverythingWorks, expectTextPasses, shortLog } from './support/everything-works.ts';
-import { joinNearby, Lan, type Laptop, leaderAmong } from './support/lan.ts';
+import { joinNearby, Lan, type Laptop, leaderAmong, letLead } from './support/lan.ts';
 import { allCommit, arrange, reaches, shapes } from './support/shapes.ts';
 
 let lan: Lan;
@@ -18,13 +19,16 @@ async function fiveVoters(): Promise<Five> {
   return [leader, ...laptops.filter((laptop) => laptop !== leader)] as Five;
 }
 
-/** A transfer fails after an election timeout, which is too short on a busy machine. */
-async function letLead({ member, id }: Laptop): Promise<void> {
-  const leads = async (): Promise<boolean> => {
-    await member.call('handOver', { to: id }).catch(() => undefined);
-    return (await member.now()).cluster?.role === 'leader';
-  };
-  await expect.poll(leads, { interval: 500 }).toBe(true);
+/** The shortest time without a heartbeat after which a follower campaigns. */
+const lateHeartbeatMs = lanTiming.electionTimeoutMs - lanTiming.heartbeatMs;
+
+/** Expects no election during `work`, except for those that a busy machine explains. */
+async function expectStableLeader({ member }: Laptop, work: () => Promise<unknown>): Promise<void> {
+  const term = async (): Promise<number> => (await member.now()).cluster!.term;
+  const startMs = performance.now();
+  const before = await term();
+  await work();
+  expect((await term()) - before).toBeLessThanOrEqual(lan.allowedMs(0, startMs) / lateHeartbeatMs);
 }
 
 async function expectCommitsSoon(laptops: readonly Laptop[], shape: keyof typeof shapes): Promise<void> {
@@ -59,7 +63,8 @@ test('on a Wi-Fi that keeps clients apart, everything works through a wired memb
 
   await joinNearby(shelf, desk);
   await expectAllConnected([shelf, desk, ana, bo, chen]);
-  await shelf.kill();
+  // No closed connection tells the others.
+  await shelf.sleep();
   await Promise.all([reaches(ana, bo, desk), reaches(bo, chen, desk), reaches(chen, ana, desk)]);
   await expectTextPasses([ana, bo, chen], await writeNote(ana.member, 'Without Shelf'));
 });
@@ -70,7 +75,7 @@ test('five members commit with one link cut and in a star, and return to direct 
   const old = await writeNote(leader.member, 'Old plan', 'outdated');
 
   await step('a laptop loses the leader, and stays part of the group', async () => {
-    await expectCommitsSoon(laptops, 'one link cut');
+    await expectStableLeader(leader, () => expectCommitsSoon(laptops, 'one link cut'));
     await leader.member.call('notes.delete', { note: old });
     await expect.poll(() => notesHere(home.member)).toEqual([]);
     expect((await home.member.now()).cluster).toMatchObject({ lostMajority: null, writable: true });
@@ -78,7 +83,10 @@ test('five members commit with one link cut and in a star, and return to direct 
 
   await step('all but one lose each other', async () => {
     await expectCommitsSoon([hub, leader, home, ...others], 'star');
-    await Promise.all([home, ...others].map((laptop) => reaches(leader, laptop, hub)));
+    await expectStableLeader(hub, async () => {
+      await Promise.all([home, ...others].map((laptop) => reaches(leader, laptop, hub)));
+      await allCommit(laptops);
+    });
   });
 
   await step('the network is whole again, and nothing is carried', async () => {

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type { MemberStatus } from '../../../src/api/contract.ts';
 import { everyoneVotes, idOf, Laptops, leaderOf } from '../../member/support/harness.ts';
 import type { MemberOptions, MemberProcess } from '../../member/support/harness.ts';
@@ -199,4 +200,13 @@ export async function discovers(laptop: Laptop, what: string, holds: (nearby: Ne
 export async function leaderAmong(laptops: readonly Laptop[]): Promise<Laptop> {
   const leader = await leaderOf(membersOf(laptops));
   return laptops.find(({ member }) => member === leader)!;
+}
+
+/** A transfer fails after an election timeout, which is too short on a busy machine. */
+export async function letLead({ member, id }: Laptop): Promise<void> {
+  const deadlineMs = performance.now() + patienceMs;
+  while ((await member.now()).cluster?.role !== 'leader') {
+    if (performance.now() > deadlineMs) throw new Error(`${member.options.name} has not become the leader`);
+    await member.call('handOver', { to: id }).catch(() => delay(500));
+  }
 }

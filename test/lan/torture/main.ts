@@ -23,8 +23,8 @@ const pauseLimitMs = 3_000;
 const gracefulPauseLimitMs = 2_000;
 /** The clients add their lines at one place and never pause, so a merge waits for 4 s. */
 const linePauseLimitMs = 4_000 + pauseLimitMs;
-/** From a new shape until each laptop has had a commit. A cut usually costs less than half of this. */
-const partialWaitLimitMs = 10_000;
+/** A cut costs up to 5 s. A new shape can also need a link that has returned, which is dialed every 5 to 10 s. */
+const partialWaitLimitMs = 15_000;
 /** A hostile member also changes lines. Then a merge waits for 20 s. */
 const hostileLinePauseLimitMs = 20_000 + pauseLimitMs;
 

@@ -1,0 +1,54 @@
+import { afterEach, expect, test } from 'vitest';
+import { writeNote } from '../member/support/notes.ts';
+import { memberOfRelease } from '../releases/updates/updating-group.ts';
+import { step } from '../story.ts';
+import { expectAllConnected, expectEverythingWorks, expectTextPasses, shortLog } from './support/everything-works.ts';
+import { Lan, type Laptop, letLead } from './support/lan.ts';
+import { arrange, reaches, shapes } from './support/shapes.ts';
+
+let lan: Lan;
+afterEach(() => lan.close());
+
+const loses = (laptop: Laptop, other: Laptop): Promise<unknown> =>
+  laptop.member.until(`it has lost ${other.name}`, ({ cluster }) =>
+    (cluster?.members ?? []).some(({ member, connected }) => member === other.id && !connected),
+  );
+
+test('a laptop of release 0.4 works beside an announced member and carriers, and carries nothing', async () => {
+  lan = await Lan.open();
+  const options = { ...shortLog, votes: 'keep', mdns: false } as const;
+  const wired = await lan.network.addMachine();
+  const [shelf, old, ana, bo] = await Promise.all([
+    lan.add('Shelf', wired, { ...options, announce: `${wired.address()}:47101` }),
+    lan.add('Old', undefined, { ...shortLog, mdns: false, bundle: await memberOfRelease('0.4') }),
+    lan.add('Ana', undefined, options),
+    lan.add('Bo', undefined, options),
+  ]);
+
+  await step('its invites admit the announced member and another laptop, and everything works', async () => {
+    await old.member.call('create', { clusterName: 'Office', votes: 'keep' });
+    await shelf.member.call('joinByInvite', { link: (await old.member.call('createInvite', {})).link });
+    await ana.member.call('joinByInvite', { link: (await shelf.member.call('createInvite', {})).link });
+    await expectEverythingWorks([shelf, old, ana], { inviter: old, newcomer: bo });
+  });
+
+  await step('it leads laptops that reach nobody else, and does not connect them', async () => {
+    await letLead(old);
+    await arrange([old, shelf, ana, bo], shapes.star);
+    await Promise.all([loses(ana, bo), loses(bo, shelf), loses(shelf, ana)]);
+    await expectTextPasses([old, shelf, ana, bo], await writeNote(ana.member, 'Around Old'));
+  });
+
+  await step('it goes on writing while Shelf carries the others, and is asked in vain for a way to it', async () => {
+    await arrange([shelf, old, ana, bo], shapes.star);
+    await Promise.all([reaches(ana, bo, shelf), loses(ana, old), loses(bo, old), reaches(old, shelf, null)]);
+    await letLead(shelf);
+    await expectTextPasses([old, shelf, ana, bo], await writeNote(old.member, 'Around Shelf'));
+  });
+
+  await arrange(lan.laptops, shapes.whole);
+  await expectAllConnected(lan.laptops);
+  expect(
+    lan.laptops.flatMap(({ member }) => member.notices).filter(({ type }) => /frame|stranger|differ/.test(type)),
+  ).toEqual([]);
+});
