@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { afterAll, describe, expect, it } from 'vitest';
 import { everyoneVotes, joinAt } from '../member/support/harness.ts';
 import { requireOwnNetwork } from '../namespace.ts';
-import { checkScreen } from './support/appearance.ts';
+import { captureScreen, checkScreen } from './support/appearance.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const [anasPort, bosPort] = [47_301, 47_302];
@@ -30,5 +30,7 @@ describe('a laptop that reaches another one only through Shelf', { tags: 'linux'
     expect(await ana.get('member-through').allInnerTexts()).toEqual(['through Shelf']);
     await ana.get('lab-member').filter({ hasText: 'Bo' }).filter({ hasText: 'through Shelf' }).waitFor();
     await checkScreen(ana, 'carried');
+    await ana.get('member-through').scrollIntoViewIfNeeded();
+    await captureScreen(ana, 'carried-card');
   });
 });

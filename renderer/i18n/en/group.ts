@@ -250,9 +250,12 @@ export const groupEn = {
     missing: 'Missing',
     missingSince: (time: string): string => `here until ${time}`,
     missingUnseen: 'not seen since Raftpad started here',
+    outOfReach: (missing: readonly string[]): string =>
+      `This laptop does not reach ${missing.length === 0 ? 'the leader' : list(missing)}`,
+    passedOn: (neighbour: string): string => `Go on writing. ${neighbour} passes the texts on, in both directions.`,
     worksElsewhere: 'The group still works',
     worksElsewhereText: (neighbour: string): string =>
-      `${neighbour} reaches the others, and passes your texts on. Going on without them would split the group.`,
+      `${neighbour} reaches the others. Going on without them would split the group.`,
     gone: 'Not coming back?',
     goneText: 'This laptop can go on alone, with the notes that it has.',
     recover: (missing: readonly string[]): string =>

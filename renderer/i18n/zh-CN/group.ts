@@ -210,9 +210,10 @@ export const groupZhCN: typeof groupEn = {
     missing: '不在的电脑',
     missingSince: (time) => `${time}之前在场`,
     missingUnseen: 'Raftpad 在这里启动后还没有见到',
+    outOfReach: (missing) => `这台电脑连不上${missing.length === 0 ? '领导者' : list(missing)}`,
+    passedOn: (neighbour) => `请继续书写。${neighbour}会转交双方的文字。`,
     worksElsewhere: '小组仍在正常工作',
-    worksElsewhereText: (neighbour) =>
-      `${neighbour}能联系上其他人，并会转交你的文字。不等它们而继续，会把小组一分为二。`,
+    worksElsewhereText: (neighbour) => `${neighbour}能连上其他人。如果不等他们而单独继续，会把小组一分为二。`,
     gone: '不会再回来了？',
     goneText: '这台电脑可以用它现有的笔记，单独继续。',
     recover: (missing) => (missing.length === 1 ? `不等${missing[0]}，继续…` : '不等它们，继续…'),

@@ -31,6 +31,7 @@
       .filter(({ self, connected, guest }) => connected && !self && !guest)
       .map(({ member }) => app.member.nameOf(member)),
   );
+  const neighbour = $derived(lost?.neighbourWithLeader);
   const isAfterUpdate = $derived(waitsAfterUpdate(cluster));
   let isAsked = $state(false);
 </script>
@@ -41,15 +42,15 @@
   {:else if lost !== null}
     <section data-testid="lost-majority">
       <div class="people"><Faces people={app.member.people} size={56} /></div>
-      <h1 class="title">{words.lost(names)}</h1>
-      <p class="lead">{words.wait}</p>
+      <h1 class="title">{neighbour === undefined ? words.lost(names) : words.outOfReach(names)}</h1>
+      <p class="lead">{neighbour === undefined ? words.wait : words.passedOn(neighbour)}</p>
       <LaptopList label={words.missing} laptops={missing} testId="missing-member" />
       <button type="button" class="button large" data-testid="check-network" onclick={() => app.show('network')}>
         {t.network.open}
       </button>
-      <h2>{lost.neighbourWithLeader === undefined ? words.gone : words.worksElsewhere}</h2>
-      {#if lost.neighbourWithLeader !== undefined}
-        <p data-testid="group-still-works">{words.worksElsewhereText(lost.neighbourWithLeader)}</p>
+      <h2>{neighbour === undefined ? words.gone : words.worksElsewhere}</h2>
+      {#if neighbour !== undefined}
+        <p data-testid="group-still-works">{words.worksElsewhereText(neighbour)}</p>
       {:else if observes(cluster)}
         <p>{t.observers.own.text}</p>
         <OwnGroup {cluster} />

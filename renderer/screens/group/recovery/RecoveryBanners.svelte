@@ -18,6 +18,11 @@
   const missing = $derived((cluster?.lostMajority?.missing ?? []).map(({ member }) => app.member.nameOf(member)));
   // Drafts begin with feature level 2.
   const isTogether = $derived(cluster !== null && app.member.laptopsHere > 1 && cluster.featureLevel.current >= 2);
+  const lostWords = $derived.by((): Pick<Decision, 'title' | 'text'> => {
+    const neighbour = cluster?.lostMajority?.neighbourWithLeader;
+    if (neighbour !== undefined) return { title: t.outOfReach(missing), text: t.passedOn(neighbour) };
+    return { title: t.lost(missing), text: isTogether ? t.lostTogether : t.lostText };
+  });
 
   interface Decision {
     readonly type: 'elsewhere' | 'update' | 'lost' | 'found';
@@ -39,9 +44,7 @@
     }
     if (lost.holds) {
       if (app.screen === 'missing') return null;
-      const title = t.lost(missing);
-      const text = isTogether ? t.lostTogether : t.lostText;
-      return { type: 'lost', title, text, label: t.lostMore, open: () => app.show('missing') };
+      return { type: 'lost', ...lostWords, label: t.lostMore, open: () => app.show('missing') };
     }
     if (found === 0 || app.screen === 'found') return null;
     return {
