@@ -84,7 +84,10 @@ export class CommittedChanges {
     if (isCarriedDraft) this.#keepIfDeletedUnseen(note);
     const wasWaiting = open.session.isWaiting;
     this.#inUse.emit(open, open.session.applied(edit, this.#inUse.document(note)), edit.editor);
-    if (!wasWaiting) return;
+    if (wasWaiting) this.#settledByEdit(open, index);
+  }
+
+  #settledByEdit(open: NoteInUse, index: number): void {
     if (open.session.isWaiting) return this.#settled(open, index);
     this.#verify(open);
     this.#inUse.confirmed(open, index);
