@@ -23,10 +23,11 @@ type MergedLists = { readonly [List in ForMeList]: PartialList<InGroup<ForMeLine
 
 interface GroupAnswer {
   readonly lists: GroupLists;
-  /** False: the member is still reading older notes. */
+  /** False: the member is still reading older notes, or the tasks of others are missing. */
   readonly isComplete: boolean;
 }
 
+const noLines: PartialList<never> = { lines: [], total: 0 };
 const firstLines = 25;
 const moreLines = 200;
 /** The times for the first answers: one for reading notes, and one for the list that uses what was read. */
@@ -158,9 +159,9 @@ export class ForMeState {
   #questionFor(folder: GroupFolder): () => Promise<GroupAnswer> {
     let hasAsked = false;
     return async () => {
-      const reading = hasAsked ? {} : { withinMs: firstReadingMs };
+      const isFirst = !hasAsked;
       hasAsked = true;
-      const answer = await this.#ask(folder, reading);
+      const answer = await this.#ask(folder, isFirst);
       lastAnswers.set(folder, answer);
       if (this.#isStopped) return answer;
       if (!answer.isComplete) setTimeout(() => void this.#load(folder));
@@ -170,17 +171,21 @@ export class ForMeState {
     };
   }
 
-  async #ask(folder: GroupFolder, reading: { withinMs?: number }): Promise<GroupAnswer> {
+  async #ask(folder: GroupFolder, isFirst: boolean): Promise<GroupAnswer> {
     const member = this.#memberOf(folder);
     const limit = Math.max(...Object.values(this.#limits));
-    const inbox = await member.call('inbox.list', { limit, newSinceMs: this.#openedAtMs, ...reading });
-    const { tasks: mine, mentions, done, isComplete } = inbox;
-    const [rest, merged] = await Promise.all([
-      member.call('tasks.list', { others: true, limit, ...(!isComplete && { withinMs: firstListingMs }) }),
+    const reading = isFirst ? { withinMs: firstReadingMs } : {};
+    const [{ tasks: mine, mentions, done, isComplete }, merged] = await Promise.all([
+      member.call('inbox.list', { limit, newSinceMs: this.#openedAtMs, ...reading }),
       member.call('doubts.list', { mine: true, limit }),
     ]);
-    const others = { lines: rest.tasks, total: rest.total };
-    const lists = { doubts: { lines: merged.doubts, total: merged.total }, mentions, mine, others, done };
+    const own = { doubts: { lines: merged.doubts, total: merged.total }, mentions, mine, done };
+    // The tasks of others are folded at the end of the page, so they can come with the second answer.
+    if (isFirst && folder !== privateFolder)
+      return { lists: { ...own, others: lastAnswers.get(folder)?.lists.others ?? noLines }, isComplete: false };
+    const listing = isComplete ? {} : { withinMs: firstListingMs };
+    const rest = await member.call('tasks.list', { others: true, limit, ...listing });
+    const lists = { ...own, others: { lines: rest.tasks, total: rest.total } };
     return { lists: folder === privateFolder ? withAllTasksMine(lists) : lists, isComplete };
   }
 }
@@ -189,5 +194,5 @@ export class ForMeState {
 function withAllTasksMine(lists: GroupLists): GroupLists {
   const { mine, others } = lists;
   const all = { lines: [...mine.lines, ...others.lines], total: mine.total + others.total };
-  return { ...lists, mine: all, others: { lines: [], total: 0 } };
+  return { ...lists, mine: all, others: noLines };
 }

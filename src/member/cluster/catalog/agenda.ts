@@ -182,13 +182,15 @@ function taskLine({ source, task: { id, at, text, due, people } }: FoundTask, ow
 }
 
 function ownLines(source: SearchableNote, agenda: NoteAgenda, reader: OwnPerson): OwnLine[] {
+  const tasks = agenda.tasks.filter(({ people }) => people.includes(reader.name)).slice(-mostOwnLines);
+  const mentions = mentionLines(source, agenda, reader).slice(-mostOwnLines);
+  if (tasks.length + mentions.length === 0) return [];
+
   const numbered = numbering();
   const ownLine = (line: OwnLine['line'], signature: string, isTicked: boolean): OwnLine => {
     const hash = hashToHex(new Hasher().text(signature).text(line.text).finish()).slice(0, keyDigits);
     return { key: numbered(hash).replace(' ', '.'), words: line.text, signature, line, isTicked };
   };
-  const tasks = agenda.tasks.filter(({ people }) => people.includes(reader.name)).slice(-mostOwnLines);
-  const mentions = mentionLines(source, agenda, reader).slice(-mostOwnLines);
   return [
     ...tasks.map((task) => ownLine(taskLine({ source, task }, reader.name), '', task.isDone)),
     ...mentions.map((line) => ownLine(line, line.by === null ? '' : `${line.by} ${line.atMs}`, false)),

@@ -103,13 +103,19 @@ export class MentionWatch {
 
   #look(notes: readonly (NoteId | null)[]): Promise<void> {
     return this.#looks
-      .run(() => this.#lookAt(notes.flatMap((note) => note ?? this.#allNotes())))
+      .run(() => this.#lookAt(notes.flatMap((note) => note ?? this.#differingNotes())))
       .catch((error: unknown) => console.error(`raftpad: a search for mentions failed: ${messageOf(error)}`));
   }
 
-  /** Includes the notes that were deleted. */
-  #allNotes(): NoteId[] {
-    return [...new Set([...this.#lastTexts.keys(), ...localTexts(this.#options).map(({ note }) => note)])];
+  /** Returns the notes that were changed or deleted since the last look. */
+  #differingNotes(): NoteId[] {
+    const deleted = new Set(this.#lastTexts.keys());
+    const changed: NoteId[] = [];
+    for (const { note, text } of localTexts(this.#options)) {
+      deleted.delete(note);
+      if (text !== this.#lastTexts.get(note)) changed.push(note);
+    }
+    return [...deleted, ...changed];
   }
 
   async #lookAt(notes: readonly NoteId[]): Promise<void> {

@@ -63,6 +63,7 @@ export class NoteDoubts {
   #shownIn(note: NoteId): ShownDoubt[] {
     const local = this.#options.documents.local(note);
     const doubts = local?.isWaiting === true ? this.#afterWaiting(local) : this.#options.notes.doubtsOf(note);
+    if (doubts.length === 0) return [];
     return doubts.filter((doubt): doubt is ShownDoubt => doubt.from !== null).sort((a, b) => a.from - b.from);
   }
 

@@ -41,7 +41,7 @@ type Planner<Item> = (item: Item) => Generator<void, PlannedEdit>;
 type ProgressListener = (progress: TagProgress) => void;
 
 /** The edits of so many notes share one write to the disk. */
-const notesPerWrite = 16;
+const notesPerWrite = 8;
 /** Each write waits this long for a majority, so that keystrokes never queue behind hundreds of notes. */
 const commitWaitMs = 500;
 const undoableChanges = 10;
