@@ -19,7 +19,7 @@ export interface LevelRules {
   readonly vouches: boolean;
   /** An edit that touches text which another edit has deleted goes back to its author, who may have made it a draft by now. */
   readonly returnsEditsOfDeletedText: boolean;
-  /** So does an edit that would glue words to a line which another edit has added (text/added-lines.ts). */
+  /** An edit also goes back if it would glue words to a line which another edit has added (text/added-lines.ts). */
   readonly returnsEditsAtAddedLines: boolean;
   /** The edit of a merge keeps the words behind a new line break in place (stamps/across-lines.ts), and with them the cursors. */
   readonly followsSplitLines: boolean;
