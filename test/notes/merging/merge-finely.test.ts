@@ -164,7 +164,8 @@ function randomEdit(random: Random, note: StampedNote, word: () => string): Chan
  * like those of another room.
  */
 const rareSeeds = [
-  2754292258, 2477904421, 3736281919, 2067286622, 205225363, 839810829, 496, 1018, 28, 611, 2565, 7888, 8765, 11993,
+  2754292258, 2477904421, 3736281919, 2067286622, 205225363, 839810829, 221611495, 496, 1018, 28, 611, 2565, 7888, 8765,
+  11993,
 ];
 
 it('random edits of three laptops lose no word and glue none, whoever merges', () => {

@@ -33,6 +33,8 @@ interface MergeInputs {
   readonly received: readonly EarlierLine[];
 }
 
+type FormerLine = Pick<EarlierLine, 'id' | 'text'>;
+
 export function takeBackEarlyMerges(alignment: AlignedLines, effort: Effort): void {
   const byId = new Map(alignment.places.map((place) => [place.id, place]));
   // If both sides took back their merges, the text that they both received would be in neither.
@@ -41,15 +43,17 @@ export function takeBackEarlyMerges(alignment: AlignedLines, effort: Effort): vo
     const order = alignment.orders[side];
     const isDropped = ({ id, replacedBy }: EarlierLine): boolean => replacedBy === null && !byId.get(id)?.lines[side];
     const droppedByMerge = groupBy(alignment.notes[side].earlier.filter(isDropped), ({ until }) => stampKey(until));
+    const outlived = outlivedDeletions(order, side);
     for (const [i, place] of order.entries()) {
       const [line, other] = [place.lines[side], otherSide(side)];
       const hasOtherMovedOn = place.lines[other] === null || place.isChanged[other];
       if (line === null || !place.isChanged[side] || !hasOtherMovedOn || takenBack.has(place)) continue;
       const dropped = droppedByMerge.get(stampKey(line.stamp)) ?? [];
-      if (!effort.spend(dropped.length)) return;
       const inputs = inputsOf(line, side, alignment.histories);
+      const former = inputs === null ? dropped : [...dropped, ...outlived];
+      if (!effort.spend(former.length)) return;
       if (inputs === null) bringBackEqualLine(place, side, dropped, alignment);
-      else if (!isPartOfSplit(order, i, side, inputs) && !isJoined(line, dropped, inputs))
+      else if (!isPartOfSplit(order, i, side, inputs) && !isJoined(line, former, inputs))
         takeBack(place, side, inputs, byId, alignment, effort);
       if (place.lines[side] !== line) takenBack.add(place);
     }
@@ -85,12 +89,19 @@ function isPartOfSplit(order: readonly LinePlace[], index: number, side: Side, i
   });
 }
 
-/** Returns true if the line has most words of another line, which the same merge dropped. */
-function isJoined(line: StampedLine, dropped: readonly EarlierLine[], inputs: MergeInputs): boolean {
-  const [words, added] = [WordBag.of(line.text), addedIdsOf(inputs)];
-  return dropped.some(({ id, text }) => {
+/** Returns the bases of the lines that `side` has changed and the other side lacks. That side may have joined them to another line. */
+function outlivedDeletions(order: readonly LinePlace[], side: Side): FormerLine[] {
+  return order.flatMap(({ id, base, lines, isChanged }) =>
+    base !== null && isChanged[side] && lines[otherSide(side)] === null ? [{ id, text: base }] : [],
+  );
+}
+
+/** Returns true if the line has most words of another, former line. */
+function isJoined(line: StampedLine, former: readonly FormerLine[], inputs: MergeInputs): boolean {
+  const [words, ownIds] = [WordBag.of(line.text), [line.id, ...addedIdsOf(inputs)]];
+  return former.some(({ id, text }) => {
     const part = WordBag.of(text);
-    return !added.includes(id) && part.size > 0 && 3 * part.shared(words) >= 2 * part.size;
+    return !ownIds.includes(id) && part.size > 0 && 3 * part.shared(words) >= 2 * part.size;
   });
 }
 
