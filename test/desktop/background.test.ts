@@ -137,6 +137,8 @@ describe('the app', () => {
 
     await step('saves a report without any word that people wrote', async () => {
       const client = await app.connectToMember();
+      // After its sleep, the app has replaced all connections.
+      await expect.poll(async () => (await client.call('status', {})).cluster?.reachable, patiently).toBe(3);
       const { link } = await client.call('createInvite', {});
       client.close();
       await app.electron.evaluate((_, secret) => console.error(`An error with ${secret}`), link);
