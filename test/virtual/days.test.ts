@@ -18,6 +18,10 @@ it('marks a line that stands twice, because both sides moved it and one changed 
   expect([repeated.length > 0, unmarked]).toEqual([true, []]);
 });
 
+it('keeps a line that two sides have joined to different neighbours, and that two merges have placed differently', async () => {
+  expect((await playSeed(1307)).problems).toEqual([]);
+});
+
 it.each(seeds(2))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {
   const first = await playGroupDay(seed);
   const other = await playGroupDay(seed + 1);

@@ -19,6 +19,7 @@ import { joinDoubts } from '../text/doubts.ts';
 import { doubtsOfMerge } from './doubts/doubts-of-merge.ts';
 import { alignColumns } from './lines/columns.ts';
 import { keepOrderOfEachAuthor } from './lines/crossed-edits.ts';
+import { keepCrossedJoins } from './lines/crossed-joins.ts';
 import { followDistantJoins } from './lines/distant-joins.ts';
 import { doubtDisplacedLines } from './lines/doubts.ts';
 import { takeBackEarlyMerges } from './lines/early-merges.ts';
@@ -94,6 +95,7 @@ function applyRules(alignment: AlignedLines, sign: Signer): Passage[] {
   const areTwoAmounts = amountTest(alignment, parents, effort);
   keepRestoredTextOnce(alignment, parents, areTwoAmounts, effort);
   followDistantJoins(alignment, sign, effort);
+  keepCrossedJoins(alignment, passages, effort);
   doubtNeighboursInCode(alignment, parents);
   arrangeGaps(alignment, areTwoAmounts);
   followMoves(alignment, moved, parents);
