@@ -22,6 +22,10 @@ it('keeps a line that two sides have joined to different neighbours, and that tw
   expect((await playSeed(1307)).problems).toEqual([]);
 });
 
+it('keeps a deleted note if a merge brings the words of a colleague into a line of the deleter', async () => {
+  expect((await playSeed(3767)).problems).toEqual([]);
+});
+
 it.each(seeds(2))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {
   const first = await playGroupDay(seed);
   const other = await playGroupDay(seed + 1);

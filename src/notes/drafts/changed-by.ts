@@ -8,7 +8,7 @@ const noLine: TaggedLine = { text: '', tags: [] };
 
 /**
  * Returns the people who changed the title or the text between two versions. Null stands for a person whose name the later version
- * does not keep. An update of links keeps the edit of its line, so it names nobody. Neither does a renamed or removed tag.
+ * does not keep. An update of links names nobody, and neither does a renamed or removed tag.
  */
 export function changedBy(before: StampedNote, after: StampedNote): (EditorId | null)[] {
   const old = new Map(linesOf(before).map((line) => [line.id, line]));
@@ -18,9 +18,12 @@ export function changedBy(before: StampedNote, after: StampedNote): (EditorId | 
   if (after.title.text !== before.title.text) editors.add(after.title.edit?.editor ?? null);
   for (const { id, text, edit } of linesOf(after)) {
     const line = old.get(id);
-    const isChanged = line === undefined || (line.text !== text && !sameEdit(line.edit, edit));
-    if (isChanged && !(isMechanical(edit) && keepsWords(id))) editors.add(edit?.editor ?? null);
     old.delete(id);
+    if (line?.text === text) continue;
+    if (line !== undefined && sameEdit(line.edit, edit)) {
+      // An update of links keeps the edit of its line. So can a merge that has brought the words of another person.
+      if (withoutLinks(line.text) !== withoutLinks(text) && !keepsWords(id)) editors.add(null);
+    } else if (!(isMechanical(edit) && keepsWords(id))) editors.add(edit?.editor ?? null);
   }
   const deleters = new Map(after.earlier.map(({ id, replacedBy }) => [id, replacedBy]));
   for (const id of old.keys()) {
@@ -30,6 +33,8 @@ export function changedBy(before: StampedNote, after: StampedNote): (EditorId | 
   }
   return [...editors];
 }
+
+const withoutLinks = (line: string): string => line.replace(/\[\[[^[\]]*\]\]/g, '');
 
 /** Returns true if all that the log lacks of a draft is renamed or removed tags. */
 export function hasOnlyMechanicalEdits({ title, runs, earlier }: StampedNote): boolean {
