@@ -39,7 +39,7 @@ const restingFrame = Uint8Array.of(1);
  *   announces the longer interval, and an empty frame ends it. The peer answers the end of a rest immediately, so a member
  *   can quickly test a resting stream.
  * - **Many links.** The streams of a large cluster rest sooner and longer, so that a laptop sends as few keep-alive frames as in
- *   a cluster of nine. Only those with traffic become overdue.
+ *   a cluster of nine. They never become overdue, because the searches of a whole class would delay the next leader.
  */
 export class KeepAlive {
   readonly #frames: Pick<FramedStream, 'send'>;
@@ -134,7 +134,7 @@ export class KeepAlive {
     this.#timer = this.#nextTick();
     this.#silentTicks += 1;
     if (this.#silentTicks > this.#maxSilentTicks) return this.#listener.onDead();
-    if (this.#isLate && this.#isUrgent) {
+    if (this.#isLate && this.#linkCount() <= fewLinks) {
       this.#isOverdue = true;
       this.#listener.onOverdue();
     }
@@ -151,10 +151,6 @@ export class KeepAlive {
 
   get #isLate(): boolean {
     return !this.#isResting && !this.#isPeerResting && this.#silentTicks > usualSilentIntervals;
-  }
-
-  get #isUrgent(): boolean {
-    return this.#linkCount() <= fewLinks || performance.now() - this.#sentAtMs < usualSilenceMs;
   }
 
   get #mayRest(): boolean {
