@@ -207,3 +207,13 @@ test('a check also wakes a peer that rests alone', async () => {
   await vi.advanceTimersByTimeAsync(3_000);
   expect(overdue[0]).toBe(true);
 });
+
+test('a cut stream of a large cluster does not become overdue, even with frames to send', async () => {
+  linkCount = 39;
+  wire.isCut = true;
+  for (let round = 0; round < 9; round += 1) {
+    links[0]!.send(someFrame(round));
+    await vi.advanceTimersByTimeAsync(500);
+  }
+  expect([overdue[0], links[0]!.connected]).toEqual([false, true]);
+});
