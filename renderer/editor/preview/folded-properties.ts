@@ -12,7 +12,7 @@ import type { Preview } from './preview.ts';
 /** Returns true if the line has taken the place of the properties. No cursor could open those of a text that is only read. */
 export function foldProperties({ from, to, node }: SyntaxNodeRef, preview: Preview): boolean {
   if (preview.isReadOnly || preview.isTouched(from, to) || hasSecondVersion(preview.doc, to)) return false;
-  const names = node.getChildren('PropertyName').map((name) => preview.note.textOf(name).replace(/\s*:$/, ''));
+  const names = frontMatterOf(preview.note.textOf(node))?.properties.map(({ name }) => name) ?? [];
   drawInsteadOf(node, new PropertyNames(names.join(', ')), preview);
   return true;
 }

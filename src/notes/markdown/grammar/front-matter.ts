@@ -2,7 +2,14 @@
 import { Tree, type Input } from '@lezer/common';
 import type { MarkdownParser } from '@lezer/markdown';
 import { signaturePattern } from '../../text/critic-marks.ts';
-import { isTagProperty, propertiesByLine, propertiesInYaml, type Property } from './properties.ts';
+import {
+  isTagProperty,
+  namesByLine,
+  propertiesByLine,
+  propertiesInYaml,
+  type Property,
+  type PropertyName,
+} from './properties.ts';
 
 export interface FrontMatter {
   /** The source, with both lines of dashes. The ranges in `properties` refer to it. */
@@ -14,17 +21,18 @@ export interface FrontMatter {
 
 /** The editor looks for the end after each change. */
 export const maxFrontMatterLength = 20_000;
-const block = /^(---[ \t]*\n(?:[^]*?\n)??)---[ \t]*(?=\n|$)/;
+const block = /^---[ \t]*\n(?:[^]*?\n)??---[ \t]*(?=\n|$)/;
 const signature = new RegExp(signaturePattern);
 
-/** The last result. Most changes are below the front matter. */
-let last: { readonly source: string; readonly found: FrontMatter | null } | null = null;
-
 export function frontMatterOf(text: string): FrontMatter | null {
-  const [source, yaml = ''] = block.exec(text.slice(0, maxFrontMatterLength)) ?? [];
-  if (source === undefined) return null;
-  if (last?.source !== source) last = { source, found: read(source, yaml) };
-  return last.found;
+  const source = frontMatterSource(text);
+  return source === null ? null : read(source);
+}
+
+/** Most notes need no YAML parser for this, which saves a fifth of the time that a search or "For me" takes to read them. */
+function frontMatterSource(text: string): string | null {
+  const source = block.exec(text.slice(0, maxFrontMatterLength))?.[0];
+  return source !== undefined && isFrontMatter(source) ? source : null;
 }
 
 /** Replaces each `{{variable}}` by as many letters. */
@@ -33,25 +41,53 @@ export const withoutVariables = (yaml: string): string =>
 
 export const beginsWithEmptyLine = (source: string): boolean => /^---[ \t]*\n[ \t]*\n/.test(source);
 
-function read(source: string, yaml: string): FrontMatter | null {
-  // The colon behind the signature of a comment would make a property of its line.
-  const hasComment = signature.test(yaml);
-  const valid = hasComment ? null : propertiesInYaml(yaml);
-  const properties = valid ?? propertiesByLine(yaml);
-  const [first] = properties;
-  const hasTags = properties.some(isTagProperty);
-  // A rule mostly has an empty line below it, and a sentence such as `Agenda: boats` begins with a capital.
-  if (beginsWithEmptyLine(source) && !hasTags && !/^\p{Ll}/u.test(first?.name ?? '')) return null;
-  if (valid !== null) return { source, properties, syntax: 'valid' };
-  const beginsWithName = first !== undefined && !hasComment && /^---\s*(?:#.*\n\s*)*$/.test(yaml.slice(0, first.from));
-  if (!(hasTags || beginsWithName) || isTextAboveRule(yaml, properties)) return null;
-  const isTemplate = !hasComment && yaml.includes('{{') && propertiesInYaml(withoutVariables(yaml)) !== null;
-  return { source, properties, syntax: isTemplate ? 'template' : 'broken' };
+const withoutLastDashes = (source: string): string => source.slice(0, source.lastIndexOf('\n') + 1);
+
+const isFrontMatter = keepingLastResult((source): boolean => {
+  const yaml = withoutLastDashes(source);
+  if (beginsWithEmptyLine(source) && isTextBelowRule(validProperties(yaml) ?? namesByLine(yaml))) return false;
+  return looksLikeProperties(yaml) || validProperties(yaml) !== null;
+});
+
+const read = keepingLastResult((source): FrontMatter => {
+  const yaml = withoutLastDashes(source);
+  const valid = validProperties(yaml);
+  if (valid !== null) return { source, properties: valid, syntax: 'valid' };
+  const isTemplate = !signature.test(yaml) && yaml.includes('{{') && propertiesInYaml(withoutVariables(yaml)) !== null;
+  return { source, properties: propertiesByLine(yaml), syntax: isTemplate ? 'template' : 'broken' };
+});
+
+/** Most changes of a note are below its front matter. */
+function keepingLastResult<Result>(compute: (source: string) => Result): (source: string) => Result {
+  let last: { readonly source: string; readonly result: Result } | null = null;
+  return (source) => {
+    if (last?.source !== source) last = { source, result: compute(source) };
+    return last.result;
+  };
+}
+
+/** The colon behind the signature of a comment would make a property of its line. */
+function validProperties(yaml: string): Property[] | null {
+  return signature.test(yaml) ? null : propertiesInYaml(yaml);
+}
+
+/** A rule mostly has an empty line below it, and a sentence such as `Agenda: boats` begins with a capital. */
+function isTextBelowRule(names: readonly Pick<Property, 'name'>[]): boolean {
+  return !names.some(isTagProperty) && !/^\p{Ll}/u.test(names[0]?.name ?? '');
+}
+
+/** Lines that have tags or begin with a name are properties, even if they are no valid YAML. */
+function looksLikeProperties(yaml: string): boolean {
+  const names = namesByLine(yaml);
+  const [first] = names;
+  const beginsWithName =
+    first !== undefined && !signature.test(yaml) && /^---\s*(?:#.*\n\s*)*$/.test(yaml.slice(0, first.from));
+  return (beginsWithName || names.some(isTagProperty)) && !isTextAboveRule(yaml, names);
 }
 
 /** Properties that lack their closing line must not take in the paragraphs up to the next rule. */
-function isTextAboveRule(yaml: string, properties: readonly Property[]): boolean {
-  const starts = new Set(properties.map(({ from }) => from));
+function isTextAboveRule(yaml: string, names: readonly PropertyName[]): boolean {
+  const starts = new Set(names.map(({ from }) => from));
   const paragraphs = [...yaml.matchAll(/\n\n(?=[^\s>-])/g)];
   return yaml.endsWith('\n\n') && paragraphs.some(({ index }) => !starts.has(index + '\n\n'.length));
 }
@@ -59,15 +95,14 @@ function isTextAboveRule(yaml: string, properties: readonly Property[]): boolean
 /** Returns the node `FrontMatter`, or null. `parser` provides the node types, and finds the links. */
 export function frontMatterTree(parser: MarkdownParser, input: Input): Tree | null {
   const head = (length: number): string => input.read(0, Math.min(length, input.length));
-  const found = head(3) === '---' ? frontMatterOf(head(maxFrontMatterLength)) : null;
-  if (found === null) return null;
-  const { source, properties } = found;
+  const source = head(3) === '---' ? frontMatterSource(head(maxFrontMatterLength)) : null;
+  if (source === null) return null;
   const idOf = (name: string): number => parser.nodeSet.types.findIndex((type) => type.name === name);
   const linkTypes = ['NoteLink', 'URL'].map(idOf);
   const nameType = idOf('PropertyName');
   const nodes = [
     { type: idOf('FrontMatterMark'), from: 0, to: source.indexOf('\n') },
-    ...properties.map(({ from, nameTo }) => ({ type: nameType, from, to: nameTo })),
+    ...namesByLine(source).map(({ from, nameTo }) => ({ type: nameType, from, to: nameTo })),
     ...parser.parseInline(source, 0).filter(({ type }) => linkTypes.includes(type)),
     { type: idOf('FrontMatterMark'), from: source.lastIndexOf('\n') + 1, to: source.length },
   ]

@@ -22,6 +22,11 @@ export interface PropertyValue extends YamlRange {
 
 type NamedProperty = Omit<Property, 'to'>;
 
+export interface PropertyName extends Pick<Property, 'name' | 'from' | 'nameTo'> {
+  /** The position behind the colon. */
+  readonly valueFrom: number;
+}
+
 const emptyValue = /^(?:~|null|Null|NULL)$/;
 /** People also write `tags:a`, and `tags：旅行` with a Chinese input method. */
 const nameAtStartOfLine = /^(?:(tags?)[ \t]*[:：]|([^\s#>:-][^:\n]{0,99}):(?=\s|$))/gim;
@@ -46,13 +51,18 @@ export function propertiesInYaml(yaml: string): Property[] | null {
 
 /** Each line that begins with a name begins a property, so a flaw in one of them does not reach the next. */
 export function propertiesByLine(yaml: string): Property[] {
-  const names = [...yaml.matchAll(nameAtStartOfLine)];
-  const named = names.map(({ 0: head, 1: tags, 2: other, index: from }, i): NamedProperty => {
-    const written = (tags ?? other ?? '').trimEnd();
-    const values = looseValues(yaml, { from: from + head.length, to: names[i + 1]?.index ?? yaml.length });
-    return { name: unquoted(written), from, nameTo: from + written.length, ...values };
+  const named = namesByLine(yaml).map(({ valueFrom, ...name }, i, all): NamedProperty => {
+    const values = looseValues(yaml, { from: valueFrom, to: all[i + 1]?.from ?? yaml.length });
+    return { ...name, ...values };
   });
   return withEnds(named, yaml);
+}
+
+export function namesByLine(yaml: string): PropertyName[] {
+  return Array.from(yaml.matchAll(nameAtStartOfLine), ({ 0: head, 1: tags, 2: other, index: from }) => {
+    const written = (tags ?? other ?? '').trimEnd();
+    return { name: unquoted(written), from, nameTo: from + written.length, valueFrom: from + head.length };
+  });
 }
 
 function valueOf({ value, type, range }: Scalar): PropertyValue[] {
