@@ -5,7 +5,7 @@ import { isWritableTag } from '../../../notes/markdown/tags/tag-names.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { lateSplices } from '../../../notes/text/late-changes.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import type { LaptopClock } from '../../../system/clock.ts';
+import { delay, type LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
 import { ApiError } from '../../errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -44,6 +44,8 @@ type ProgressListener = (progress: TagProgress) => void;
 const notesPerWrite = 8;
 /** Each write waits this long for a majority, so that keystrokes never queue behind hundreds of notes. */
 const commitWaitMs = 500;
+/** Other calls come in between two writes. They would otherwise wait for the merges of one and the start of the next, about 20 ms. */
+const pauseMs = 2;
 const undoableChanges = 10;
 
 /** Adds, moves, renames and removes a tag in many notes. The edits merge with typing and with drafts. */
@@ -88,6 +90,7 @@ export class TagEditor {
     const skipped: NoteId[] = [];
     for (let done = 0; done < items.length; done += notesPerWrite) {
       onProgress({ done, total: items.length });
+      if (done > 0) await delay(this.#options.clock, pauseMs);
       const batch = items.slice(done, done + notesPerWrite);
       const outcomes = await runInSlices(this.#options.clock, this.#startEdits(batch, plan), sliceMs, {});
       for (const outcome of await Promise.all(outcomes ?? [])) {
