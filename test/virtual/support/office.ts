@@ -124,7 +124,7 @@ export class Office {
 
   /** Returns the doubts that a laptop shows in a note. After `gather`, these are the stored ones. */
   doubtsIn(note: string, laptop = this.laptops[0]!): readonly DoubtLine[] {
-    return partsOf(laptop).doubts.list({ note, mine: false }, Infinity).doubts;
+    return partsOf(laptop).doubts.linesOf(note);
   }
 
   /**

@@ -20,6 +20,7 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ComparedLine } from './changed-lines.ts';
+import { FirstInOrder } from './first-in-order.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { TimedNotes } from './timed-notes.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
@@ -57,6 +58,8 @@ export interface OwnLine extends ComparedLine {
 const mostOwnLines = 1_000;
 const keyDigits = 12;
 
+const byDate = (a: FoundTask, b: FoundTask): number => compareTasks(a.task, b.task);
+
 /** The tasks and mentions of all notes. A text is read at the first question about it, so starting and typing cost nothing. */
 export class Agenda {
   readonly #options: AgendaOptions;
@@ -71,21 +74,20 @@ export class Agenda {
     { limit, withinMs }: ListBounds,
   ): Promise<AgendaResults['tasks.list']> {
     const reader = this.reader();
-    const own: FoundTask[] = [];
-    const others: FoundTask[] = [];
+    const own = new FirstInOrder(limit, byDate);
+    const others = new FirstInOrder(limit, byDate);
     const wanted = localTexts(this.#options).filter(({ note }) => (only.note ?? note) === note);
     const notes = new TimedNotes(this.#options.clock, wanted, withinMs);
     await this.#visit(notes, reader, (source, { tasks }) => {
       for (const task of tasks) {
         if (task.isDone) continue;
         const isOwn = task.people.includes(reader.name);
-        if (isOwn ? !only.others : !only.mine) (isOwn ? own : others).push({ source, task });
+        if (isOwn ? !only.others : !only.mine) (isOwn ? own : others).add({ source, task });
       }
     });
-    const byDate = (a: FoundTask, b: FoundTask): number => compareTasks(a.task, b.task);
-    const first = [...own.sort(byDate), ...others.sort(byDate)].slice(0, limit);
+    const first = [...own.items(), ...others.items()].slice(0, limit);
     const tasks = first.map((found) => taskLine(found, reader.name));
-    return { tasks, total: own.length + others.length, isComplete: notes.isComplete };
+    return { tasks, total: own.total + others.total, isComplete: notes.isComplete };
   }
 
   /** Returns those of the notes that have an open task. */

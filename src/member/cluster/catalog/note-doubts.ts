@@ -9,9 +9,10 @@ import type { NoteId } from '../../../notes/types.ts';
 import { ApiError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
 import type { LocalNote } from '../editing/documents.ts';
 import type { MendWatch } from '../editing/mend-watch.ts';
-import { localTexts } from './local-texts.ts';
+import { localTexts, sliceMs } from './local-texts.ts';
 import type { NoteListOptions } from './note-list.ts';
 
 export type NoteDoubtsOptions = NoteListOptions & { readonly mends: Pick<MendWatch, 'restoring'> };
@@ -27,12 +28,23 @@ export class NoteDoubts {
     this.#options = options;
   }
 
-  list(only: { readonly note: NoteId | null; readonly mine: boolean }, limit: number): DoubtResults['doubts.list'] {
-    const sources = only.note === null ? localTexts(this.#options) : [this.#localText(only.note)];
-    const doubts = sources
-      .flatMap((source) => this.#shownIn(source.note).map((doubt) => this.#line(source, doubt)))
-      .filter(({ mine }) => mine || !only.mine);
+  async list(
+    only: { readonly note: NoteId | null; readonly mine: boolean },
+    limit: number,
+  ): Promise<DoubtResults['doubts.list']> {
+    const all =
+      only.note === null
+        ? await runInSlices(this.#options.clock, this.#linesOfAllNotes(), sliceMs, {})
+        : this.linesOf(only.note);
+    const doubts = (all ?? []).filter(({ mine }) => mine || !only.mine);
     return { doubts: doubts.slice(0, limit), total: doubts.length };
+  }
+
+  /** Throws `unknown-note`. */
+  linesOf(note: NoteId): DoubtLine[] {
+    const source = this.#localText(note);
+    if (source === null) throw noEffectError('unknown-note');
+    return this.#shownIn(note).map((doubt) => this.#line(source, doubt));
   }
 
   /** `take`: the side whose text replaces the place. Resolves like `Documents.pin`. */
@@ -50,12 +62,22 @@ export class NoteDoubts {
     return index;
   }
 
-  /** Throws `unknown-note`. */
-  #localText(note: NoteId): SearchableNote {
+  /** A note may be changed or deleted during a pause, so its text is read together with its doubts. */
+  *#linesOfAllNotes(): Generator<void, DoubtLine[]> {
+    const lines: DoubtLine[] = [];
+    for (const { note } of localTexts(this.#options)) {
+      const hasLines = this.#shownIn(note).length > 0 && this.#localText(note) !== null;
+      if (hasLines) lines.push(...this.linesOf(note));
+      yield;
+    }
+    return lines;
+  }
+
+  #localText(note: NoteId): SearchableNote | null {
     const { notes, documents } = this.#options;
     const [local, committed] = [documents.local(note), notes.document(note)];
     const text = (local ?? committed)?.text;
-    if (text === undefined || local?.isDeleted === true) throw noEffectError('unknown-note');
+    if (text === undefined || local?.isDeleted === true) return null;
     return { note, title: local?.title ?? committed?.title ?? '', text };
   }
 
