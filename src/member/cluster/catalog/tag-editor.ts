@@ -40,11 +40,14 @@ type EditOutcome =
 type Planner<Item> = (item: Item) => Generator<void, PlannedEdit>;
 type ProgressListener = (progress: TagProgress) => void;
 
-/** The edits of so many notes share one write to the disk. */
-const notesPerWrite = 8;
+/**
+ * Returns how many notes share the next write to the disk: 2 at first, and 8 from the 120th note on. Each member merges them in one
+ * turn, while other calls wait, and the first merges are slow because V8 has yet to compile their code.
+ */
+const notesPerWrite = (done: number): number => Math.min(8, 2 + Math.floor(done / 20));
 /** Each write waits this long for a majority, so that keystrokes never queue behind hundreds of notes. */
 const commitWaitMs = 500;
-/** Other calls come in between two writes. They would otherwise wait for the merges of one and the start of the next, about 20 ms. */
+/** Other calls come in between two writes. They would otherwise wait for the merges of one and the start of the next. */
 const pauseMs = 2;
 const undoableChanges = 10;
 
@@ -88,10 +91,10 @@ export class TagEditor {
   async #editAll<Item>(items: readonly Item[], plan: Planner<Item>, onProgress: ProgressListener): Promise<TagChange> {
     const undo: PlannedEdit[] = [];
     const skipped: NoteId[] = [];
-    for (let done = 0; done < items.length; done += notesPerWrite) {
+    for (let done = 0; done < items.length; done += notesPerWrite(done)) {
       onProgress({ done, total: items.length });
       if (done > 0) await delay(this.#options.clock, pauseMs);
-      const batch = items.slice(done, done + notesPerWrite);
+      const batch = items.slice(done, done + notesPerWrite(done));
       const outcomes = await runInSlices(this.#options.clock, this.#startEdits(batch, plan), sliceMs, {});
       for (const outcome of await Promise.all(outcomes ?? [])) {
         if (outcome.type === 'edited') undo.push(outcome.undo);
