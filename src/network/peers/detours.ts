@@ -9,11 +9,20 @@ import type { Notices } from '../shared/notices.ts';
 import { longDial, shortDial } from '../transport/dialing.ts';
 import type { Host } from '../transport/host.ts';
 import { networkLimits, type PeerDirectory } from '../types.ts';
+import { spreadOfDialsMs } from './peer-link.ts';
 
 /** The time that a direct dial of either side has to itself. Where all reach each other, nothing else happens. */
-const headStartMs = 1_250;
+const usualHeadStartMs = 1_250;
 /** The time in which the neighbours say whom they reach. */
 const askMs = 250;
+
+/**
+ * Returns how long only direct dials are tried. While a class joins, handshakes are slow, and carried ones would double them. So a
+ * laptop with 39 links waits 10 s, unless the peer is known to need a carrier.
+ */
+export function headStartMs(linkCount: number, wasCarried: boolean): number {
+  return usualHeadStartMs + (wasCarried ? 0 : spreadOfDialsMs(linkCount));
+}
 
 /** Connects through a carrier to the members that no address reaches. `PeerLink` keeps dialing, and returns to a direct way. */
 export class Detours {
@@ -21,6 +30,8 @@ export class Detours {
   readonly #neighbours: NeighboursProtocol;
   readonly #carry: CarryProtocol;
   readonly #searches = new Map<MemberId, AbortController>();
+  /** The peers whose last raft stream ran through a carrier. */
+  readonly #carried = new Set<MemberId>();
 
   constructor(
     host: Host,
@@ -38,9 +49,9 @@ export class Detours {
   }
 
   /** An attempt to open the raft stream begins. Unless it succeeds soon, a carrier is tried. */
-  dialing(peer: MemberId): void {
+  dialing(peer: MemberId, linkCount: number): void {
     this.#search(peer, async (signal) => {
-      await delay(headStartMs, undefined, { signal });
+      await delay(headStartMs(linkCount, this.#carried.has(peer)), undefined, { signal });
       if (this.#hasPromisingConnection(peer)) return null;
       const carriers = await this.#askForCarriers(peer, signal);
       return this.#hasPromisingConnection(peer) ? null : this.#carry.connect(peer, carriers, signal, longDial);
@@ -58,7 +69,12 @@ export class Detours {
   /** The raft stream with `peer` is open on `connection`. No other connection needs a carrier any more. */
   connected(peer: MemberId, connection: Connection): void {
     this.cancel(peer);
-    if (connection.direct) this.#neighbours.add(peer, connection);
+    if (connection.direct) {
+      this.#neighbours.add(peer, connection);
+      this.#carried.delete(peer);
+    } else {
+      this.#carried.add(peer);
+    }
     for (const other of this.#host.libp2p.getConnections(connection.remotePeer)) {
       if (!other.direct && other !== connection) other.abort(new Error('another way works'));
     }

@@ -51,6 +51,8 @@ const stableAfterMs = 5_000;
 /** Each link above `fewLinks` spreads the attempts over this much more time. */
 const turnMs = 300;
 
+export const spreadOfDialsMs = (linkCount: number): number => Math.max(0, linkCount - fewLinks) * turnMs;
+
 interface OpenStream {
   readonly frames: FramedStream;
   readonly keepAlive: KeepAlive;
@@ -186,7 +188,7 @@ export class PeerLink {
   }
 
   #scheduleInTurn(delayMs: number): void {
-    const spreadMs = Math.max(0, this.#linkCount() - fewLinks) * turnMs;
+    const spreadMs = spreadOfDialsMs(this.#linkCount());
     this.#schedule(delayMs + spreadMs * (Math.random() + (this.#opensStream ? 0 : 1)));
     if (spreadMs > 0) this.#dueAtMs = performance.now() + delayMs;
   }

@@ -97,7 +97,7 @@ export class PeerLinks implements Reconnector {
     const dialer: PeerDialer = {
       connect: (signal) => {
         // A carrier works in both directions, so one side is enough to look for it.
-        if (opensStream) this.#detours.dialing(peer);
+        if (opensStream) this.#detours.dialing(peer, this.#count);
         return this.#host.connect(peer, this.#discovery.addressesOf(peer), signal);
       },
       connectDirectly: (signal) => this.#host.connectDirectly(peer, this.#discovery.addressesOf(peer), signal),
