@@ -29,7 +29,7 @@ export function frontMatterOf(text: string): FrontMatter | null {
   return source === null ? null : read(source);
 }
 
-/** Most notes need no YAML parser for this, which saves a fifth of the time that a search or "For me" takes to read them. */
+/** Most notes need no YAML parser for this, which saves 10 to 20 % of the time that a search or "For me" takes to read them. */
 function frontMatterSource(text: string): string | null {
   const source = block.exec(text.slice(0, maxFrontMatterLength))?.[0];
   return source !== undefined && isFrontMatter(source) ? source : null;
