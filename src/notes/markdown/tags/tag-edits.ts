@@ -51,9 +51,12 @@ export function* tagChanges(text: Text, edit: TagEdit): Generator<void, ChangeSe
   return found.size === wanted.size && [...found].every((key) => wanted.has(key)) ? changes : null;
 }
 
-/** Adds the tag in a last paragraph. If the text ends within code or a formula, the tag comes first. */
+/**
+ * Adds the tag in a last paragraph. It never takes an empty last line, where a person may be about to type. If the text ends within code
+ * or a formula, the tag comes first.
+ */
 export function* tagParagraph(text: string, tag: string): Generator<void, Splice> {
-  const gap = text === '' || text.endsWith('\n\n') ? '' : text.endsWith('\n') ? '\n' : '\n\n';
+  const gap = text.endsWith('\n') ? '\n' : '\n\n';
   const last = insertion(text.length, `${gap}#${tag}\n`);
   if (!/```|~~~|\$\$|%%|<[!a-z]/i.test(text)) return last;
   if ((yield* writtenTags(text + last.insert)).some(({ name }) => tagKey(name) === tagKey(tag))) return last;
