@@ -49,8 +49,11 @@ export function titleInLink(title: string): string {
   return title
     .replace(directionMarks, '')
     .trim()
-    .replace(/[[\]|\\]|#(?=\S)/g, (mark) => String.fromCharCode(mark.charCodeAt(0) + 0xfee0));
+    .replace(/[[\]|\\]|#(?=\S)/g, fullWidth);
 }
+
+/** Returns `＃` for `#`. */
+export const fullWidth = (sign: string): string => String.fromCharCode(sign.charCodeAt(0) + 0xfee0);
 
 /**
  * Returns where the preview in the summary of a note begins. The state machine has released this rule, so it never changes. The

@@ -1,4 +1,5 @@
 import type { Backlink } from '../../../api/notes/notes.ts';
+import { linkTitlesIn } from '../../../notes/markdown/link-titles.ts';
 import { tagsAndLinksInSteps, tagsAndLinksOf } from '../../../notes/markdown/note-contents.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import type { Applied } from '../../../notes/state/applied.ts';
@@ -6,7 +7,7 @@ import { isByPerson, type LinksCommand } from '../../../notes/state/link-update.
 import type { NoteDocument } from '../../../notes/state/notebook.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { linkOwners, outdatedTitles, type NoteTitles } from '../../../notes/text/link-owners.ts';
-import { titleInLink, titleKey, type NoteLink } from '../../../notes/text/tags-and-links.ts';
+import { titleKey, type NoteLink } from '../../../notes/text/tags-and-links.ts';
 import { limits, type Command, type NoteId } from '../../../notes/types.ts';
 import { type LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
@@ -27,7 +28,10 @@ export interface NoteLinksOptions {
   readonly consensus: Pick<Consensus, 'run'>;
 }
 
-type NewTitle = Pick<LinksCommand, 'target' | 'newTitle' | 'titledIndex'>;
+type NewTitle = Pick<LinksCommand, 'target' | 'titledIndex'> & { readonly title: string };
+type Replacement = Pick<LinksCommand, 'target' | 'titledIndex' | 'oldTitle' | 'newTitle'> & {
+  readonly places: number[];
+};
 type LinkingNote = NoteDocument & { readonly note: NoteId };
 
 /** The link updates of so many notes share one write to the disk. */
@@ -118,8 +122,7 @@ export class NoteLinks {
     const newTitles = new Map<string, NewTitle>();
     for (const [key, target] of outdatedTitles([...titled, ...this.#binTitles()], renamed)) {
       const held = notes.titlesOf(target).at(-1);
-      if (held !== undefined)
-        newTitles.set(key, { target, newTitle: titleInLink(held.title), titledIndex: held.index });
+      if (held !== undefined) newTitles.set(key, { target, title: held.title, titledIndex: held.index });
     }
     if (newTitles.size === 0) return;
     const documents = linking.flatMap((note) => {
@@ -139,14 +142,10 @@ export class NoteLinks {
     const linking = new Set((await noteIndex.linksTo(newTitles, documents)).map(({ note }) => note));
     const commands: LinksCommand[] = [];
     for (const { note, text, version: base } of documents.filter((each) => linking.has(each.note))) {
-      const contents = await runInSlices(this.#options.clock, tagsAndLinksInSteps(text.toString()), sliceMs, {});
-      const updates = spellingsOf(contents?.links ?? []).flatMap((spelling): LinksCommand | [] => {
-        const newTitle = newTitles.get(titleKey(spelling.oldTitle));
-        return newTitle === undefined
-          ? []
-          : { type: 'update-links', note, sequence: 0, base, ...spelling, ...newTitle };
-      });
-      commands.push(...updates.slice(0, mostUpdatesOfNote));
+      const source = text.toString();
+      const contents = await runInSlices(this.#options.clock, tagsAndLinksInSteps(source), sliceMs, {});
+      for (const replacement of replacementsIn(source, contents?.links ?? [], newTitles).slice(0, mostUpdatesOfNote))
+        commands.push({ type: 'update-links', note, sequence: 0, base, ...replacement });
     }
     const limit = this.#options.commitProgress.stallLimit();
     while (commands.length > 0) {
@@ -175,9 +174,10 @@ export class NoteLinks {
   async #editLinks(note: NoteId, key: string, title: string): Promise<void> {
     const { notes, documents } = this.#options;
     const text = (documents.local(note) ?? notes.document(note))?.text.toString() ?? '';
+    const titleAt = linkTitlesIn(text);
     const splices = tagsAndLinksOf(text)
       .links.filter((link) => titleKey(link.title) === key)
-      .map(({ from, title: old }) => ({ from: from + 2, to: from + 2 + old.length, insert: titleInLink(title) }));
+      .map(({ from, title: old }) => ({ from: from + 2, to: from + 2 + old.length, insert: titleAt(title, from) }));
     try {
       await documents.edit(note, splices, null);
     } catch (error) {
@@ -188,15 +188,24 @@ export class NoteLinks {
   }
 }
 
-/** Groups the places of links by their written title, with as many places in a group as one command takes. */
-function spellingsOf(links: readonly NoteLink[]): { readonly oldTitle: string; readonly places: number[] }[] {
-  const groups: ReturnType<typeof spellingsOf> = [];
+/** Groups the places of outdated links by their old and new spelling, with as many places in a group as one command takes. */
+function replacementsIn(
+  text: string,
+  links: readonly NoteLink[],
+  newTitles: ReadonlyMap<string, NewTitle>,
+): Replacement[] {
+  const titleAt = linkTitlesIn(text);
+  const groups: Replacement[] = [];
   const open = new Map<string, number[]>();
-  for (const { title, from } of links) {
-    let places = open.get(title);
+  for (const { title: oldTitle, from } of links) {
+    const renamed = newTitles.get(titleKey(oldTitle));
+    if (renamed === undefined) continue;
+    const newTitle = titleAt(renamed.title, from);
+    const spellings = `${oldTitle}\n${newTitle}`;
+    let places = open.get(spellings);
     if (places === undefined || places.length === limits.updatedLinks) {
-      open.set(title, (places = []));
-      groups.push({ oldTitle: title, places });
+      open.set(spellings, (places = []));
+      groups.push({ target: renamed.target, titledIndex: renamed.titledIndex, oldTitle, newTitle, places });
     }
     places.push(from + 2);
   }

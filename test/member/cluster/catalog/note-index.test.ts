@@ -42,6 +42,13 @@ it('two quick renames update the links in many notes, and keep headings, labels 
 const targetOf = async (title: string): Promise<string | undefined> =>
   (await ana.call('links.targets', { title })).targets[0]?.note;
 
+it('a new title with quotation marks keeps the properties of a linking note valid', async () => {
+  const target = await write('Outline');
+  const linking = await write('Linking', '---\nup: "[[Outline]]"\n---\n[[Outline]]');
+  await ana.call('notes.rename', { note: target, title: 'The "big" one' });
+  expect(await textOf(linking)).toBe('---\nup: "[[The ＂big＂ one]]"\n---\n[[The "big" one]]');
+});
+
 it('links stay with the note that had the title first', async () => {
   const [older, linking, newer] = [await write('Kiosk'), await write('C', 'See [[Kiosk]]'), await write('Kiosk')];
   expect([await targetOf('KIOSK'), (await ana.call('notes.backlinks', { note: newer })).links]).toEqual([older, []]);
