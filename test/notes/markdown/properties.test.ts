@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
 import { frontMatterOf } from '../../../src/notes/markdown/grammar/front-matter.ts';
+import { linkTitlesIn } from '../../../src/notes/markdown/link-titles.ts';
 import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
 import { hadTagBefore } from '../../../src/notes/markdown/tags/earlier-reading.ts';
 import { finished } from '../../../src/notes/state/state-digest.ts';
+import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 
 const note = (yaml: string, text = 'Text'): string => `---\n${yaml}\n---\n${text}`;
 const tagsOf = (text: string): readonly string[] => tagsAndLinksOf(text).tags;
@@ -26,6 +28,8 @@ const lists: [yaml: string, tags: string[]][] = [
   ['tags:\n\t- a\n\t- b', ['a', 'b']],
   ['tags:[a]', ['a']],
   ['tags：旅行，计划', ['旅行', '计划']],
+  ['tags: 旅行、美食，计划', ['旅行', '美食', '计划']],
+  ['tags: [C#, a]', ['a']],
   ['tags: [[Home]]', []],
 ];
 const flaws = ['title: Q1: plans', 'title: "open', 'by: @ana', 'up: [a', 'stray words', 'a: *b: c', '<% name %>'];
@@ -56,6 +60,25 @@ it('a page shows broken properties as plain lines, and never as a heading', () =
   );
 });
 
+it.each(['"[[§]]"', "'[[§]]'", 'see [[§]]', '"see [[§]]"', '[[§]]', '\n  - "[[§]]"'])(
+  'a title in the link of the value %j keeps the properties valid, and still names its note',
+  (value) => {
+    const text = note(`up: ${value}`);
+    for (const title of [
+      'The "big" plan',
+      "Ana's day",
+      'Q1: plans # old',
+      '{draft} a\\b',
+      '@home, *all*',
+      '- ? & ! %',
+    ]) {
+      const result = text.replace('§', linkTitlesIn(text)(title, text.indexOf('[[')));
+      expect([result, frontMatterOf(result)?.syntax]).toEqual([result, 'valid']);
+      expect(tagsAndLinksOf(result).links.map((link) => titleKey(link.title))).toEqual([titleKey(title)]);
+    }
+  },
+);
+
 it.each(['کتاب\u200cها', 'བོད་ཡིག', 'צה״ל', 'col·legi', '马克·吐温', 'ニュー・ヨーク', 'сім’я', 'हिन्दी', 'ภาษาไทย'])(
   'the tag %s stays whole in a text and in a property',
   (tag) => {
@@ -75,6 +98,8 @@ it.each([
   [note('\ntags: [work]'), false],
   [note('tag: a\ntags: work'), false],
   [note('tags: work/col·legi'), false],
+  [note('tags: work，a、b'), true],
+  [note('tags: a、work'), false],
   [note('title: a: b\n```', '#work'), false],
 ])('release 1aaf3fc has found #work in %j: %s', (text, wasFound) => {
   expect([tagsOf(text).some((tag) => tag.startsWith('work')), finished(hadTagBefore(text, 'work'))]).toEqual([

@@ -79,12 +79,14 @@ it.each([
   ['tags: "trip, food, trip/a"', 'tags: "food"'],
   ['tags: #trip #food', 'tags: #food'],
   ['tags: trip', 'tags:'],
+  ['tags: 旅行、trip、美食', 'tags: 旅行、美食'],
 ])('a removal turns the properties %j into %j', (before, after) => {
   expect(edited(withProperties(before), { type: 'remove', tag: 'trip' })).toBe(withProperties(after));
 });
 
 it.each([
-  ['', '#trip\n'],
+  ['', '\n\n#trip\n'],
+  ['Text\n\n', 'Text\n\n\n#trip\n'],
   ['Text #food', 'Text #food\n\n#trip\n'],
   ['Text\n\n#food #sun\n', 'Text\n\n#food #sun #trip\n'],
   ['Text\n\n#food', 'Text\n\n#food #trip\n'],
@@ -113,6 +115,25 @@ it.each([
 ])('a late change of a tag turns %j into %j', (present, after) => {
   const earlier = textOf('Go #new');
   const splices = lateSplices(ChangeSet.of({ from: 4, to: 7, insert: 'old' }, 7), earlier, textOf(present));
+  expect(ChangeSet.of(splices, present.length).apply(textOf(present)).toString()).toBe(after);
+});
+
+const [add, move, remove] = [
+  { type: 'add', tag: 'trip' },
+  { type: 'move', tag: 'food', to: 'trip' },
+  { type: 'remove', tag: 'trip' },
+] as const;
+
+it.each([
+  ['Hello', add, 'Hello\n\n#trip\nMore', 'Hello\n\nMore'],
+  ['- a\n', add, '- a\n\n#trip\nMore', '- a\n\nMore'],
+  ['Hello\n\n#food', add, 'Hello\n\n#food #trip\nMore', 'Hello\n\n#food\nMore'],
+  ['Hello\n\n#food', move, 'Hello\n\n#trip\nMore', 'Hello\n\n#food\nMore'],
+  ['#trip\n\nText', remove, 'My Text', '#trip\n\nMy Text'],
+  ['#trip is near', remove, 'Our trip is near', 'Our #trip is near'],
+])('the undo of a change of %j by %j turns %j into %j', (before, edit, present, after) => {
+  const changes = finished(tagChanges(textOf(before), edit))!;
+  const splices = lateSplices(changes.invert(textOf(before)), changes.apply(textOf(before)), textOf(present));
   expect(ChangeSet.of(splices, present.length).apply(textOf(present)).toString()).toBe(after);
 });
 

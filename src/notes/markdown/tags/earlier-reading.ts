@@ -2,6 +2,7 @@
 import { beginsWithEmptyLine, frontMatterOf } from '../grammar/front-matter.ts';
 import { isTagProperty } from '../grammar/properties.ts';
 import { signInWord } from '../grammar/tag-spelling.ts';
+import type { SourceRange } from '../parsed-note.ts';
 import { isWithin } from './tag-names.ts';
 import { propertyTags, writtenTags, type WrittenTag } from './written-tags.ts';
 
@@ -16,9 +17,14 @@ export function* hadTagBefore(text: string, tag: string): Generator<void, boolea
   if (found.syntax !== 'valid' || beginsWithEmptyLine(text)) return (yield* writtenTags(`\n${text}`)).some(isWanted);
   const inProperties = propertyTags(text).filter(isWanted);
   if (inProperties.length === 0) return true;
-  // Only the first list counted, and no name with such a sign.
+  // Only the first list counted, and no name with such a sign or next to a `、`.
   const firstListTo = found.properties.find(isTagProperty)?.to ?? 0;
-  if (inProperties.some(({ name, range }) => range !== null && range.to <= firstListTo && !sign.test(name)))
-    return true;
+  const wasRead = ({ name, range }: WrittenTag): boolean =>
+    range !== null && range.to <= firstListTo && !sign.test(name) && !isAtEnumerationComma(found.source, range);
+  if (inProperties.some(wasRead)) return true;
   return (yield* writtenTags(text)).some((each) => !each.isProperty && isWanted(each));
+}
+
+function isAtEnumerationComma(source: string, { from, to }: SourceRange): boolean {
+  return source.slice(0, from).trimEnd().endsWith('、') || source.slice(to).trimStart().startsWith('、');
 }
