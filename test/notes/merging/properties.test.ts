@@ -31,6 +31,7 @@ it.each<[string, Change[], Change[], object, string]>([
   ['by: Ana\nkind: task', ['{kind>type}'], ['{>type: memo\n}by'], { by: 'Ana', type: 'task' }, quote('type', 'type: memo')],
   ['by:\n  - Ana\n  - Dee', ['{Dee>Eva}'], ['{Dee>Fay}'], { by: ['Ana', 'Eva'] }, quote('by', 'by:', '  - Ana', '  - Fay')],
   ['by:\n  - Ana', ['by:{\n  -> }'], ['Ana{>\n  - Bo}'], { by: 'Ana' }, quote('by', 'by:', '  - Ana', '  - Bo')],
+  ['sum: |\n  We met.\n  Open.', ['sum: {|\n  We met.\n  Open.>Off}'], ['Open.{>\n  Bo pays.}'], { sum: 'Off' }, quote('sum', 'sum: |', '  We met.', '  Open.', '  Bo pays.')],
   ['day: 1\nby:\n  - Ana', ['1{\nby:\n  - Ana>}'], ['Ana{>\n  - Bo}'], { day: 1, by: ['Ana', 'Bo'] }, 'Text'],
   ['by:\n  - Ana', ['Ana{>\nday: 1}'], ['Ana{>\n  - Bo}'], { day: 1, by: ['Ana', 'Bo'] }, 'Text'],
   ['tags: [a, b]', ['{b>c}'], ['{b>d}'], { tags: ['a', 'c', 'd'] }, 'Text'],

@@ -105,9 +105,14 @@ function isOneProperty(text: string, { versions }: ContestedProperty): boolean {
   const wasValid = versions.every(({ lines }) => propertiesInYaml(textOf(lines)) !== null);
   const [only, ...more] = (wasValid ? propertiesInYaml(text) : propertiesByLine(text)) ?? [];
   if (only === undefined || more.length > 0 || text.split('\n').some(isVersionHeading)) return false;
-  // Below `by: Ana`, YAML reads an item as more of the same text.
-  return only.isList || !versions.some(({ isList }) => isList);
+  // Below `by: Ana`, YAML reads an item of a list, or a line of a block, as more of the same text.
+  const losesList = !only.isList && versions.some(({ isList }) => isList);
+  const losesBlock = !beginsBlock(text) && versions.some(({ lines }) => beginsBlock(textOf(lines)));
+  return !losesList && !losesBlock;
 }
+
+/** `summary: |` and `summary: >-` have their text in the lines below. */
+const beginsBlock = (property: string): boolean => /^.*?:[ \t]+[|>]/.test(property);
 
 function standTogether(places: readonly LinePlace[], alignment: AlignedLines): boolean {
   const own = places.filter(({ result }) => result.length > 0);
