@@ -36,6 +36,8 @@ const newLine =
     const frameName = frameAt(state, from)?.name;
     // A line break would end a table, so the selection only goes.
     if (!main.empty && frameName === 'Table') return insert(view, from, main.to, '');
+    const item = frameName === 'FrontMatter' && main.empty && !isSoft ? enterInListOfProperty(marks, from) : null;
+    if (item !== null) return change(view, item);
     if (isInCode(state, from) || frameName === 'Comment') return breakLineOfCode(view, marks, range);
     const ofMarks = main.empty ? enterAtMarks(state, marks, from, isSoft) : null;
     return ofMarks === null ? breakLineOfText(view, marks, range, isSoft) : change(view, ofMarks);
@@ -48,6 +50,21 @@ const newLine =
  */
 const placeOfBreak = (state: EditorState, cursor: number): number =>
   pairsAround(state, cursor).find(isSummary)?.to ?? outsideOfPairs(state, cursor);
+
+/**
+ * In the properties, Enter at the end of an item continues its list, and an empty item ends it. Returns null in other places.
+ *
+ *     '---⏎tags:⏎  - a‸⏎---' Enter → '---⏎tags:⏎  - a⏎  - ‸⏎---'
+ *     '---⏎tags:⏎  - a‸⏎---' Enter Enter → '---⏎tags:⏎  - a⏎‸⏎---'
+ *     '---⏎by:⏎  - name: a‸⏎---' Enter → '---⏎by:⏎  - name: a⏎  ‸⏎---'
+ */
+function enterInListOfProperty({ line }: LineMarks, at: number): TransactionSpec | null {
+  const [, dash, value = ''] = /^(\s*- )(.*)/.exec(line.text) ?? [];
+  const isMapping = /^[^\s"']+:(?: |$)/.test(value);
+  if (dash === undefined || at < line.to || isMapping) return null;
+  if (value.trim() === '') return { changes: { from: line.from, to: line.to } };
+  return { changes: { from: at, insert: `\n${dash}` }, selection: { anchor: at + 1 + dash.length } };
+}
 
 /**
  * Code keeps its indentation, and its dashes begin no list.

@@ -12,12 +12,16 @@ import type { Completion, CompletionContext, CompletionResult, CompletionSource 
 import { syntaxTree } from '@codemirror/language';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import fuzzysort from 'fuzzysort';
+import { maxFrontMatterLength } from '../../../src/notes/markdown/grammar/front-matter.ts';
 import { tagAt } from '../../../src/notes/markdown/grammar/tag-spelling.ts';
+import { linkTitlesIn } from '../../../src/notes/markdown/link-titles.ts';
 import { allows, type TextUse } from '../../../src/notes/markdown/node-kinds.ts';
 import { findPlace, placesOf, type LinkPlace } from '../../../src/notes/markdown/places.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { tagKey, titleInLink } from '../../../src/notes/text/tags-and-links.ts';
+import { propertyTags } from '../../../src/notes/markdown/tags/written-tags.ts';
+import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
 import { passageIn } from '../comments/passages.ts';
+import { frameAt } from '../marks/frames.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import type { LinkTargets } from '../preview/note-links.ts';
 import { noteLink } from './styles.ts';
@@ -88,7 +92,7 @@ export function tagCompletion(targets: LinkTargets): CompletionSource {
     const match = context.matchBefore(/#[^\s#]*/);
     // A single `#` usually begins a heading.
     if (match === null || (match.text === '#' && !context.explicit) || !isOffered(context, 'tags')) return null;
-    if (context.matchBefore(openLink) !== null) return null;
+    if (context.matchBefore(openLink) !== null || isInOtherProperty(context)) return null;
     const line = context.state.doc.lineAt(match.from);
     if (match.text !== '#' && tagAt(line.text, match.from - line.from) !== match.text) return null;
     const typed = tagKey(match.text.slice(1));
@@ -99,6 +103,14 @@ export function tagCompletion(targets: LinkTargets): CompletionSource {
       return { from: match.from, options: [...first, ...found.map((tag) => ({ label: `#${tag}` }))], filter: false };
     });
   };
+}
+
+/** In the properties, only a name in a list of tags counts. YAML takes the `#` of `tags: a #b` or `title: Day #1` for a comment. */
+function isInOtherProperty({ state, pos }: CompletionContext): boolean {
+  const frame = frameAt(state, pos);
+  if (frame?.name !== 'FrontMatter') return false;
+  const withLetter = `${state.sliceDoc(0, pos)}x${state.sliceDoc(pos, frame.last.to)}`;
+  return !propertyTags(withLetter).some(({ range }) => range !== null && range.from <= pos && pos < range.to);
 }
 
 /** Begins a new tag at the end of the note. */
@@ -137,9 +149,13 @@ const restOfHeading = /^[^[\]]*?((?:\\?\|[^[\]]*)?\]\])/;
 const inserting =
   (name: string, restOfLink: RegExp) =>
   (view: EditorView, _completion: Completion, from: number, to: number): void => {
-    const after = view.state.sliceDoc(to, view.state.doc.lineAt(to).to);
+    const { state } = view;
+    const line = state.doc.lineAt(to);
+    const after = state.sliceDoc(to, line.to);
     const [rest = '', ending = ']]'] = restOfLink.exec(after) ?? [];
-    view.dispatch(insertCompletionText(view.state, titleInLink(name) + ending, from, to + rest.length));
+    const linkFrom = line.from + state.sliceDoc(line.from, from).lastIndexOf('[[');
+    const title = linkTitlesIn(state.sliceDoc(0, maxFrontMatterLength))(name, linkFrom);
+    view.dispatch(insertCompletionText(state, title + ending, from, to + rest.length));
   };
 
 /** Returns true if the character before the cursor stands where a menu's result would count. */

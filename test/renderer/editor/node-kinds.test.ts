@@ -51,7 +51,7 @@ const examples: Record<NodeName, readonly [example: string, works: string] | nul
   SetextHeading1: ['§\n===', all], SetextHeading2: ['§\n---', all], HorizontalRule: ['___\n§', all],
   FencedCode: ['```\n§\n```', ''], CodeBlock: ['    §', ''], CodeText: ['```\n§\n```', ''], CodeInfo: ['``` a §\n```', ''], CodeIndent: [' ```\n §\n ```', ''],
   InlineCode: ['`a § b`', ''], CodeMark: ['`a` §', all], InlineFormula: ['$a § b$', ''], BlockFormula: ['$$\n§\n$$', ''], FormulaMark: ['$a$ §', all],
-  FrontMatter: ['---\na: b §\n---', '[[P #t'], PropertyName: ['---\na § b: c\n---', '[[P #t'], FrontMatterMark: ['---\na: b\n---\n§', all],
+  FrontMatter: ['---\ntags: §\n---', '[[P #t tag'], PropertyName: ['---\na § b: c\n---', '[[P'], FrontMatterMark: ['---\na: b\n---\n§', all],
   Emphasis: ['*a § b*', all], StrongEmphasis: ['**a § b**', all], EmphasisMark: ['*a* §', all], Strikethrough: ['~~a § b~~', all], StrikethroughMark: ['~~a~~ §', all],
   Highlight: ['==a § b==', all], HighlightMark: ['==a== §', all], Subscript: ['<sub>a § b</sub>', all], Superscript: ['<sup>a § b</sup>', all],
   TaggedText: ['<u>a § b</u>', all], TagMark: ['<u>a</u> §', all], HTMLTag: ['<a title="a § b">', ''],
@@ -112,6 +112,15 @@ it.each([
   ['https://a.org‸', false],
 ])('a paste at %j is letter for letter: %s', (text, isLiteral) => {
   expect(isLiteralAt(Keyboard.at(text).state, text.indexOf('‸'))).toBe(isLiteral);
+});
+
+it.each([
+  ['tags: [a, §]', true],
+  ['tags:\n  - §', true],
+  ['tags: a §', false],
+  ['title: Day §', false],
+])('the properties %j offer tags only where they count: %s', async (yaml, counts) => {
+  expect(await whatWorks(`---\n${yaml}\n---`)).toBe(counts ? '[[P #t tag' : '[[P');
 });
 
 it('the code names only nodes that exist, and matches none with a pattern', () => {
