@@ -290,14 +290,17 @@ function plainHandlers(member: Member): Handlers {
       index: await soundParts().versions.restore(note, index, local, limitOf(timeoutMs)),
     }),
 
-    'bin.list': () => ({ notes: lifecycle.requireNotes().binLines() }),
+    'bin.list': () => {
+      const cluster = lifecycle.requireNotes();
+      return { notes: cluster.binLines(), index: cluster.parts.consensus.status().appliedIndex };
+    },
     'bin.restore': async ({ note, timeoutMs }) => ({
       index: await soundParts().documents.undelete(note, limitOf(timeoutMs)),
     }),
-    'bin.empty': async ({ timeoutMs }) => {
+    'bin.empty': async ({ upTo: seenIndex = Infinity, timeoutMs }) => {
       lifecycle.requireFullMember();
       const cluster = lifecycle.requireNotes();
-      const upTo = cluster.parts.consensus.status().appliedIndex;
+      const upTo = Math.min(seenIndex, cluster.parts.consensus.status().appliedIndex);
       const index = committedIndex(
         await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', limitOf(timeoutMs)),
       );

@@ -161,6 +161,20 @@ describe('a writer who gets around', () => {
     await app.get('confirm-dialog').waitFor({ state: 'detached' });
   });
 
+  it('empties the bin without a note that was deleted while the question was open', async () => {
+    const deleteNew = async (title: string): Promise<void> => {
+      await member.call('notes.delete', { note: (await member.call('notes.create', { title })).note });
+      await app.get('bin-item').filter({ hasText: title }).waitFor();
+    };
+    await app.get('nav-bin').click();
+    await deleteNew('Junk');
+    await app.get('empty-bin').click();
+    await deleteNew('Contract');
+    await app.get('confirm-button').click();
+    await app.get('confirm-dialog').waitFor({ state: 'detached' });
+    expect((await member.call('bin.list', {})).notes).toMatchObject([{ title: 'Contract' }]);
+  });
+
   it('returns to the text with Escape from each page', async () => {
     for (const page of ['nav-people', 'nav-bin', 'nav-cluster', 'nav-settings']) {
       await app.get(page).click();

@@ -16,9 +16,10 @@
 
   const app = useApp();
   const t = $derived(i18n.messages);
-  const notes = $derived(app.bin.answer);
+  const notes = $derived(app.bin.answer?.notes ?? null);
   const emptying = new Action();
-  let isAsked = $state(false);
+  /** The index of the list when the question opened. A note that someone deletes after that stays in the bin. */
+  let askedAt = $state<number | null>(null);
 
   const space = new FileSpace(app.connection);
   onDestroy(() => space.stop());
@@ -31,8 +32,8 @@
     return sentence(by, i18n.isJustNow(deletedAtMs) ? null : i18n.time(deletedAtMs));
   }
 
-  async function empty(): Promise<void> {
-    if (await emptying.run(() => app.bin.empty())) isAsked = false;
+  async function empty(upTo: number): Promise<void> {
+    if (await emptying.run(() => app.bin.empty(upTo))) askedAt = null;
   }
 </script>
 
@@ -84,7 +85,7 @@
             data-testid="empty-bin"
             onclick={() => {
               emptying.clear();
-              isAsked = true;
+              askedAt = app.bin.answer?.index ?? null;
             }}>{t.window.bin.clear}</button
           >
         {/if}
@@ -93,13 +94,14 @@
   </div>
 </main>
 
-{#if isAsked}
+{#if askedAt !== null}
+  {@const upTo = askedAt}
   <ConfirmDialog
     title={t.window.bin.clearTitle}
     confirmLabel={t.window.bin.clearAction}
     action={emptying}
-    onconfirm={() => void empty()}
-    onclose={() => (isAsked = false)}
+    onconfirm={() => void empty(upTo)}
+    onclose={() => (askedAt = null)}
   >
     <p>{app.groups.isPrivate ? t.groups.clearPrivateBin : t.window.bin.clearText}</p>
   </ConfirmDialog>

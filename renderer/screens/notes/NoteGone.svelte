@@ -9,7 +9,7 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const restoring = new Action();
-  const deletion = $derived(app.bin.answer?.find((line) => line.note === note));
+  const deletion = $derived(app.bin.answer?.notes.find((line) => line.note === note));
   let isReasonKnown = $state(false);
 
   onMount(async () => {

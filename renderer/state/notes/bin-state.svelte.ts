@@ -1,13 +1,13 @@
-import type { BinLine } from '../../../src/api/contract.ts';
+import type { Results } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { Query } from '../query.svelte.ts';
 
 /** The deleted notes, the last deleted first. Stays up to date from the first call of `load`. */
-export class BinState extends Query<readonly BinLine[]> {
+export class BinState extends Query<Results['bin.list']> {
   readonly #connection: MemberConnection;
 
   constructor(connection: MemberConnection) {
-    super(async () => (await connection.call('bin.list', {})).notes);
+    super(() => connection.call('bin.list', {}));
     this.#connection = connection;
     const refresh = (): void => {
       if (this.answer !== null) void this.load();
@@ -16,9 +16,9 @@ export class BinState extends Query<readonly BinLine[]> {
     connection.onConnected(refresh);
   }
 
-  /** Deletes all notes of the bin for ever. */
-  async empty(): Promise<void> {
-    await this.#connection.call('bin.empty', {});
+  /** Deletes the notes for ever that the list had at the index `upTo`. */
+  async empty(upTo: number): Promise<void> {
+    await this.#connection.call('bin.empty', { upTo });
     await this.load();
   }
 }

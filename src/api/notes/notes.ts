@@ -66,8 +66,11 @@ export const noteMethods = {
   'bin.list': none,
   /** Brings a note back with its text, for everyone. */
   'bin.restore': z.object({ note: noteId, ...wait }).strict(),
-  /** Deletes the notes of the bin for ever, except those that were deleted after this laptop last heard of the others. */
-  'bin.empty': z.object(wait).strict(),
+  /**
+   * Deletes the notes of the bin for ever, except those that were deleted after this laptop last heard of the others. With the `index`
+   * of a `bin.list` as `upTo`, only the notes of that list go.
+   */
+  'bin.empty': z.object({ upTo: z.number().int().min(0).optional(), ...wait }).strict(),
   /**
    * Searches the titles and texts of all notes, with drafts and waiting edits. Ignores case, accents, character width
    * and Unicode composition. All words must occur. A new search cancels the previous one of the same client.
@@ -106,7 +109,7 @@ export interface NoteResults {
    */
   'notes.push': { refused: 'too-large' | 'tags-protected' | 'not-for-visitors' | null };
   'notes.close': Record<string, never>;
-  'bin.list': { notes: BinLine[] };
+  'bin.list': { notes: BinLine[]; index: number };
   'bin.restore': { index: number | null } & NewlyShared;
   'bin.empty': { index: number };
   /** The best hit comes first. Null: a new search of the same client has cancelled this one. */
