@@ -1,6 +1,6 @@
 <!-- The tags as folders, below "All notes". The tree is one Tab stop, and a group without tags has none. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { TagBranch } from '../../../../src/api/contract.ts';
   import { isWithin, nestedTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
   import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
@@ -47,15 +47,17 @@
   let menu = $state.raw<{ place: MenuPlace; branch: TagBranch } | null>(null);
 
   const noteCount = $derived(app.notes.notes?.length ?? 0);
+  /** The rows stand still while something is held over one of them, or the drop would meet another tag. */
+  const shownTree = $derived(dropTarget === null ? tags.tree : untrack(() => tags.tree));
   const children = $derived.by((): TreeRow[] => {
-    if (tags.tree === null || !tags.isUnfolded(null)) return [];
-    const tagged = tagRows(tags.tree.tags, (tag) => tags.isUnfolded(tag), i18n.collator).map(
+    if (shownTree === null || !tags.isUnfolded(null)) return [];
+    const tagged = tagRows(shownTree.tags, (tag) => tags.isUnfolded(tag), i18n.collator).map(
       ({ branch, label, depth }) => {
         const isUnfolded = branch.children.length === 0 ? undefined : tags.isUnfolded(branch.tag);
         return { id: branch.tag, label, level: depth + 2, notes: branch.notes, branch, isUnfolded };
       },
     );
-    const notes = tags.tree.untagged;
+    const notes = shownTree.untagged;
     return [{ id: untagged, label: t.tags.untagged, level: 2, notes, branch: null, isUnfolded: undefined }, ...tagged];
   });
   const rows = $derived<readonly TreeRow[]>([

@@ -7,6 +7,7 @@
   import { ForMeState, type InGroup } from '../../../state/notes/for-me-state.svelte.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import Icon from '../../../ui/Icon.svelte';
+  import { aiming } from '../../../ui/input/aiming.ts';
   import { command } from '../../commands/commands.ts';
   import { authorName } from '../author-name.ts';
   import { plainPreview } from '../plain-preview.ts';
@@ -18,7 +19,8 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const page = new ForMeState(app.connection, app.groups);
-  const lists = $derived(page.lists);
+  let isAiming = $state(false);
+  const lists = $derived(isAiming ? untrack(() => page.lists) : page.lists);
   const isEmpty = $derived(lists.doubts.total + lists.mentions.total + lists.mine.total === 0);
   onDestroy(() => page.stop());
 
@@ -39,15 +41,21 @@
     return 'type' in line && line.type !== 'text' ? t.forMe.wrote[line.type](name) : name;
   }
 
+  /** The person's own change shows at once, although the pointer aims at the next row. */
+  async function setDone(line: FinishableLine, isDone: boolean): Promise<void> {
+    await page.setDone(line, isDone);
+    isAiming = false;
+  }
+
   async function finish(line: FinishableLine): Promise<void> {
-    await page.setDone(line, true);
+    await setDone(line, true);
     const undo = { label: t.window.undo, run: () => reopen(line) };
     const start = wordsOf(line).replace(/(?<=^.{60}).+/su, '…');
     if (!app.projector.isOn) app.toast.show(t.forMe.ticked(start), undo);
   }
 
   function reopen(line: FinishableLine): void {
-    void app.toasting(() => page.setDone(line, false));
+    void app.toasting(() => setDone(line, false));
   }
 
   function ticked(task: FinishableLine, box: HTMLInputElement): void {
@@ -92,7 +100,7 @@
 
 <main class="screen" data-testid="for-me" aria-busy={page.isReading}>
   <div class="sheet">
-    <div>
+    <div {@attach aiming((aims) => (isAiming = aims && !page.isReading))}>
       <h1 class="title">{command(app, 'for-me').label}</h1>
       {#each page.failed as folder (folder)}
         <p class="error" role="alert">{t.forMe.noAnswer(app.groups.nameOf(folder))}</p>
