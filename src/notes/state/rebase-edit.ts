@@ -11,13 +11,9 @@ import { keepsPairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
 import type { AcceptedEdit, Command, NoEffectReason } from '../types.ts';
 
-/** Returns true for a merge, and for an edit that was made in a break. */
-export function isFromBreak({
-  sequence,
-  continues,
-  afterBreak,
-}: Omit<AcceptedEdit, 'version' | 'editor' | 'changes'>): boolean {
-  return afterBreak === true || (sequence === 0 && !continues);
+/** Returns true for an edit that was made in a break, and for a merge, also of renamed tags. An update of links looks like the latter. */
+export function isFromBreak({ sequence, afterBreak }: Pick<AcceptedEdit, 'sequence' | 'afterBreak'>): boolean {
+  return afterBreak === true || sequence === 0;
 }
 
 /** Returns the edit for the note's present text, or the reason to reject the edit. `ownVersion`: see `EditorProgress`. */

@@ -190,6 +190,24 @@ describe.each([1, 2, 3])('a word that is typed during a break of two seconds, at
   });
 });
 
+it.each([
+  [0, 1],
+  [1, 0],
+])('laptop %i adds a tag to a list while laptop %i removes one, and both return together', (typist, remover) => {
+  const text = '---\ntags: [food, winter]\n---\n';
+  const office = new Office({ laptops: 2, text });
+  move(office, 'AB');
+  move(office, 'A', 'B');
+  const [ana, bo] = [office.laptops[typist]!, office.laptops[remover]!];
+  change(ana, 'winter', '', ', soup');
+  const [session, from] = [bo.session(note), text.indexOf('food')];
+  bo.local.editMechanically(session, [{ from, to: from + 'food, '.length, insert: '' }], office.nowMs);
+  bo.local.changed(session);
+  office.wait(3_000);
+  move(office, 'AB');
+  expect(ana.text(note)).toBe('---\ntags: [winter, soup]\n---\n');
+});
+
 describe('an edit that is on its way while another one takes its line', () => {
   function afterBoth(anas: [old: string, insert: string], bos: [old: string, insert: string]): string {
     const office = new Office({ laptops: 3, text: 'Tent\nRope\nGas' });

@@ -40,6 +40,8 @@ describe('a renamed or removed tag revives nothing and doubles nothing', () => {
     ['a Chinese rename and a deletion', '想法\n- 一个主意 #工作', [rename('工作', '公司')], ['{\n- 一个主意 #工作>}'], '想法'],
     ['a rename and a deleted row', '| a | #work |\n| b | c |', [toOffice], ['{| a | #work |\n>}'], '| b | c |'],
     ['a rename and a deleted property', properties, [toOffice], ['{---\ntags: [work, club]\n---\n>}'], 'Text'],
+    ['a removal from a property and a new tag', properties, [remove('work')], ['club{>, soup}'], '---\ntags: [club, soup]\n---\nText'],
+    ['a removal of the only property tag and a new one', '---\ntags: work\n---', [remove('work')], ['work{>, soup}'], '---\ntags: soup\n---'],
     ['a rename and new words', ideas, [toOffice], ['{an>a good}'], 'Ideas\n- a good idea #office\n- a plan'],
     ['a removal and words behind the tag', ideas, [remove('work')], ['#work{> (Eva)}'], 'Ideas\n- an idea work (Eva)\n- a plan'],
     ['a rename and a rewritten line', ideas, [toOffice], ['{an idea>call the bank today}'], 'Ideas\n- call the bank today #office\n- a plan'],
