@@ -60,7 +60,7 @@ it('a page shows broken properties as plain lines, and never as a heading', () =
   );
 });
 
-it.each(['"[[§]]"', "'[[§]]'", 'see [[§]]', '"see [[§]]"', '[[§]]', '\n  - "[[§]]"'])(
+it.each(['"[[§]]"', "'[[§]]'", 'see [[§]]', '"see [[§]]"', '["[[§]]", a]', '[[§]]', '\n  - "[[§]]"'])(
   'a title in the link of the value %j keeps the properties valid, and still names its note',
   (value) => {
     const text = note(`up: ${value}`);

@@ -12,7 +12,7 @@ const note = (yaml: string): StampedNote => committed(`---\n${yaml}\n---\nText`)
 function read({ text }: StampedNote): [properties: unknown, below: string] {
   const [, yaml = '', below = ''] = text.toString().split(/^---\n/m);
   const { tags, ...others } = parse(yaml) as { tags?: string[] | string };
-  const names = [tags ?? []].flat().flatMap((each) => each.split(', '));
+  const names = [tags ?? []].flat().flatMap((each) => each.split(/, |、/));
   return [{ ...others, ...(tags !== undefined && { tags: names.sort() }) }, below];
 }
 
@@ -34,6 +34,8 @@ it.each<[string, Change[], Change[], object, string]>([
   ['sum: |\n  We met.\n  Open.', ['sum: {|\n  We met.\n  Open.>Off}'], ['Open.{>\n  Bo pays.}'], { sum: 'Off' }, quote('sum', 'sum: |', '  We met.', '  Open.', '  Bo pays.')],
   ['day: 1\nby:\n  - Ana', ['1{\nby:\n  - Ana>}'], ['Ana{>\n  - Bo}'], { day: 1, by: ['Ana', 'Bo'] }, 'Text'],
   ['by:\n  - Ana', ['Ana{>\nday: 1}'], ['Ana{>\n  - Bo}'], { day: 1, by: ['Ana', 'Bo'] }, 'Text'],
+  ['trip:\n  from: Oslo', ['Oslo{>\n  to: Paris}'], ['Oslo{>\n  to: Rome}'], { trip: { from: 'Oslo', to: 'Paris' } }, quote('trip', 'trip:', '  from: Oslo', '  to: Rome')],
+  ['tags: 旅行、美食', ['{旅行、>}'], ['美食{>、京都}'], { tags: ['京都', '美食'] }, 'Text'],
   ['tags: [a, b]', ['{b>c}'], ['{b>d}'], { tags: ['a', 'c', 'd'] }, 'Text'],
   ['tags: [a, b]', ['{b>c}'], ['{a, b>d, b, a}'], { tags: ['a', 'c', 'd'] }, 'Text'],
   ['by:\n  - alpha\n  - kappa\ntags:\n  - delta', ['kappa{\ntags:\n  - delta>}'], ['{by:\n  - alpha\n  - kappa\n>}', 'delta{>\n  - alpha}'], { tags: ['alpha'] }, 'Text'],

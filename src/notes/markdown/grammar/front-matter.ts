@@ -92,6 +92,9 @@ function isTextAboveRule(yaml: string, names: readonly PropertyName[]): boolean 
   return yaml.endsWith('\n\n') && paragraphs.some(({ index }) => !starts.has(index + '\n\n'.length));
 }
 
+/** Markdown would take `["[[Plan]]", "[[Map]]"]` for the text of one link. */
+const withoutListBrackets = (yaml: string): string => yaml.replace(/(?<=: )\[(?=\s{0,40}["'])/g, ' ');
+
 /** Returns the node `FrontMatter`, or null. `parser` provides the node types, and finds the links. */
 export function frontMatterTree(parser: MarkdownParser, input: Input): Tree | null {
   const head = (length: number): string => input.read(0, Math.min(length, input.length));
@@ -103,7 +106,7 @@ export function frontMatterTree(parser: MarkdownParser, input: Input): Tree | nu
   const nodes = [
     { type: idOf('FrontMatterMark'), from: 0, to: source.indexOf('\n') },
     ...namesByLine(source).map(({ from, nameTo }) => ({ type: nameType, from, to: nameTo })),
-    ...parser.parseInline(source, 0).filter(({ type }) => linkTypes.includes(type)),
+    ...parser.parseInline(withoutListBrackets(source), 0).filter(({ type }) => linkTypes.includes(type)),
     { type: idOf('FrontMatterMark'), from: source.lastIndexOf('\n') + 1, to: source.length },
   ]
     .sort((a, b) => a.from - b.from)

@@ -37,6 +37,10 @@ export const isTagProperty = ({ name }: Pick<Property, 'name'>): boolean => /^ta
 export const parseYaml = (yaml: string): Document.Parsed =>
   parseDocument(yaml, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false });
 
+/** Returns true if a name stands twice at any depth, which other programs refuse. */
+export const repeatsName = (yaml: string): boolean =>
+  parseDocument(yaml, { schema: 'failsafe', prettyErrors: false }).errors.some(({ code }) => code === 'DUPLICATE_KEY');
+
 /** Returns null unless the text is a valid mapping. */
 export function propertiesInYaml(yaml: string): Property[] | null {
   const { contents, errors } = parseYaml(yaml);

@@ -1,5 +1,5 @@
 /** Properties count only at the very top of a note, each name has one value, and valid YAML stays valid. */
-import { isTagProperty, propertiesByLine, propertiesInYaml } from '../../markdown/grammar/properties.ts';
+import { isTagProperty, propertiesByLine, propertiesInYaml, repeatsName } from '../../markdown/grammar/properties.ts';
 import { derivedId, type StampedLine } from '../../stamps/lines.ts';
 import { isVersionHeading, quoteMark, quoteVersion } from '../../text/second-version.ts';
 import { textOf } from '../passages/merge-passage.ts';
@@ -105,6 +105,7 @@ function isOneProperty(text: string, { versions }: ContestedProperty): boolean {
   const wasValid = versions.every(({ lines }) => propertiesInYaml(textOf(lines)) !== null);
   const [only, ...more] = (wasValid ? propertiesInYaml(text) : propertiesByLine(text)) ?? [];
   if (only === undefined || more.length > 0 || text.split('\n').some(isVersionHeading)) return false;
+  if (repeatsName(text) && !versions.some(({ lines }) => repeatsName(textOf(lines)))) return false;
   // Below `by: Ana`, YAML reads an item of a list, or a line of a block, as more of the same text.
   const losesList = !only.isList && versions.some(({ isList }) => isList);
   const losesBlock = !beginsBlock(text) && versions.some(({ lines }) => beginsBlock(textOf(lines)));

@@ -37,7 +37,7 @@ export function tagListLines(name: string, tags: TagItems, texts: Both<string>):
 
 function itemsOf(property: string): [key: string, item: string][] {
   const texts = propertiesByLine(property).flatMap(({ values }) => values.map(({ text }) => text));
-  const names = texts.flatMap((text) => text.split(/[,，]|(?:^|\s)#/)).map((name) => name.trim());
+  const names = texts.flatMap((text) => text.split(/[,，、]|(?:^|\s)#/)).map((name) => name.trim());
   const written = (name: string): string => (/^[\p{L}\p{N}][^:[\]#]*$/u.test(name) ? name : JSON.stringify(name));
   return names.filter((name) => name !== '').map((name) => [tagKey(name), written(name)]);
 }
