@@ -6,7 +6,7 @@ import { contentOf, frameAt, textsOfLine, type Frame } from './frames.ts';
 import { endsWithHardBreak } from './hard-breaks.ts';
 import { asIndentation, continuationOf, isBlank, itemStart, lineMarksAt, type LineMarks } from './line-marks.ts';
 import { clamp, isLiteralAt } from './nodes.ts';
-import { isSummary, pairsAround } from './pairs.ts';
+import { isRemark, isSummary, pairsAround } from './pairs.ts';
 
 export interface Insertion {
   readonly at: number;
@@ -24,9 +24,22 @@ export function insertionOf(state: EditorState, at: number, text: string, isPast
   if (frame?.name === 'Table') return intoTable(state, frame, at, text);
   if (frame !== null) return intoFrame(state, frame, at, isPasted ? indented(text, continuationOf(marks)) : text);
   if (!isPasted) return typedMarker(state, marks, at, text) ?? { at, text };
-  if (pairsAround(state, at).some(isSummary)) return { at, text: inOneLine(text) };
+  if (needsOneLine(state, at)) return { at, text: inOneLine(text) };
   const withMarker = isLiteralAt(state, at) ? null : pastedMarker(marks, at, text);
   return withMarker ?? { at: beforeHardBreak(state, at), text: indented(text, continuationOf(marks)) };
+}
+
+/**
+ * Pasted lines would leave a summary, a remark, a formula or an address. Several lines of code are better off outside of inline code.
+ *
+ *     'a %%b‸%%' Paste:"c⏎d⏎" → 'a %%bc d‸%%'
+ *     '$y = ‸z$' Paste:"x+⏎" → '$y = x+‸z$'
+ *     '[a](‸)' Paste:"/b⏎" → '[a](/b‸)'
+ */
+function needsOneLine(state: EditorState, at: number): boolean {
+  const pairs = pairsAround(state, at);
+  if (pairs.some((pair) => isSummary(pair) || isRemark(pair))) return true;
+  return pairs.length > 0 && pairs.at(-1)?.kind !== 'code' && isLiteralAt(state, at);
 }
 
 const inOneLine = (text: string): string => (text.includes('\n') ? text.trim().replace(/\s*\n\s*/g, ' ') : text);

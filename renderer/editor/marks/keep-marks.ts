@@ -62,7 +62,7 @@ function rewritten(transaction: Transaction, edit: KeyEdit): Transaction | Trans
 
   // 2. Replace the text, and leave the marks of pairs.
   const touched = { from: range.from, to: Math.max(range.to, parts.at(-1)?.to ?? 0) };
-  const rewrite = new Rewrite(state, pairsNear(state, touched, edit));
+  const rewrite = new Rewrite(state, pairsNear(state, touched, isPasted ? { ...edit, text: insertion.text } : edit));
   const inserted = replace(rewrite, parts, insertion, edit);
   if (edit.text === '') rewrite.cursor = rewrite.changes.mapPos(cursorAfterRemoval(state, parts, edit), -1);
 
@@ -216,7 +216,7 @@ function pairsWithMarkIn(pairs: readonly Pair[], parts: readonly SourceRange[]):
  * Text that would arrive within a mark goes to the text of the pair. Lines go behind a pair that cannot be split.
  *
  *     '*‸*a**' "b" → '**b‸a**'
- *     '$a‸b$' Paste:"c⏎d" → '$ab$c⏎d‸'
+ *     '![a‸b](/p)' Paste:"c⏎d" → '![ab](/p)c⏎d‸'
  */
 function outsideOfMarks(pairs: readonly Pair[], { at, text }: Insertion): number {
   for (const pair of pairs) {

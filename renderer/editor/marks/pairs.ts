@@ -35,6 +35,8 @@ export const styleOf = ({ kind, open }: Pair): string | null =>
 /** A section has only one summary, so a line break must not split it. */
 export const isSummary = ({ open }: Pair): boolean => /^<summary/i.test(open);
 
+export const isRemark = ({ open }: Pair): boolean => open === '%%' || open === '<!--';
+
 /** Returns the pairs that touch a range, the outer ones first. */
 export const pairsAt = (state: EditorState, range: SourceRange): Pair[] => pairsIn(parsedNoteOf(state), range);
 

@@ -19,6 +19,7 @@ it.each([
   ['a list does not take the line behind it', '‸\nPay', list, '- a\n- b\n‸\nPay'],
   ['a list continues a list', '- one\n- ‸\n- two', list, '- one\n- a\n- b‸\n- two'],
   ['a list continues behind an item', '- one‸\n- two', list, '- one\n- a\n- b‸\n- two'],
+  ['a list stays in its remark', 'one <!-- ‸ --> two', list, 'one <!-- - a - b‸ --> two'],
   ['words stay in their line', 'one ‸ two', '<i>and</i>', 'one *and*‸ two'],
   [
     'cells fill a table, which grows',
