@@ -4,6 +4,7 @@ import type { EditorView } from '@codemirror/view';
 import { insertBlock } from '../commands/formatting.ts';
 import { continuationOf, lineMarksAt, linesBetween } from '../marks/line-marks.ts';
 import { cellAt, cellsOf, tableOf, type Place } from '../marks/table-cells.ts';
+import { hasLostCell } from './lost-cell.ts';
 
 export const insertTable = insertBlock('|  |  |\n| --- | --- |\n|  |  |', 2);
 
@@ -87,6 +88,7 @@ export function tableCommandsAt(state: EditorState): TableCommand[] {
   const impossible = [
     ...(line.number === head.number ? ['addRowAbove', 'removeRow'] : []),
     ...(cellsOf(state, head).length === 1 ? ['removeColumn'] : []),
+    ...(state.field(hasLostCell, false) === true ? ['removeRow', 'removeColumn'] : []),
   ];
   return (Object.keys(commands) as TableCommand[]).filter((name) => !impossible.includes(name));
 }

@@ -4,6 +4,7 @@ import { EditorView, showTooltip } from '@codemirror/view';
 import type { Rect, TooltipView } from '@codemirror/view';
 import { toolbarButton } from '../commands/toolbar-button.ts';
 import { tableOf } from '../marks/table-cells.ts';
+import { hasLostCell } from './lost-cell.ts';
 import { runTableCommand, tableCommandsAt, type TableCommand } from './table-commands.ts';
 
 /** The context menu has more. */
@@ -19,7 +20,7 @@ export function tableControls(words: TableWords): Extension {
     const table = empty && !state.readOnly ? tableOf(state, state.doc.lineAt(head)) : null;
     return table === null ? null : { pos: head, above: true, strictSide: true, clip: false, create };
   });
-  return [tooltip, style];
+  return [hasLostCell, tooltip, style];
 }
 
 function controls(view: EditorView, words: TableWords): TooltipView {
