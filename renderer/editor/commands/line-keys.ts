@@ -56,14 +56,15 @@ const placeOfBreak = (state: EditorState, cursor: number): number =>
  *
  *     '---⏎tags:⏎  - a‸⏎---' Enter → '---⏎tags:⏎  - a⏎  - ‸⏎---'
  *     '---⏎tags:⏎  - a‸⏎---' Enter Enter → '---⏎tags:⏎  - a⏎‸⏎---'
- *     '---⏎by:⏎  - name: a‸⏎---' Enter → '---⏎by:⏎  - name: a⏎  ‸⏎---'
+ *     '---⏎by:⏎  - name: a‸⏎---' Enter → '---⏎by:⏎  - name: a⏎    ‸⏎---'
  */
 function enterInListOfProperty({ line }: LineMarks, at: number): TransactionSpec | null {
   const [, dash, value = ''] = /^(\s*- )(.*)/.exec(line.text) ?? [];
-  const isMapping = /^[^\s"']+:(?: |$)/.test(value);
-  if (dash === undefined || at < line.to || isMapping) return null;
+  if (dash === undefined || at < line.to) return null;
   if (value.trim() === '') return { changes: { from: line.from, to: line.to } };
-  return { changes: { from: at, insert: `\n${dash}` }, selection: { anchor: at + 1 + dash.length } };
+  const isMapping = /^[^\s"']+:(?: |$)/.test(value);
+  const insert = `\n${isMapping ? ' '.repeat(dash.length) : dash}`;
+  return { changes: { from: at, insert }, selection: { anchor: at + insert.length } };
 }
 
 /**

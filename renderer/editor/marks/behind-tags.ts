@@ -1,6 +1,6 @@
 /**
  * A person who clicks below the text or presses Ctrl+End wants to write on. If the note ends with a line of tags, the next letter
- * therefore begins a new line. `keep-marks.ts` explains the examples.
+ * therefore begins a new line. So does a letter behind a tag that a colleague has added at the cursor. `keep-marks.ts` explains the examples.
  *
  *     '‸a⏎⏎#trip' Mod-End "b" → 'a⏎⏎#trip⏎b‸'
  *     '‸a⏎⏎#trip' Mod-End Compose:"好" → 'a⏎⏎#trip⏎好‸'
@@ -22,19 +22,24 @@ const arrival = StateField.define<'typed' | 'jumped' | 'other'>({
     const { effects, docChanged, selection, newDoc, newSelection } = transaction;
     for (const effect of effects)
       if (effect.is(jump)) return effect.value === 'key' && before === 'typed' ? before : 'jumped';
-    if (transaction.annotation(Transaction.remote) === true || (!docChanged && selection === undefined)) return before;
+    if (transaction.annotation(Transaction.remote) === true) return isPushedOn(transaction) ? 'jumped' : before;
+    if (!docChanged && selection === undefined) return before;
     if (newSelection.main.from < newDoc.length) return 'other';
     if (!docChanged) return before;
     return transaction.isUserEvent('input.type') ? 'typed' : 'other';
   },
 });
 
+/** A cursor at the end of a line moves behind the text that someone adds there, such as a further tag. */
+function isPushedOn({ startState, changes, newSelection }: Transaction): boolean {
+  return newSelection.main.head > changes.mapPos(startState.selection.main.head, -1);
+}
+
 const newLine = EditorState.transactionFilter.of((transaction) => {
   const { startState: state, newDoc } = transaction;
-  const end = state.doc.length;
+  const { from, to: end, text } = state.doc.lineAt(state.selection.main.from);
   if (state.field(arrival) !== 'jumped' || !isTextKey(transaction) || state.selection.main.from < end)
     return transaction;
-  const { from, text } = state.doc.lineAt(end);
   const isGlued = newDoc.sliceString(from, end) === text && /\S/.test(newDoc.sliceString(end, end + 1));
   if (!isGlued || !/\S$/.test(text) || !isLineOfTags(text) || isInCode(state, end)) return transaction;
   return [transaction, { changes: { from: end, insert: '\n' }, sequential: true }];

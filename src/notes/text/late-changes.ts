@@ -10,7 +10,8 @@ export function lateSplices(changes: ChangeSet, earlier: Text, present: Text): S
   const since = earlier.eq(present) ? null : diffText(earlier, present);
   const splices: Splice[] = [];
   changes.iterChanges((start, end, _fromAfter, _toAfter, inserted) => {
-    const insert = inserted.toString();
+    const isAllOfNote = earlier.length === 0 && present.length > 0;
+    const insert = isAllOfNote ? inserted.toString().replace(/(?<!\n)$/, '\n') : inserted.toString();
     // Whole lines come before the letters that someone has typed at their place, and all else comes behind them.
     const isWholeLines = start === end && beginsLine(earlier, start) && /^[^\n][^]*\n$/.test(insert);
     const from = Math.max(since?.mapPos(start, isWholeLines ? -1 : 1) ?? start, splices.at(-1)?.to ?? 0);

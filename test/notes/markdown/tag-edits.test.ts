@@ -130,6 +130,7 @@ it.each([
   ['Hello\n\n#food', add, 'Hello\n\n#food #trip\nMore', 'Hello\n\n#food\nMore'],
   ['Hello\n\n#food', move, 'Hello\n\n#trip\nMore', 'Hello\n\n#food\nMore'],
   ['#trip\n\nText', remove, 'My Text', '#trip\n\nMy Text'],
+  ['#trip', remove, 'Call Bo', '#trip\nCall Bo'],
   ['#trip is near', remove, 'Our trip is near', 'Our #trip is near'],
 ])('the undo of a change of %j by %j turns %j into %j', (before, edit, present, after) => {
   const changes = finished(tagChanges(textOf(before), edit))!;

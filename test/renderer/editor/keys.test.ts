@@ -1,4 +1,4 @@
-import { StateEffect } from '@codemirror/state';
+import { StateEffect, Transaction } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { editorKeys } from '../../../renderer/editor/marks/editor-keys.ts';
 import { insertBlock, quote } from '../../../renderer/editor/commands/formatting.ts';
@@ -6,6 +6,7 @@ import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
 import { beginComposition } from '../../../renderer/editor/marks/composition.ts';
 import { progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
 import { completeAddress } from '../../../src/notes/markdown/addresses.ts';
+import { hasLostCell } from '../../../renderer/editor/tables/lost-cell.ts';
 import { runTableCommand, tableCommandsAt } from '../../../renderer/editor/tables/table-commands.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
@@ -385,6 +386,28 @@ describe('in a table', () => {
     const keyboard = Keyboard.at(before);
     runTableCommand(keyboard.view, name);
     expect(keyboard.text).toBe(after);
+  });
+
+  it.each([
+    ['removeRow', '| c‸ | d |\n'],
+    ['removeColumn', ' c‸ |'],
+  ] as const)('%s spares the neighbour of a cell that a colleague has just removed', (command, removed) => {
+    const before = '| a | b |\n| - | - |\n| c‸ | d |\n| e | f |';
+    const ana = new Keyboard(before.replace('‸', ''), before.indexOf('‸'), undefined, hasLostCell);
+    const from = before.indexOf(removed);
+    const changes = { from, to: from + removed.length - '‸'.length };
+    ana.dispatch({ changes, annotations: Transaction.remote.of(true), filter: false });
+    expect(runTableCommand(ana.view, command)).toBe(false);
+    expect(runTableCommand(ana.press('"x"').view, command)).toBe(true);
+  });
+
+  it('a letter behind a tag that a colleague has added at the cursor begins a new line', () => {
+    const ana = Keyboard.at('Plan\n\n#one‸');
+    ana.dispatch({ effects: StateEffect.appendConfig.of(synchronization(0)) });
+    const bo = new Keyboard('Plan\n\n#one', 0, 0, synchronization(0));
+    bo.dispatch({ changes: { from: bo.state.doc.length, insert: ' #new\n' }, filter: false });
+    ana.dispatch(receive(ana.state, progressOf(bo.state).unconfirmed[0]!));
+    expect(ana.press('"ab"').text).toBe('Plan\n\n#one #new\nab‸\n');
   });
 
   it('the head and the only column cannot be removed', () => {
