@@ -34,30 +34,60 @@ export function rebaseAll<Own extends Edit, Accepted extends Edit>(
   let other = accepted;
   const rebased = edits.map((edit) => {
     const own = rebaseOver(edit, other);
-    const isFirst = !(edit.continues && !other.continues);
-    other = { ...other, changes: withoutCommonReplacements(other.changes, edit.changes).map(edit.changes, isFirst) };
+    other = { ...other, changes: acceptedAfter(other, edit) };
     return own;
   });
   return { edits: rebased, accepted: other };
 }
 
-interface Replacement {
+/**
+ * Returns the change that leads from the text after `edit` to the text that `rebaseOver` gives. Of a replacement that both
+ * make, that text has the accepted copy, with its neighbours. If both mend "teh", and the accepted edit also adds " end",
+ * the result is "the end" in either order.
+ */
+function acceptedAfter(accepted: Edit, edit: Edit): ChangeSet {
+  const isFirst = !(edit.continues && !accepted.continues);
+  const rest = withoutCommonReplacements(edit.changes, accepted.changes);
+  const afterRest = accepted.changes.map(rest, isFirst);
+  if (rest === edit.changes) return afterRest;
+
+  const copies = commonReplacements(edit.changes, accepted.changes);
+  const { newLength } = edit.changes;
+  // The replaced text is unknown here. Spaces can stand in for it, because the accepted edit deletes it again.
+  const takenBack = copies.map(({ from, to, made }) => ({ ...made, insert: ' '.repeat(to - from) }));
+  const exchange = ChangeSet.of(takenBack, newLength).compose(afterRest);
+  // A copy that stays in its place is left alone, so that later edits can still change it.
+  const unmoved = copies.map(({ made, insert }) => ({ ...made, insert }));
+  return withoutCommonReplacements(exchange, ChangeSet.of(unmoved, newLength));
+}
+
+interface Range {
   readonly from: number;
   readonly to: number;
+}
+
+interface Replacement extends Range {
   readonly insert: Text;
+  /** The place of `insert` in the changed text. */
+  readonly made: Range;
 }
 
 function withoutCommonReplacements(changes: ChangeSet, others: ChangeSet): ChangeSet {
   // A fast path for almost all edits: comparing texts takes several times as long.
   if (!deleteAtSamePlace(changes, others)) return changes;
+  const common = new Set(commonReplacements(changes, others).map(({ from }) => from));
+  if (common.size === 0) return changes;
+  const rest = partsOf(changes).filter((part) => !(isReplacement(part) && common.has(part.from)));
+  return ChangeSet.of(rest, changes.length);
+}
+
+function commonReplacements(changes: ChangeSet, others: ChangeSet): readonly Replacement[] {
   const theirs = new Map<number, Replacement>();
   for (const part of partsOf(others)) if (isReplacement(part)) theirs.set(part.from, part);
-  const parts = partsOf(changes);
-  const rest = parts.filter((part) => {
+  return partsOf(changes).filter((part) => {
     const same = theirs.get(part.from);
-    return same === undefined || !isReplacement(part) || same.to !== part.to || !same.insert.eq(part.insert);
+    return same !== undefined && isReplacement(part) && same.to === part.to && same.insert.eq(part.insert);
   });
-  return rest.length === parts.length ? changes : ChangeSet.of(rest, changes.length);
 }
 
 function deleteAtSamePlace(a: ChangeSet, b: ChangeSet): boolean {
@@ -72,13 +102,18 @@ function deleteAtSamePlace(a: ChangeSet, b: ChangeSet): boolean {
 /** Returns the changed places in order. A deletion followed by an insertion at the same place is one replacement. */
 function partsOf(changes: ChangeSet): readonly Replacement[] {
   const parts: Replacement[] = [];
-  changes.iterChanges((from, to, _fromB, _toB, insert) => {
+  changes.iterChanges((from, to, fromB, toB, insert) => {
     const last = parts.at(-1);
     const completes =
       last?.to === from && (last.from === last.to ? insert.length === 0 : last.insert.length === 0 && from === to);
     if (last !== undefined && completes)
-      parts[parts.length - 1] = { from: last.from, to, insert: insert.length === 0 ? last.insert : insert };
-    else parts.push({ from, to, insert });
+      parts[parts.length - 1] = {
+        from: last.from,
+        to,
+        insert: insert.length === 0 ? last.insert : insert,
+        made: { from: last.made.from, to: toB },
+      };
+    else parts.push({ from, to, insert, made: { from: fromB, to: toB } });
   }, true);
   return parts;
 }

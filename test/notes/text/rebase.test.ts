@@ -47,8 +47,22 @@ describe('two edits of the same text', () => {
     expect(merged(task, edit({ from: 3, to: 4, insert: 'x' }), typed)).toBe('- [x] tents');
   });
 
-  it('give the same text in either order', () => {
-    const random = new Random(seeds(1)[0]!);
+  it('with the same replacement agree on the order of what they insert next to it', () => {
+    const text = Text.of(['teh']);
+    const own = { changes: ChangeSet.fromJSON([1, [2], [0, 'he']]), continues: false };
+    const accepted = { changes: ChangeSet.fromJSON([1, [0, 'he'], [2], [0, ' end']]), continues: false };
+    expect(merged(text, accepted, own)).toBe('the end');
+    expect(rebaseAll([own], accepted).accepted.changes.apply(own.changes.apply(text)).toString()).toBe('the end');
+  });
+
+  it('with the same replacement let a later edit take it back', () => {
+    const tick = edit({ from: 3, to: 4, insert: 'x' });
+    const { edits } = rebaseAll([tick, edit({ from: 3, to: 4, insert: ' ' })], tick);
+    expect([tick, ...edits].reduce((text, { changes }) => changes.apply(text), task).toString()).toBe('- [ ] tents');
+  });
+
+  it.each(seeds(1))('give the same text in either order (RAFTPAD_SEED=%i)', (seed) => {
+    const random = new Random(seed);
     for (let run = 0; run < 5_000; run += 1) {
       const text = Text.of(['abcdefgh'.slice(random.below(8))]);
       const own = [randomEdit(random, text.length)];
@@ -117,12 +131,15 @@ describe('the text of one editor', () => {
   });
 });
 
+/** Changed places may touch each other, as they do after a rebase. */
 function randomEdit(random: Random, length: number): Edit {
-  const changes: { from: number; to: number; insert: string }[] = [];
-  for (let at = random.below(3); at <= length; at += 1 + random.below(4)) {
-    const to = Math.min(length, at + random.below(3));
-    changes.push({ from: at, to, insert: random.pick(['', 'x', 'yz', '\n']) });
-    at = to;
+  const sections: (number | [number, ...string[]])[] = [];
+  for (let left = length; left > 0 || random.chance(0.3);) {
+    const covered = Math.min(left, random.below(3));
+    const insertedLines = random.pick([[], ['x'], ['yz'], ['', '']]);
+    if (covered > 0 && random.chance(0.4)) sections.push(covered);
+    else if (covered > 0 || insertedLines.length > 0) sections.push([covered, ...insertedLines]);
+    left -= covered;
   }
-  return { changes: ChangeSet.of(changes, length), continues: random.chance(0.5) };
+  return { changes: ChangeSet.fromJSON(sections), continues: random.chance(0.5) };
 }
