@@ -5,7 +5,7 @@ import { tagKey } from '../../text/tags-and-links.ts';
 import { frontMatterOf } from '../grammar/front-matter.ts';
 import { parserSkipping } from '../grammar/note-parser.ts';
 import { isTagProperty, type PropertyValue } from '../grammar/properties.ts';
-import { isTagName } from '../grammar/tag-spelling.ts';
+import { isTagName, namesInList } from '../grammar/tag-spelling.ts';
 import { isTag, ParsedNote, type SourceRange } from '../parsed-note.ts';
 
 export interface WrittenTag {
@@ -53,16 +53,13 @@ export function propertyTags(text: string): WrittenTag[] {
   return properties.filter(isTagProperty).flatMap(({ values }) => values.flatMap((value) => tagsIn(value, source)));
 }
 
-/** A comma, or a `#` that begins a tag. `C#` is not the tag `C`. */
-const separator = /[,，、]|(?<!\S)#|#(?=[^\s,，、])/;
-
 function tagsIn({ text, from: start, to: valueEnd }: PropertyValue, source: string): WrittenTag[] {
   // YAML takes `#travel` for a comment.
   const names = text || (/^#\S.*/.exec(source.slice(start))?.[0] ?? '');
   const end = Math.max(valueEnd, start + names.length);
   const tags: WrittenTag[] = [];
   let position = start;
-  for (const written of names.split(separator).map((each) => each.trim())) {
+  for (const written of namesInList(names)) {
     const from = source.indexOf(written, position);
     const range = from === -1 || from + written.length > end ? null : { from, to: from + written.length };
     position = range?.to ?? position;

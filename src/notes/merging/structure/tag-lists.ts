@@ -5,6 +5,7 @@
  *     tags: [a, b]    tags: [a, c]    tags: [d, b, a]    tags: [a, c, d]
  */
 import { propertiesByLine } from '../../markdown/grammar/properties.ts';
+import { namesInList } from '../../markdown/grammar/tag-spelling.ts';
 import { tagKey } from '../../text/tags-and-links.ts';
 import type { Both } from '../words/sides.ts';
 
@@ -37,7 +38,6 @@ export function tagListLines(name: string, tags: TagItems, texts: Both<string>):
 
 function itemsOf(property: string): [key: string, item: string][] {
   const texts = propertiesByLine(property).flatMap(({ values }) => values.map(({ text }) => text));
-  const names = texts.flatMap((text) => text.split(/[,，、]|(?:^|\s)#/)).map((name) => name.trim());
   const written = (name: string): string => (/^[\p{L}\p{N}][^:[\]#]*$/u.test(name) ? name : JSON.stringify(name));
-  return names.filter((name) => name !== '').map((name) => [tagKey(name), written(name)]);
+  return texts.flatMap(namesInList).map((name) => [tagKey(name), written(name)]);
 }
