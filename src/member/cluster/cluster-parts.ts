@@ -211,7 +211,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     inbox: new Inbox({ clock, notes, documents, agenda, versions, marks, mentionWatch }),
     noteIndex,
     noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus, commitProgress }),
-    tagEditor: new TagEditor({ clock, random, notes, documents, noteIndex }),
+    tagEditor: new TagEditor({ clock, random, notes, documents, noteIndex, events: memberEvents }),
     search: new NoteSearch({ clock, notes, documents, noteList, noteIndex, agenda }),
     disk,
     diskQuorum: new DiskQuorum({ self, disk, consensus, connected }),

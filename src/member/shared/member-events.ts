@@ -30,9 +30,8 @@ export class MemberEvents {
   readonly visitsChanged = new Emitter<Events['visits']>();
   /** This member cannot continue. The process must end. */
   readonly halted = new Emitter<ApiError>();
-  /** Set this during an import, whose thousands of commits would keep the window drawing the status. */
-  isBusy = false;
 
+  readonly #busyJobs = new Set<object>();
   readonly #busyStatus: Throttle;
   readonly #status: Throttle;
   readonly #noticeReaders = new Set<object>();
@@ -46,7 +45,14 @@ export class MemberEvents {
 
   /** Call this after each change of the status. */
   updateStatus(): void {
-    (this.isBusy ? this.#busyStatus : this.#status).ask();
+    (this.#busyJobs.size > 0 ? this.#busyStatus : this.#status).ask();
+  }
+
+  /** Reports the status less often during a job such as an import, whose many commits would keep the window drawing it. */
+  setBusy(job: object, isBusy: boolean): void {
+    if (isBusy) this.#busyJobs.add(job);
+    else this.#busyJobs.delete(job);
+    this.updateStatus();
   }
 
   notice(notice: Notice): void {

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 
@@ -11,4 +11,27 @@ it('notices wait for the next window while none is open', () => {
   events.notice({ type: 'own-notes-reloaded' });
   expect(events.addNoticeReader({})).toEqual([{ type: 'own-notes-reloaded' }]);
   expect(events.addNoticeReader({})).toEqual([]);
+});
+
+it('the status is reported less often until the last of two long jobs has ended', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const events = new MemberEvents(systemClock);
+  const reported = vi.fn();
+  events.statusChanged.listen(reported);
+  const reportsInOneSecond = (): number => {
+    reported.mockClear();
+    for (let ms = 0; ms < 1_000; ms += 10) {
+      events.updateStatus();
+      vi.advanceTimersByTime(10);
+    }
+    return reported.mock.calls.length;
+  };
+  const [importing, renaming] = [{}, {}];
+  events.setBusy(importing, true);
+  events.setBusy(renaming, true);
+  events.setBusy(importing, false);
+  expect(reportsInOneSecond()).toBe(3);
+  events.setBusy(renaming, false);
+  expect(reportsInOneSecond()).toBeGreaterThan(40);
 });

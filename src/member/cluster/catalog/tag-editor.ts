@@ -8,6 +8,7 @@ import type { NoteId } from '../../../notes/types.ts';
 import { delay, type LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
 import { ApiError } from '../../errors.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
@@ -20,6 +21,7 @@ export interface TagEditorOptions {
   readonly notes: Pick<NotesState, 'document' | 'summary'>;
   readonly documents: Pick<Documents, 'local' | 'use' | 'revise' | 'retag'>;
   readonly noteIndex: Pick<NoteIndex, 'tagged'>;
+  readonly events: Pick<MemberEvents, 'setBusy'>;
 }
 
 /** A change of one note. People may have typed since the note had the text `base`. */
@@ -41,10 +43,10 @@ type Planner<Item> = (item: Item) => Generator<void, PlannedEdit>;
 type ProgressListener = (progress: TagProgress) => void;
 
 /**
- * Returns how many notes share the next write to the disk: 2 at first, and 8 from the 120th note on. Each member merges them in one
+ * Returns how many notes share the next write to the disk: 2 at first, and 4 from the 80th note on. Each member merges them in one
  * turn, while other calls wait, and the first merges are slow because V8 has yet to compile their code.
  */
-const notesPerWrite = (done: number): number => Math.min(8, 2 + Math.floor(done / 20));
+const notesPerWrite = (done: number): number => Math.min(4, 2 + Math.floor(done / 40));
 /** Each write waits this long for a majority, so that keystrokes never queue behind hundreds of notes. */
 const commitWaitMs = 500;
 /** Other calls come in between two writes. They would otherwise wait for the merges of one and the start of the next. */
@@ -65,7 +67,7 @@ export class TagEditor {
   /** `notes` null: all notes with the tag. */
   edit(edit: TagEdit, notes: readonly NoteId[] | null, onProgress: ProgressListener): Promise<TagChange> {
     if (edit.type !== 'remove') requireWritable(edit.type === 'add' ? edit.tag : edit.to);
-    return this.#queue.run(async () => {
+    return this.#run(async () => {
       // The oldest note comes first, so that the edited notes keep their order in the list.
       const chosen = [...new Set(notes ?? (await this.#options.noteIndex.tagged(edit.tag)))].reverse();
       return this.#editAll(chosen, (note) => this.#plan(note, edit), onProgress);
@@ -73,7 +75,7 @@ export class TagEditor {
   }
 
   undo(change: string, onProgress: ProgressListener): Promise<TagChange> {
-    return this.#queue.run(() => {
+    return this.#run(() => {
       const edits = this.#undoable.get(change);
       if (edits === undefined)
         throw new ApiError('refused', 'This change cannot be undone any more. The history of each note has its text.');
@@ -86,6 +88,18 @@ export class TagEditor {
   previewUndo(change: string): { readonly note: NoteId; readonly before: Text; readonly after: Text }[] {
     const edits = this.#undoable.get(change) ?? [];
     return edits.map(({ note, base, changes }) => ({ note, before: base, after: changes?.apply(base) ?? base }));
+  }
+
+  #run(job: () => Promise<TagChange>): Promise<TagChange> {
+    const { events } = this.#options;
+    return this.#queue.run(async () => {
+      events.setBusy(this, true);
+      try {
+        return await job();
+      } finally {
+        events.setBusy(this, false);
+      }
+    });
   }
 
   async #editAll<Item>(items: readonly Item[], plan: Planner<Item>, onProgress: ProgressListener): Promise<TagChange> {

@@ -35,7 +35,6 @@ export class FileWork {
 
   #show(work: BackupWork | null): void {
     this.#current = work;
-    this.#events.isBusy = work?.type === 'importing';
-    this.#events.updateStatus();
+    this.#events.setBusy(this, work?.type === 'importing');
   }
 }
