@@ -193,16 +193,18 @@ describe('when its control disappears, the focus goes', () => {
       if (keys.length > 0) await app.page.locator(':is(dialog, [role=menu]) :focus').waitFor();
       await bo.call('notes.delete', { note, ...patiently });
       await rowOf(note).waitFor({ state: 'detached' });
-      await press('Escape');
+      await press(keys.length > 0 ? 'Escape' : 'ArrowDown');
       await focus().toBe(`button note-item ${next}`);
     }
   });
 
-  it('to the next row of the bin if a colleague restores a note, and into a note that I restore', async () => {
+  it('to no other row of the bin if a colleague restores a note, until an arrow key, and into a note that I restore', async () => {
     await app.get('nav-bin').click();
     await app.page.getByRole('button', { name: 'Restore Older' }).focus();
     const { note } = (await bo.call('bin.list', {})).notes.find(({ title }) => title === 'Older')!;
     await bo.call('bin.restore', { note, ...patiently });
+    await holder().waitFor();
+    await press('Enter', 'ArrowDown');
     await focus().toMatch(/Restore Old$/);
     await press('Enter');
     await focus().toMatch(/^div editor/);

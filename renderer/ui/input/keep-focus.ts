@@ -5,19 +5,22 @@
  * | element                                         | example                                                            |
  * | ----------------------------------------------- | ------------------------------------------------------------------ |
  * | the same control, or a new one with its `id`    | a colleague's edit moves the focused note to the top of the list   |
- * | the same control in the row that took its place | the focused task is ticked, and leaves its list                    |
+ * | the same control in the row that took its place | the person ticks the focused task, which leaves its list           |
  * | the nearest element that was around the control | a button is disabled while its action runs. It gets the focus back |
  *
  * A dialog, a menu or a message (`data-popup`) that is gone passes the focus back to where it came from, by the same rules.
  *
  * No other control gets the focus, because the person may be about to press Enter: it would approve the next request to join, or
- * type into the note. For the same reason, rows count only in lists in which the arrow keys move.
+ * type into the note. For the same reason, rows count only in lists in which the arrow keys move, and only if the person has
+ * used the control. If a colleague ticks the focused task, Space must not tick the next one, and an arrow key leads there.
  */
 export function keepFocus(root: HTMLElement): void {
   const keeper = new FocusKeeper();
   addEventListener('focusin', ({ target }) => target instanceof HTMLElement && keeper.focused(target));
   // A style can hide a control, and no observer reports that. The next focus is known only after the event.
   addEventListener('focusout', () => setTimeout(() => keeper.check([])));
+  for (const type of ['contextmenu', 'click']) addEventListener(type, () => keeper.used(), { capture: true });
+  addEventListener('keydown', (event) => keeper.pressed(event), { capture: true });
   // A page may begin without a text that takes the focus.
   tryHolding(root);
 }
@@ -30,6 +33,7 @@ export function isFocusFree(): boolean {
 
 /** Marks an element that holds the focus in place of a control. */
 const holderMark = 'data-holds-focus';
+const movingKey = /^(?:Arrow|Page|Home$|End$|Tab$|Shift$)/;
 
 interface FocusPlace {
   readonly control: HTMLElement;
@@ -52,9 +56,27 @@ class FocusKeeper {
   #place: FocusPlace | null = null;
   /** The control has lost the focus although the person did not leave it. */
   #isDisplaced = false;
+  /** The controls that the person has pressed since the focus came to them. */
+  readonly #usedControls = new WeakSet<Element>();
+
+  used(): void {
+    if (document.activeElement !== null) this.#usedControls.add(document.activeElement);
+  }
+
+  pressed(event: KeyboardEvent): void {
+    if (!movingKey.test(event.key)) return this.used();
+    const cell = this.#isDisplaced && event.key.startsWith('Arrow') ? (this.#place?.cell ?? null) : null;
+    const next = cell === null ? undefined : controlAt(cell);
+    if (next === undefined || !tryFocus(next)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
 
   focused(control: HTMLElement): void {
     if (control.hasAttribute(holderMark)) return;
+    // A command from the control's menu may remove it after the focus has returned.
+    const comesFromElsewhere = this.#place?.control !== control && this.#place?.popup === null;
+    if (comesFromElsewhere) this.#usedControls.delete(control);
     this.#watch(placeOf(control, this.#place));
     this.#isDisplaced = false;
   }
@@ -75,7 +97,8 @@ class FocusKeeper {
   #restore(place: FocusPlace): void {
     this.#watch(place);
     const { control, cell, ancestors } = place;
-    const successors = [control, document.getElementById(control.id), cell && controlAt(cell)];
+    const inNextRow = cell !== null && this.#usedControls.has(control) ? controlAt(cell) : undefined;
+    const successors = [control, document.getElementById(control.id), inNextRow];
     if (successors.some((each) => each instanceof HTMLElement && tryFocus(each))) return;
     // The elements inside an editor belong to CodeMirror.
     ancestors.filter((each) => !each.matches('[contenteditable=true] *')).some(tryHolding);
