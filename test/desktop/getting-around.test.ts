@@ -169,6 +169,7 @@ describe('a writer who gets around', () => {
     await app.get('nav-bin').click();
     await deleteNew('Junk');
     await app.get('empty-bin').click();
+    await app.get('confirm-dialog').waitFor();
     await deleteNew('Contract');
     await app.get('confirm-button').click();
     await app.get('confirm-dialog').waitFor({ state: 'detached' });

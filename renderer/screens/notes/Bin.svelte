@@ -32,6 +32,13 @@
     return sentence(by, i18n.isJustNow(deletedAtMs) ? null : i18n.time(deletedAtMs));
   }
 
+  /** The shown list may be from a moment in which its latest deletion still waited, so its index would spare that note. */
+  async function ask(): Promise<void> {
+    emptying.clear();
+    await app.bin.load();
+    askedAt = app.bin.answer?.index ?? null;
+  }
+
   async function empty(upTo: number): Promise<void> {
     if (await emptying.run(() => app.bin.empty(upTo))) askedAt = null;
   }
@@ -79,14 +86,8 @@
         {#if app.member.cluster !== null && observes(app.member.cluster)}
           <p class="hint" data-testid="guest-bin">{t.observers.bin}</p>
         {:else}
-          <button
-            type="button"
-            class="button quiet"
-            data-testid="empty-bin"
-            onclick={() => {
-              emptying.clear();
-              askedAt = app.bin.answer?.index ?? null;
-            }}>{t.window.bin.clear}</button
+          <button type="button" class="button quiet" data-testid="empty-bin" onclick={() => void ask()}
+            >{t.window.bin.clear}</button
           >
         {/if}
       {/if}
