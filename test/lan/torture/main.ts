@@ -8,7 +8,7 @@ import { buildIfNeeded } from '../../../build/build.ts';
 import { runScript } from '../../../build/project.ts';
 import { runMembersOnUsersNode } from '../../../build/runtime/test-programs.ts';
 import { runIsolated } from '../support/isolated-run.ts';
-import { joinAsObservers, Lan } from '../support/lan.ts';
+import { joinAsObservers, Lan, type Laptop } from '../support/lan.ts';
 import { attackHonestMembers } from './hostile-attack.ts';
 import { roundKinds, torture } from './torture.ts';
 
@@ -60,10 +60,12 @@ async function outside(): Promise<number> {
 
 async function inside(): Promise<void> {
   const lan = await Lan.open();
+  const laptops: Laptop[] = [];
   try {
     const settings = { awaySeconds: 3, digestCommands: 300 };
     const voters = await lan.clusterWith(settings, ...names);
     const observers = await Promise.all(observerNames.map((name) => lan.add(name, undefined, settings)));
+    laptops.push(...voters, ...observers);
     await joinAsObservers(voters[0]!, ...observers);
     const options = { seed, totalMs: minutes * 60_000, roundMs, kinds, observers };
     const figures = await torture(lan, voters, options, console.log);
@@ -86,9 +88,17 @@ async function inside(): Promise<void> {
       console.error('Minorities repeated too many lines.');
       process.exitCode = 1;
     }
+  } catch (error) {
+    printOutputs(laptops);
+    throw error;
   } finally {
     await lan.close();
   }
+}
+
+/** A member that has stopped by itself says why only in its output. */
+function printOutputs(laptops: readonly Laptop[]): void {
+  for (const { name, member } of laptops) console.error(`The last output of ${name}:\n${member.output.slice(-2_000)}`);
 }
 
 async function insideHostile(): Promise<void> {

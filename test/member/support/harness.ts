@@ -38,10 +38,16 @@ export class CallError extends Error {
   }
 }
 
+interface OpenCall {
+  readonly method: string;
+  readonly resolve: (result: unknown) => void;
+  readonly reject: (error: Error) => void;
+}
+
 /** A client of a member's control socket. */
 export class ControlClient {
   readonly #socket: Socket;
-  readonly #pending = new Map<number, { resolve: (result: unknown) => void; reject: (error: Error) => void }>();
+  readonly #pending = new Map<number, OpenCall>();
   readonly #listeners = new Set<(event: RpcNotification) => void>();
   #nextId = 1;
 
@@ -51,8 +57,8 @@ export class ControlClient {
     lines.on('error', () => undefined); // `readline` repeats the errors of the socket, which closes afterwards
     socket.on('error', () => undefined);
     socket.on('close', () => {
-      for (const { reject } of this.#pending.values())
-        reject(new CallError('closed', 'the member closed the connection'));
+      for (const { method, reject } of this.#pending.values())
+        reject(new CallError('closed', `the member closed the connection during ${method}`));
       this.#pending.clear();
     });
   }
@@ -76,7 +82,7 @@ export class ControlClient {
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
       if (this.#socket.destroyed) return reject(new CallError('closed', 'the connection was closed before the call'));
-      this.#pending.set(id, { resolve, reject });
+      this.#pending.set(id, { method, resolve, reject });
       this.#socket.write(`${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`);
     });
   }
