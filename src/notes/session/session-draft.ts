@@ -282,8 +282,12 @@ export class SessionDraft {
   adopt(version: StampedNote, typingAt: number | null): Edit | null {
     const waiting = this.#waiting.asOneEdit();
     const at = typingAt === null ? null : (waiting?.changes.invertedDesc.mapPos(typingAt) ?? typingAt);
-    const changes = acrossLines(changeBetween(this.#version, version, at), this.#version.text);
-    if (waiting !== null && disturbs(changes, waiting, this.#version.text)) return null;
+    const { text } = this.#version;
+    // Most drafts end like this: the log has taken them as they are.
+    const changes = version.text.eq(text)
+      ? ChangeSet.empty(text.length)
+      : acrossLines(changeBetween(this.#version, version, at), text);
+    if (waiting !== null && disturbs(changes, waiting, text)) return null;
     const edit = { changes, continues: false };
     this.#replace(version, edit);
     this.#lastChange = lastChangeOf(version);

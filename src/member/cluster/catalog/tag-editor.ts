@@ -5,10 +5,11 @@ import { isWritableTag } from '../../../notes/markdown/tags/tag-names.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { lateSplices } from '../../../notes/text/late-changes.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import { delay, type LaptopClock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
 import { ApiError } from '../../errors.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
+import { inPacedBatches } from '../../shared/paced-batches.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
@@ -42,15 +43,8 @@ type EditOutcome =
 type Planner<Item> = (item: Item) => Generator<void, PlannedEdit>;
 type ProgressListener = (progress: TagProgress) => void;
 
-/**
- * Returns how many notes share the next write to the disk: 2 at first, and 4 from the 80th note on. Each member merges them in one
- * turn, while other calls wait, and the first merges are slow because V8 has yet to compile their code.
- */
-const notesPerWrite = (done: number): number => Math.min(4, 2 + Math.floor(done / 40));
-/** Each write waits this long for a majority, so that keystrokes never queue behind hundreds of notes. */
+/** Each batch waits this long for a majority, so that keystrokes never queue behind hundreds of notes. */
 const commitWaitMs = 500;
-/** Other calls come in between two writes. They would otherwise wait for the merges of one and the start of the next. */
-const pauseMs = 2;
 const undoableChanges = 10;
 
 /** Adds, moves, renames and removes a tag in many notes. The edits merge with typing and with drafts. */
@@ -103,18 +97,13 @@ export class TagEditor {
   }
 
   async #editAll<Item>(items: readonly Item[], plan: Planner<Item>, onProgress: ProgressListener): Promise<TagChange> {
-    const undo: PlannedEdit[] = [];
-    const skipped: NoteId[] = [];
-    for (let done = 0; done < items.length; done += notesPerWrite(done)) {
+    const { clock } = this.#options;
+    const outcomes = await inPacedBatches(clock, items, async (batch, done) => {
       onProgress({ done, total: items.length });
-      if (done > 0) await delay(this.#options.clock, pauseMs);
-      const batch = items.slice(done, done + notesPerWrite(done));
-      const outcomes = await runInSlices(this.#options.clock, this.#startEdits(batch, plan), sliceMs, {});
-      for (const outcome of await Promise.all(outcomes ?? [])) {
-        if (outcome.type === 'edited') undo.push(outcome.undo);
-        else if (outcome.type === 'skipped') skipped.push(outcome.note);
-      }
-    }
+      return (await runInSlices(clock, this.#startEdits(batch, plan), sliceMs, {})) ?? [];
+    });
+    const undo = outcomes.flatMap((outcome) => (outcome.type === 'edited' ? outcome.undo : []));
+    const skipped = outcomes.flatMap((outcome) => (outcome.type === 'skipped' ? outcome.note : []));
     return { change: this.#remember(undo), changed: undo.length, skipped };
   }
 
