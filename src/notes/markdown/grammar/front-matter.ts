@@ -3,6 +3,7 @@ import { Tree, type Input } from '@lezer/common';
 import type { MarkdownParser } from '@lezer/markdown';
 import { signaturePattern } from '../../text/critic-marks.ts';
 import {
+  hasOnlyPlainTags,
   isTagProperty,
   namesByLine,
   propertiesByLine,
@@ -27,6 +28,14 @@ const signature = new RegExp(signaturePattern);
 export function frontMatterOf(text: string): FrontMatter | null {
   const source = frontMatterSource(text);
   return source === null ? null : read(source);
+}
+
+/** Returns the properties `tags` and `tag`. The YAML parser would take a quarter of the time in which a member reads all tags. */
+export function tagPropertiesOf(text: string): Pick<FrontMatter, 'source' | 'properties'> {
+  const source = frontMatterSource(text) ?? '';
+  const yaml = withoutLastDashes(source);
+  const properties = hasOnlyPlainTags(yaml) ? propertiesByLine(yaml) : read(source).properties;
+  return { source, properties: properties.filter(isTagProperty) };
 }
 
 /** Most notes need no YAML parser for this, which saves 10 to 20 % of the time that a search or "For me" takes to read them. */

@@ -62,6 +62,25 @@ export function propertiesByLine(yaml: string): Property[] {
   return withEnds(named, yaml);
 }
 
+/** All signs of YAML are ASCII. With `\p{L}`, V8 would stop the member for up to 75 ms to compile the expression. */
+const plainLetter = String.raw`(?:\w|[^\s\x00-\x9f])`;
+const plainTag = `${plainLetter}(?:${plainLetter}|[/-])*`;
+/** `a, b` or `a b` */
+const plainTags = `${plainTag}(?:,? ${plainTag})*`;
+/** One `- a` in each line, all with the same indent. */
+const plainItems = String.raw`\n( *)- ${plainTag}(?:\n\1- ${plainTag})*`;
+const plainValue = String.raw`(?: ${plainTags}| \[${plainTags}\]|${plainItems})`;
+/** Any other line could continue the value. */
+const beforeNameOrEnd = String.raw`(?=\n(?:\w[\w -]{0,99}:\s|$))`;
+const plainTagProperty = new RegExp(String.raw`\n[Tt]ags?:${plainValue}${beforeNameOrEnd}`, 'g');
+/** Also finds `"tags":` and an indented `tags:`, which need the YAML parser. */
+const possibleTagName = /tags?["']?\s*[:：]/gi;
+
+/** Returns true if the tags are written so plainly that `propertiesByLine` reads them just as YAML does. */
+export function hasOnlyPlainTags(yaml: string): boolean {
+  return yaml.match(possibleTagName)?.length === yaml.match(plainTagProperty)?.length;
+}
+
 export function namesByLine(yaml: string): PropertyName[] {
   return Array.from(yaml.matchAll(nameAtStartOfLine), ({ 0: head, 1: tags, 2: other, index: from }) => {
     const written = (tags ?? other ?? '').trimEnd();

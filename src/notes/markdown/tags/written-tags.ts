@@ -2,9 +2,9 @@
 import type { SyntaxNode } from '@lezer/common';
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
 import { tagKey } from '../../text/tags-and-links.ts';
-import { frontMatterOf } from '../grammar/front-matter.ts';
+import { tagPropertiesOf } from '../grammar/front-matter.ts';
 import { parserSkipping } from '../grammar/note-parser.ts';
-import { isTagProperty, type PropertyValue } from '../grammar/properties.ts';
+import type { PropertyValue } from '../grammar/properties.ts';
 import { isTagName, namesInList } from '../grammar/tag-spelling.ts';
 import { isTag, ParsedNote, type SourceRange } from '../parsed-note.ts';
 
@@ -49,8 +49,8 @@ export function* textTags(
 
 /** Reads `tags: a, b` and every kind of YAML list in the properties `tags` and `tag`. Spaces within a tag become hyphens. */
 export function propertyTags(text: string): WrittenTag[] {
-  const { source = '', properties = [] } = frontMatterOf(text) ?? {};
-  return properties.filter(isTagProperty).flatMap(({ values }) => values.flatMap((value) => tagsIn(value, source)));
+  const { source, properties } = tagPropertiesOf(text);
+  return properties.flatMap(({ values }) => values.flatMap((value) => tagsIn(value, source)));
 }
 
 function tagsIn({ text, from: start, to: valueEnd }: PropertyValue, source: string): WrittenTag[] {
