@@ -7,22 +7,50 @@ import { diffText } from './text-diff.ts';
  * someone has continued, so nothing that was typed since is deleted. Nor does a change join that text to another line.
  */
 export function lateSplices(changes: ChangeSet, earlier: Text, present: Text): Splice[] {
-  const since = earlier.eq(present) ? null : diffText(earlier, present);
+  const texts = { earlier, present, since: earlier.eq(present) ? null : diffText(earlier, present) };
   const splices: Splice[] = [];
-  changes.iterChanges((start, end, _fromAfter, _toAfter, inserted) => {
-    const isAllOfNote = earlier.length === 0 && present.length > 0;
-    const insert = isAllOfNote ? inserted.toString().replace(/(?<!\n)$/, '\n') : inserted.toString();
-    // Whole lines come before the letters that someone has typed at their place, and all else comes behind them.
-    const isWholeLines = start === end && beginsLine(earlier, start) && /^[^\n][^]*\n$/.test(insert);
-    const from = Math.max(since?.mapPos(start, isWholeLines ? -1 : 1) ?? start, splices.at(-1)?.to ?? 0);
-    const to = from + end - start;
-    const isSame = present.sliceString(from, to) === earlier.sliceString(start, end);
-    const isContinued = start < end && isWithinWord(present, to) && !isWithinWord(earlier, end);
-    if (!isSame || isContinued) return;
-    const hasNewLineBelow = end === earlier.length && to < present.length && start < end && beginsLine(earlier, end);
-    splices.push(hasNewLineBelow ? keepingLineBreak({ from, to, insert }, present) : { from, to, insert });
+  changes.iterChanges((from, to, _fromAfter, _toAfter, inserted) => {
+    const splice = { from, to, insert: inserted.toString() };
+    const lowest = splices.at(-1)?.to ?? 0;
+    const late = movedSplice(splice, texts, lowest) ?? deletionWithoutGap(splice, texts, lowest);
+    if (late !== null) splices.push(late);
   });
   return splices;
+}
+
+interface TwoTexts {
+  readonly earlier: Text;
+  readonly present: Text;
+  /** Null: the texts are equal. */
+  readonly since: ChangeSet | null;
+}
+
+/** Returns null if someone has edited the range. The result begins at `lowest` or later. */
+function movedSplice(splice: Splice, { earlier, present, since }: TwoTexts, lowest: number): Splice | null {
+  const { from: start, to: end } = splice;
+  const isAllOfNote = earlier.length === 0 && present.length > 0;
+  const insert = isAllOfNote ? splice.insert.replace(/(?<!\n)$/, '\n') : splice.insert;
+  // Whole lines come before the letters that someone has typed at their place, and all else comes behind them.
+  const isWholeLines = start === end && beginsLine(earlier, start) && /^[^\n][^]*\n$/.test(insert);
+  const from = Math.max(since?.mapPos(start, isWholeLines ? -1 : 1) ?? start, lowest);
+  const to = from + end - start;
+  const isSame = present.sliceString(from, to) === earlier.sliceString(start, end);
+  const isContinued = start < end && isWithinWord(present, to) && !isWithinWord(earlier, end);
+  if (!isSame || isContinued) return null;
+  const hasNewLineBelow = end === earlier.length && to < present.length && start < end && beginsLine(earlier, end);
+  return hasNewLineBelow ? keepingLineBreak({ from, to, insert }, present) : { from, to, insert };
+}
+
+/**
+ * Deletes a paragraph without the gap above it, in which someone has written on. The brackets show what goes:
+ *
+ *     Hello[⏎⏎#trip⏎]      Hello⏎More⏎⏎[#trip⏎]
+ */
+function deletionWithoutGap(splice: Splice, texts: TwoTexts, lowest: number): Splice | null {
+  const gap = leadingBreaks(splice, texts.earlier);
+  if (splice.insert !== '' || gap === 0 || splice.from + gap === splice.to) return null;
+  const moved = movedSplice({ ...splice, from: splice.from + gap }, texts, lowest);
+  return moved !== null && beginsLine(texts.present, moved.from) ? moved : null;
 }
 
 /**
@@ -31,10 +59,11 @@ export function lateSplices(changes: ChangeSet, earlier: Text, present: Text): S
  *     Hello⏎⏎[#trip⏎]More      #food[ #trip]⏎More
  */
 function keepingLineBreak(splice: Splice, text: Text): Splice {
-  const { from, to } = splice;
-  const leadingBreaks = text.sliceString(from, to).search(/[^\n]|$/);
-  return leadingBreaks > 0 ? { ...splice, from: from + leadingBreaks } : { ...splice, to: to - 1 };
+  const gap = leadingBreaks(splice, text);
+  return gap > 0 ? { ...splice, from: splice.from + gap } : { ...splice, to: splice.to - 1 };
 }
+
+const leadingBreaks = ({ from, to }: Splice, text: Text): number => text.sliceString(from, to).search(/[^\n]|$/);
 
 const beginsLine = (text: Text, position: number): boolean => text.lineAt(position).from === position;
 

@@ -126,6 +126,9 @@ const [add, move, remove] = [
 
 it.each([
   ['Hello', add, 'Hello\n\n#trip\nMore', 'Hello\n\nMore'],
+  ['Hello', add, 'Hello\nMore\n\n#trip\n', 'Hello\nMore\n\n'],
+  ['Hello', add, 'Hello\n\nMore\n#trip\nLast', 'Hello\n\nMore\n\nLast'],
+  ['Hello', add, 'Hello\n\nOur #trip\n', 'Hello\n\nOur #trip\n'],
   ['- a\n', add, '- a\n\n#trip\nMore', '- a\n\nMore'],
   ['Hello\n\n#food', add, 'Hello\n\n#food #trip\nMore', 'Hello\n\n#food\nMore'],
   ['Hello\n\n#food', move, 'Hello\n\n#trip\nMore', 'Hello\n\n#food\nMore'],
