@@ -189,6 +189,27 @@ describe('a person who keeps many notes in order', () => {
     await app.get('sort-by-changed').click();
   });
 
+  it('fills a high window with notes, and scrolls to the last of many', async () => {
+    await Promise.all(Array.from({ length: 200 }, (_, n) => member.call('notes.create', { title: `Day ${n}` })));
+    await app.createNote('Latest');
+    await app.reload();
+    // A real window cannot be higher than the screen.
+    const devTools = await app.page.context().newCDPSession(app.page);
+    await devTools.send('Emulation.setDeviceMetricsOverride', {
+      width: 0,
+      height: 3_000,
+      deviceScaleFactor: 0,
+      mobile: false,
+    });
+    await expect.poll(async () => (await app.get('note-item').last().boundingBox())!.y).toBeGreaterThan(3_000);
+    expect(await row('Week 10').count()).toBe(0);
+    await devTools.send('Emulation.clearDeviceMetricsOverride');
+    await devTools.detach();
+
+    await app.get('note-item').first().hover();
+    await expect.poll(() => app.page.mouse.wheel(0, 1_000).then(() => row('Week 10').count())).toBe(1);
+  });
+
   it('begins minutes from a template, and duplicates them', async () => {
     await app.get('list-menu').click();
     await app.get('from-template').click();

@@ -1,7 +1,7 @@
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { Action } from '../../ui/action.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
-import { asWritten, isBulk, lastChangedFirst, updateNoteList, type ListChange } from './note-list.ts';
+import { asWritten, isBulk, lastChangedFirst, linesByNote, updateNoteList, type ListChange } from './note-list.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 
@@ -143,9 +143,9 @@ export class NoteListState {
   #changed(event: ListChange): void {
     if (this.#notes === null) return;
     const change = { ...event, notes: event.notes.map(asWritten) };
-    const changed = Object.fromEntries(change.notes.map((line) => [line.note, line]));
+    const changed = linesByNote(change.notes);
     for (const line of this.#notes) {
-      const next = changed[line.note];
+      const next = changed.get(line.note);
       if (next !== undefined) this.onReplace(line, next);
     }
     this.#heldBack.push(change);
@@ -161,8 +161,7 @@ export class NoteListState {
   }
 
   #showHeldBack(): void {
-    if (this.#notes !== null && this.#heldBack.length > 0)
-      this.#take(this.#heldBack.reduce(updateNoteList, this.#notes));
+    if (this.#notes !== null && this.#heldBack.length > 0) this.#take(updateNoteList(this.#notes, ...this.#heldBack));
   }
 
   #take(notes: readonly NoteLine[]): void {

@@ -13,11 +13,24 @@ export function asWritten(line: NoteLine): NoteLine {
   return line.beforeRetag === undefined ? line : { ...line, changedByVisitor: undefined, ...line.beforeRetag };
 }
 
-/** Returns the list after a change, the last changed note first. */
-export function updateNoteList(lines: readonly NoteLine[], { notes, deleted }: ListChange): readonly NoteLine[] {
-  const gone = new Set([...deleted, ...notes.map(({ note }) => note)]);
-  const others = lines.filter(({ note }) => !gone.has(note));
-  return lastChangedFirst([...notes, ...others]);
+export function linesByNote(lines: readonly NoteLine[]): ReadonlyMap<string, NoteLine> {
+  return new Map(lines.map((line) => [line.note, line]));
+}
+
+/** Returns the list after the changes, the last changed note first. */
+export function updateNoteList(lines: readonly NoteLine[], ...changes: readonly ListChange[]): readonly NoteLine[] {
+  const mentioned = new Set(changes.flatMap(notesIn));
+  const others = lines.filter(({ note }) => !mentioned.has(note));
+  return lastChangedFirst([...changes.reduce(withChange, []), ...others]);
+}
+
+function withChange(lines: readonly NoteLine[], change: ListChange): readonly NoteLine[] {
+  const gone = new Set(notesIn(change));
+  return [...change.notes, ...lines.filter(({ note }) => !gone.has(note))];
+}
+
+function notesIn({ notes, deleted }: ListChange): string[] {
+  return [...deleted, ...notes.map(({ note }) => note)];
 }
 
 export function lastChangedFirst(lines: readonly NoteLine[]): readonly NoteLine[] {

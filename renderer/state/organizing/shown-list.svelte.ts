@@ -3,7 +3,7 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 import type { ListFilter } from '../notes/list-filter.svelte.ts';
 import type { NoteListState } from '../notes/note-list-state.svelte.ts';
-import { groupNotes, groupSortedNotes, type NoteGroup } from '../notes/note-list.ts';
+import { groupNotes, groupSortedNotes, linesByNote, type NoteGroup } from '../notes/note-list.ts';
 import { TitleOrder } from '../notes/title-order.ts';
 import { ChosenNotes } from './chosen-notes.svelte.ts';
 
@@ -72,8 +72,7 @@ export class ShownList {
     const scoped = active.query.answer;
     if (scoped === null) return null;
     if (active.scope.type === 'tag') return notes.filter(({ note }) => scoped.has(note));
-    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- a lookup table that never changes
-    const lines = new Map(notes.map((line) => [line.note, line]));
+    const lines = linesByNote(notes);
     return [...scoped.keys()].flatMap((note) => lines.get(note) ?? []);
   }
 }

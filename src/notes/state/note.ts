@@ -55,6 +55,8 @@ export type EditResult =
   | { readonly type: 'refused'; readonly reason: NoEffectReason };
 
 const previewLength = 120;
+/** Several spaces, or an unusual one such as a tab. Replacing each plain space too would slow down the list of all notes. */
+const spacesToShorten = /[^\S\n]{2,}|[^\S\n ]/g;
 /** Stands for the visitors whose names a note has no room for. */
 const unnamedVisitor = '?';
 
@@ -490,8 +492,8 @@ export function previewOf(text: Text): string {
   const start = frontMatterEnd(text);
   // Read more than needed, because white space is shortened.
   const head = withoutCriticMarks(withoutCutComment(text.sliceString(start, start + previewLength * 4)))
-    .replace(/[^\S\n]+/g, ' ')
-    .replace(/\s*\n\s*/g, '\n')
+    .replace(spacesToShorten, ' ')
+    .replace(/ ?\n\s*/g, '\n')
     .trim();
   return head.slice(0, wholePairsLength(head, Math.min(previewLength, head.length)));
 }

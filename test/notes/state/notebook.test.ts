@@ -41,6 +41,12 @@ describe('notes', () => {
     expect(machine.notes().map(({ note: id }) => id)).toEqual([note, otherNote]);
   });
 
+  it('the preview has one plain space for each run of spaces, and none around a line break', () => {
+    const machine = machineWithNote();
+    machine.edit('e', 1, 0, [[0, 'a b  c\td\u00a0e \t', ' \t', '\t f']]);
+    expect(machine.notes()[0]!.preview).toBe('a b c d e\nf');
+  });
+
   it('the preview has no empty lines, and no half emoji at the end', () => {
     const machine = machineWithNote();
     machine.edit('e', 1, 0, [[0, '  one', '', 'two']]);

@@ -1,6 +1,7 @@
 <!-- The notes under their headings. The list is one Tab stop: the arrow keys open the note above or below, and Shift or Ctrl select. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import { innerHeight } from 'svelte/reactivity/window';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { isOwnChange } from '../../../state/notes/own-change.ts';
@@ -27,9 +28,12 @@
   const isChoosing = $derived(shown.chosenNotes.length > 0);
   let list = $state.raw<HTMLElement | null>(null);
 
-  /** Fills the highest screens. More rows follow on scrolling, so that thousands of notes do not delay the start. */
-  const firstRows = 100;
-  let rowCount = $state(firstRows);
+  /** No row is lower than this, in pixels. */
+  const lowestRow = 25;
+  /** Fills the window. More rows follow on scrolling, so that thousands of notes do not delay the start. */
+  const firstRows = $derived(Math.ceil((innerHeight.current ?? 0) / lowestRow));
+  let reachedRows = $state(0);
+  const rowCount = $derived(Math.max(firstRows, reachedRows));
   const groups = $derived(shown.groups(rowCount));
 
   let menu = $state.raw<(MenuPlace & { notes: readonly string[] }) | null>(null);
@@ -72,7 +76,7 @@
   /** Draws the row of a note, and scrolls to it. */
   async function reveal(note: string | null): Promise<HTMLElement | undefined> {
     const index = shown.listed().indexOf(note ?? '');
-    if (index >= rowCount) rowCount = index + firstRows;
+    if (index >= rowCount) reachedRows = index + firstRows;
     await tick();
     const row = list?.querySelectorAll<HTMLElement>('[data-note]')[index];
     row?.scrollIntoView({ block: 'nearest' });
@@ -82,8 +86,8 @@
   function scrolled(): void {
     if (list === null) return;
     const isNearEnd = list.scrollHeight - list.scrollTop < 2 * list.clientHeight;
-    if (list.scrollTop === 0) rowCount = firstRows;
-    else if (isNearEnd && rowCount < (notes?.length ?? 0)) rowCount += 3 * firstRows;
+    if (list.scrollTop === 0) reachedRows = 0;
+    else if (isNearEnd && rowCount < (notes?.length ?? 0)) reachedRows = rowCount + 3 * firstRows;
   }
 
   function textOf(heading: NoteGroup['heading']): string {

@@ -26,6 +26,9 @@
   const links = $derived(app.shares.linksOf(line.note));
   const waits = $derived(app.shares.linksAwaiting(line.note).length > 0);
   const isOpen = $derived(line.note === app.notes.selected && app.screen === 'notes');
+  // Each change of any note reaches all rows. Only a new title or preview needs to be parsed.
+  const { title, preview } = $derived(line);
+  const firstWords = $derived(previewBelowTitle({ title, preview }));
 </script>
 
 <button
@@ -68,7 +71,7 @@
   {#if hit?.match}
     <span><MarkedText {...nearFirstMatch(hit.match.context, hit.match.contextMatches)} /></span>
   {:else}
-    <span>{previewBelowTitle(line) || t.notes.noText}</span>
+    <span>{firstWords || t.notes.noText}</span>
   {/if}
   {#if links.length > 0}
     {@const visitors = visitorCount(links)}

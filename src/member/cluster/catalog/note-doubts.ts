@@ -64,8 +64,11 @@ export class NoteDoubts {
 
   /** A note may be changed or deleted during a pause, so its text is read together with its doubts. */
   *#linesOfAllNotes(): Generator<void, DoubtLine[]> {
+    const { notes, documents } = this.#options;
+    const mayHaveDoubts = ({ note }: SearchableNote): boolean =>
+      notes.doubtsOf(note).length > 0 || documents.local(note)?.isWaiting === true;
     const lines: DoubtLine[] = [];
-    for (const { note } of localTexts(this.#options)) {
+    for (const { note } of localTexts(this.#options).filter(mayHaveDoubts)) {
       const hasLines = this.#shownIn(note).length > 0 && this.#localText(note) !== null;
       if (hasLines) lines.push(...this.linesOf(note));
       yield;

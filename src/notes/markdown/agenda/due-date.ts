@@ -21,6 +21,7 @@ const marksByRank: readonly (readonly string[])[] = [
 
 /** Returns `2026-03-14` for `Pay ➕ 2026-03-01 📅 2026-03-14`. Null: the task has no date. */
 export function dueDateOf(task: string): string | null {
+  if (!/\d{4}-/.test(task)) return null;
   const words = task.replace(namedThing, (_thing, date?: string) => date ?? '…');
   const dates = Array.from(words.matchAll(markedDate), ([, emoji, field, date = '']) => ({
     mark: emoji ?? field ?? '',

@@ -24,6 +24,15 @@ it('the list of notes shows the last changed note first', () => {
   expect(updated.map(({ note }) => note)).toEqual(['a', 'd', 'c']);
 });
 
+it('of several changes of one note, the last one counts', () => {
+  const updated = updateNoteList(
+    [line('c', 3), line('b', 2), line('a', 1)],
+    { type: 'changed', notes: [line('a', 4), line('d', 5)], deleted: ['b'] },
+    { type: 'changed', notes: [line('a', 6), line('b', 7)], deleted: ['d'] },
+  );
+  expect(updated.map(({ note, changedIndex }) => `${note}${changedIndex}`)).toEqual(['b7', 'a6', 'c3']);
+});
+
 const noon = (day: number): number => new Date(2026, 2, day, 12).getTime();
 const changedOn = (note: string, day: number): NoteLine => ({ ...line(note, 0), changedAtMs: noon(day) });
 const groupsOn14th = (...lines: NoteLine[]): string[] =>
