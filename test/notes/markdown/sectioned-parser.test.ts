@@ -1,6 +1,6 @@
 import { TreeFragment } from '@lezer/common';
 import type { SyntaxNodeRef, Tree } from '@lezer/common';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { bodyParser, noteParser as whole } from '../../../src/notes/markdown/grammar/note-parser.ts';
 import { SectionedParser } from '../../../src/notes/markdown/grammar/sectioned-parser.ts';
 import { oneSeed, seededRandom } from '../../seeded-random.ts';
@@ -111,4 +111,14 @@ it('a change in a long text leaves the other sections as they are', () => {
   const reused = after.children.filter((section) => before.children.includes(section));
   expect(before.children.length).toBeGreaterThan(80);
   expect(before.children.length - reused.length).toBeLessThan(4);
+});
+
+it('the first section has the offset 0 and not -0, which would make V8 store all positions as floating-point numbers', () => {
+  const text = 'One.\n\nTwo.\n\nThree.\n\nFour';
+  const change = { fromA: text.length, toA: text.length, fromB: text.length, toB: text.length + 1 };
+  const fragments = TreeFragment.applyChanges(TreeFragment.addTree(sectioned.parse(text)), [change], 0);
+  const inner = bodyParser.configure({});
+  const startParse = vi.spyOn(inner, 'startParse');
+  new SectionedParser(inner).parse(`${text}.`, fragments);
+  expect(startParse.mock.calls[0]?.[1]?.[0]?.offset).toBe(0);
 });

@@ -199,8 +199,10 @@ class SectionedParse implements PartialParse {
         const first = Math.max(sectionStart, start, from);
         const last = Math.min(sectionStart + section.length, end);
         if (last <= first || first > to) continue;
+        // `-sectionStart` could be -0, after which V8 stores every position of the editor as a floating-point number.
+        const sectionOffset = 0 - sectionStart;
         // With an open end, the parser does not reuse the last block. The next section may extend it.
-        result.push(new TreeFragment(first, last, section, -sectionStart, first > sectionStart, true));
+        result.push(new TreeFragment(first, last, section, sectionOffset, first > sectionStart, true));
       }
     }
     return result;
