@@ -36,8 +36,8 @@ function rendererConfig(): InlineConfig {
     ...shared,
     root: path.join(projectDirectory, 'renderer'),
     base: './',
-    plugins: [svelte({ configFile: false }), wordLists()],
-    worker: { plugins: () => [labCores()] },
+    plugins: [svelte({ configFile: false })],
+    worker: { plugins: () => [labCores(), wordLists()] },
     build: {
       outDir: path.join(outputDirectory, 'renderer'),
       emptyOutDir: true,

@@ -1,13 +1,12 @@
-/** Contains 2 MB of words. Load this file only when there is text to check. */
-import { wordLists } from 'virtual:word-lists';
+/** Reads 2 MB of words. Load this file only when there is text to check. */
 import { Dictionary } from './dictionary.ts';
 
-export const english = new Dictionary(wordLists.map(bytesOf));
+export const english: Promise<Dictionary> = readWordLists().then((lists) => new Dictionary(lists));
 
-/** `Uint8Array.fromBase64` needs Chromium 140. */
-function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
-  const characters = atob(base64);
-  const bytes = new Uint8Array(characters.length);
-  for (let at = 0; at < bytes.length; at += 1) bytes[at] = characters.charCodeAt(at);
-  return bytes;
+function readWordLists(): Promise<Uint8Array<ArrayBuffer>[]> {
+  const worker = new Worker(new URL('./word-lists-worker.ts', import.meta.url));
+  return new Promise<Uint8Array<ArrayBuffer>[]>((resolve, reject) => {
+    worker.onmessage = ({ data }: MessageEvent<Uint8Array<ArrayBuffer>[]>) => resolve(data);
+    worker.onerror = () => reject(new Error('The word lists could not be read.'));
+  }).finally(() => worker.terminate());
 }

@@ -125,7 +125,7 @@ class SpellChecker {
   async #check(): Promise<void> {
     const view = this.#view;
     if (!this.#host.isOn() || view.state.doc.length === 0) return;
-    if (!isMac) dictionary ??= (await import('./english.ts')).english;
+    if (!isMac) dictionary ??= await import('./english.ts').then(({ english }) => english);
     if (this.#isDestroyed) return;
     // A new element around the composed word would end the composition.
     if (view.composing) return this.#checkLater();
