@@ -13,6 +13,8 @@ const smallHeapGrowthBytes = 50 * megabyte;
 const mostPercent = 300;
 /** A requested collection stops the process, for 1 to 2 ms per surviving megabyte. Heartbeats wait for that. */
 const mostSurvivingBytes = 100 * megabyte;
+/** Moving the survivors together gives the room between them back to the system, and takes twice as long. */
+const mostMovedBytes = mostSurvivingBytes / 2;
 
 /** Lets V8 collect old garbage when a large heap has grown by half. By itself, it waits for up to four times the size. */
 export function limitHeapGrowth(): void {
@@ -52,7 +54,8 @@ export function collectGarbageAtRest(checkEveryMs = 20_000): void {
   }).observe({ entryTypes: ['gc'] });
   setInterval(() => {
     const usedBytes = bytesWithBuffers();
-    if (isTimeToCollect({ survivedBytes, earlierBytes, usedBytes })) collectGarbage();
+    if (isTimeToCollect({ survivedBytes, earlierBytes, usedBytes }))
+      collectGarbage({ movesSurvivors: survivedBytes <= mostMovedBytes });
     earlierBytes = usedBytes;
   }, checkEveryMs).unref();
 }
@@ -76,9 +79,11 @@ function isOfWholeHeap({ detail }: PerformanceEntry & { readonly detail?: { read
 }
 
 /** The flag gives the function `gc` only to new contexts. */
-function collectGarbage(): void {
+function collectGarbage({ movesSurvivors }: { readonly movesSurvivors: boolean }): void {
   setFlagsFromString('--expose-gc');
+  if (movesSurvivors) setFlagsFromString('--compact-on-every-full-gc');
   runInNewContext('gc()');
+  setFlagsFromString('--no-compact-on-every-full-gc');
 }
 
 function bytesWithBuffers(): number {

@@ -49,6 +49,20 @@ it.each([
   expect(stdout.trim()).toBe('freed');
 });
 
+it('a resting process gives back the room between the objects that survive', async () => {
+  const script = `
+    import { getHeapSpaceStatistics } from 'node:v8';
+    import { collectGarbageAtRest } from '${new URL('../../src/system/heap-growth.ts', import.meta.url).href}';
+    collectGarbageAtRest(10);
+    globalThis.kept = Array.from({ length: 2_000_000 }, (_, index) => ({ index })).filter(({ index }) => index % 4 === 0);
+    for (let turn = 0; turn < 20; turn += 1) await new Promise((resolve) => setTimeout(resolve, 10));
+    const old = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'old_space');
+    console.log(old.space_size / old.space_used_size);`;
+  const options = ['--initial-old-space-size=500', '--max-semi-space-size=1', '--input-type=module'];
+  const { stdout } = await promisify(execFile)(process.execPath, [...options, '--eval', script]);
+  expect(Number.parseFloat(stdout)).toBeLessThan(1.5);
+});
+
 it('objects begin young, even if earlier ones from the same code lived long', async () => {
   const script = `
     import { getHeapSpaceStatistics } from 'node:v8';
