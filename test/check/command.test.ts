@@ -18,6 +18,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { outputDirectory } from '../../build/project.ts';
 import { decodeRunFile } from '../../src/api/checked-run/run-link.ts';
 import { writeFolder } from '../member/support/folders.ts';
+import { isRunning } from '../processes.ts';
 
 const node = process.execPath;
 const command = [join(outputDirectory, 'command.cjs'), 'check'];
@@ -33,16 +34,6 @@ function check(...args: string[]): Promise<{ status: unknown; stdout: string; st
       resolve({ status: error?.code ?? 0, stdout, stderr }),
     ),
   );
-}
-
-/** A killed process whose parent has ended stays a zombie in a container without an init process. */
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return process.platform !== 'linux' || !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z ');
-  } catch {
-    return false;
-  }
 }
 
 it('passes a correct program, and writes no file', async () => {

@@ -14,7 +14,7 @@ import { writeNote } from '../member/support/notes.ts';
 import { step, stepWith, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import { patienceMs, type DesktopApp } from './support/desktop.ts';
-import { killTree } from './support/processes.ts';
+import { killTree } from '../processes.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const written = {

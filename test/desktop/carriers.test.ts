@@ -2,10 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { afterAll, describe, expect, it } from 'vitest';
 import { everyoneVotes, joinAt } from '../member/support/harness.ts';
 import { requireOwnNetwork } from '../namespace.ts';
+import { reservePort } from '../ports.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
-const [anasPort, bosPort] = [47_301, 47_302];
+const [anasPort, bosPort] = [await reservePort(), await reservePort()];
 const nft = (commands: string): void => void execFileSync('nft', [commands]);
 
 describe('a laptop that reaches another one only through Shelf', { tags: 'linux' }, () => {

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { reservePort } from '../ports.ts';
 import { step, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import { patienceMs, type DesktopApp } from './support/desktop.ts';
@@ -15,8 +16,9 @@ describe('three people and one comment', () => {
 
   beforeAll(async () => {
     // The apps restart, and find each other only at their old ports.
-    const start = (name: string, port: number) => desktop.start(name, '--no-mdns', '--listen', `127.0.0.1:${port}`);
-    [ana, bo, chen] = await Promise.all([start('Ana', 47171), start('Bo', 47172), start('Chen', 47173)]);
+    const start = async (name: string) =>
+      desktop.start(name, '--no-mdns', '--listen', `127.0.0.1:${await reservePort()}`);
+    [ana, bo, chen] = await Promise.all([start('Ana'), start('Bo'), start('Chen')]);
     await ana.createCluster('Camp', 'Ana');
     await bo.joinApp(ana, 'Bo');
     await chen.joinApp(ana, 'Chen');

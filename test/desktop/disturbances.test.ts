@@ -1,11 +1,12 @@
 import { writeFile } from 'node:fs/promises';
 import type { CDPSession } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { askAt, everyoneVotes, idOf, type ControlClient, type MemberProcess } from '../member/support/harness.ts';
 import { png } from '../member/support/images.ts';
 import { patiently, writeNote } from '../member/support/notes.ts';
 import { step } from '../story.ts';
-import { patienceMs, type DesktopApp } from './support/desktop.ts';
+import { type DesktopApp } from './support/desktop.ts';
+import { transferLeadership } from './support/leadership.ts';
 import { otherNoteTitle } from './support/outside-edits.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import {
@@ -89,9 +90,9 @@ const outsideEvents: Readonly<Record<string, (note: string) => Promise<unknown>>
   async 'the leader changes'() {
     const { cluster } = await bo.until('there is a leader', (status) => status.cluster?.writable === true);
     const { member: to } = cluster!.members.find(({ member }) => member !== cluster!.leader)!;
-    // A transfer fails after one election timeout.
-    await vi.waitFor(() => bo.call('handOver', { to }), { timeout: patienceMs });
-    await app.untilLeader(to === idOf(bo) ? 'Bo' : 'Ana');
+    await transferLeadership(bo, to, async () => {
+      expect(await app.leaderName()).toBe(to === idOf(bo) ? 'Bo' : 'Ana');
+    });
   },
 };
 

@@ -12,7 +12,7 @@ import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
 import { expectedOf, fixturePath } from '../releases/support/fixtures.ts';
 import { checkScreen } from './support/appearance.ts';
 import { Desktop, patienceMs, type DesktopApp } from './support/desktop.ts';
-import { descendantsOf } from './support/processes.ts';
+import { descendantsOf } from '../processes.ts';
 
 const patiently = { timeout: patienceMs };
 let desktop: Desktop;

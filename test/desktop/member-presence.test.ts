@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyoneVotes, idOf, joinAt, type MemberProcess } from '../member/support/harness.ts';
+import { isRunning, killIfRunning } from '../processes.ts';
 import { step, stepWith, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -96,18 +97,11 @@ describe('the window', () => {
         // An ordinary click would fail, because the window closes before Playwright gets the answer.
         await now.evaluate((button: { click: () => void }) => void setTimeout(() => button.click()));
         await ended;
-        expect(() => process.kill(member, 0)).toThrow();
+        // The app does not wait for the end of a member that it has killed.
+        await expect.poll(() => isRunning(member)).toBe(false);
       } finally {
         killIfRunning(member);
       }
     });
   });
 });
-
-function killIfRunning(pid: number): void {
-  try {
-    process.kill(pid, 'SIGKILL');
-  } catch {
-    // The process has ended.
-  }
-}

@@ -1,8 +1,9 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
 import { missingOrDoubled, Writer } from '../member/support/writer.ts';
 import { step, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
+import { transferLeadership } from './support/leadership.ts';
 import { otherNoteTitle } from './support/outside-edits.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
@@ -42,12 +43,10 @@ describe('while all members write', { tags: 'linux' }, () => {
     writers.set(app, writer);
     await writer.more(1);
   };
-  /** Transfers leadership, because a busy machine may have caused an unexpected election. */
-  const makeLeader = async (app: DesktopApp): Promise<void> => {
+  const makeLeader = async (app: DesktopApp, check?: () => Promise<void>): Promise<void> => {
     const client = await clientOf(app);
     const to = (await client.call('status', {})).self.member;
-    // A transfer fails after an election timeout, which is too short on a busy machine.
-    await vi.waitFor(() => client.call('handOver', { to }), { timeout: 60_000 });
+    await transferLeadership(client, to, check);
   };
   const allWrite = async (apps: readonly DesktopApp[], words: number): Promise<void> => {
     await Promise.all(apps.map(async (app) => await writers.get(app)?.more(words)));
@@ -95,15 +94,18 @@ describe('while all members write', { tags: 'linux' }, () => {
       await chen.type(typed.slice(0, 15));
       await chen.handOverTo(await chen.memberCard(laptopNames.bo));
       await chen.screenshot('handed-over');
-      for (const app of [ana, bo, chen, dana]) await app.untilLeader(laptopNames.bo);
+      await makeLeader(bo, async () => {
+        for (const app of [ana, bo, chen, dana]) expect(await app.leaderName()).toBe(laptopNames.bo);
+      });
       await allWrite([ana, bo, chen, dana], 3);
     });
 
     await step('another laptop can remove the leader, whose window names that laptop', async () => {
-      await makeLeader(bo);
       const card = await ana.memberCard(laptopNames.bo);
       await card.getByTestId('remove-member').click();
-      await ana.get('confirm-dialog').filter({ hasText: 'It leads now' }).waitFor();
+      await makeLeader(bo, async () => {
+        expect(await ana.get('confirm-dialog').innerText()).toContain('It leads now');
+      });
       await ana.screenshot('remove-leader');
       await ana.get('confirm-button').click();
       await ana.get('confirm-dialog').waitFor({ state: 'detached' });

@@ -1,4 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { reservePort } from '../ports.ts';
 import { checkScreen } from './support/appearance.ts';
 import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -13,8 +14,8 @@ describe('two people in one note', () => {
   beforeAll(async () => {
     // Both apps restart. With the first free port they could swap their ports, and not find each other without mDNS.
     [ana, bo] = await Promise.all([
-      desktop.start('Ana', '--no-mdns', '--listen', '127.0.0.1:47161'),
-      desktop.start('Bo', '--no-mdns', '--listen', '127.0.0.1:47162'),
+      desktop.start('Ana', '--no-mdns', '--listen', `127.0.0.1:${await reservePort()}`),
+      desktop.start('Bo', '--no-mdns', '--listen', `127.0.0.1:${await reservePort()}`),
     ]);
     await ana.createCluster('Design studio', 'Ana');
     await bo.joinApp(ana, 'Bo');

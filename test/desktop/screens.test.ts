@@ -1,8 +1,9 @@
 import { writeFile } from 'node:fs/promises';
-import { beforeAll, describe, it, vi } from 'vitest';
+import { beforeAll, describe, it } from 'vitest';
 import { addressOf, askAt, everyoneVotes, idOf, type MemberProcess } from '../member/support/harness.ts';
 import { step, stepWith, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
+import { transferLeadership } from './support/leadership.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import { checkScreen } from './support/appearance.ts';
 
@@ -144,7 +145,7 @@ describe('screens are accessible:', () => {
         ({ cluster }) => cluster?.writable === true && cluster.reachable === 2,
       );
       // Fails until the leader knows that both members are connected.
-      await vi.waitFor(() => ana.call('handOver', { to: idOf(ana) }), { timeout: 60_000 });
+      await transferLeadership(ana, idOf(ana));
       await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=true]'));
       await check('handed-over');
     });

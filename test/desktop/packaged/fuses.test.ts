@@ -3,12 +3,13 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises';
-import { createServer, connect } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { killTree } from '../support/processes.ts';
+import { reservePort } from '../../ports.ts';
+import { killTree } from '../../processes.ts';
 
 const executable = process.env['RAFTPAD_EXECUTABLE'] ?? '';
 const isMac = process.platform === 'darwin';
@@ -57,7 +58,7 @@ describe('the packaged app', () => {
   });
 
   it('accepts no debugger', async () => {
-    const port = await freePort();
+    const port = await reservePort();
     await runs(start([`--inspect=${port}`]));
     expect(await accepts(port)).toBe(false);
   });
@@ -132,14 +133,6 @@ async function stop(child: ChildProcess): Promise<void> {
   if (process.platform === 'win32') killTree(child.pid);
   else child.kill('SIGTERM');
   await ended;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  server.close();
-  return typeof address === 'object' && address !== null ? address.port : 0;
 }
 
 function accepts(port: number): Promise<boolean> {

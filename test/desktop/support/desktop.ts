@@ -8,7 +8,7 @@ import type { ElectronApplication, Locator, Page } from 'playwright-core';
 import { addressOf, ControlClient, Laptops, type MemberProcess } from '../../member/support/harness.ts';
 import { launchInBrowser, launchPackaged, launchWithDebugger, type RunningApp } from './launch.ts';
 import { OutsideEdits } from './outside-edits.ts';
-import { descendantsOf, killTree } from './processes.ts';
+import { descendantsOf, killTree } from '../../processes.ts';
 
 /** Long, because it only ends tests that hang, even on a slow machine. */
 export const patienceMs = 60_000;
@@ -314,23 +314,19 @@ export class DesktopApp {
     return this.get('member-card').filter({ hasText: laptopName });
   }
 
-  /** Makes the laptop of a card the leader. A transfer fails after one election timeout, so a busy machine needs several. */
+  /** Makes the laptop of a card the leader. On a busy machine, a transfer can fail, or an election can undo it at once. */
   async handOverTo(card: Locator): Promise<void> {
     const outcome = this.get('hand-over-outcome');
-    const success = `${await card.locator('b').first().innerText()} leads now`;
-    await this.until(
-      success,
-      async () => {
-        await this.untilGlimpsed('[data-testid=hand-over-outcome] [role=status]', () =>
-          card.getByTestId('hand-over').click(),
-        );
-        await outcome.getByRole('status').waitFor({ state: 'detached' });
-        if (await outcome.getByRole('alert').isVisible()) return (await card.getAttribute('data-role')) === 'leader';
-        await outcome.filter({ hasText: success }).waitFor();
-        return true;
-      },
-      () => outcome.innerText(),
-    );
+    const transfer = async (): Promise<boolean> => {
+      // The button is missing during an election, and on the card of the leader.
+      await card
+        .getByTestId('hand-over')
+        .click({ timeout: 2_000 })
+        .catch(() => undefined);
+      await outcome.getByRole('status').waitFor({ state: 'detached' });
+      return (await card.getAttribute('data-role')) === 'leader';
+    };
+    await this.until('the laptop leads', transfer, () => outcome.innerText());
   }
 
   /** Keeps the next call of a method in the window. Returns a function that passes it on to the member. */
@@ -390,19 +386,12 @@ export class DesktopApp {
     await this.page.locator('[data-testid=saved][data-waiting="0"]').waitFor();
   }
 
-  /** Waits until this laptop knows that the leader has this name. */
-  async untilLeader(laptopName: string): Promise<void> {
+  /** The name of the leader, as this laptop knows it. */
+  async leaderName(): Promise<string | undefined> {
     const client = await this.connectToMember();
-    const leader = async (): Promise<string | undefined> => {
+    try {
       const { cluster } = await client.call('status', {});
       return cluster?.members.find(({ member }) => member === cluster.leader)?.name;
-    };
-    try {
-      await this.until(
-        `${laptopName} leads`,
-        async () => (await leader()) === laptopName,
-        async () => String(await leader()),
-      );
     } finally {
       client.close();
     }

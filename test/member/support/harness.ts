@@ -18,6 +18,7 @@ import type {
   RpcResponse,
 } from '../../../src/api/contract.ts';
 import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
+import { reservePort } from '../../ports.ts';
 
 /** The program of a member: from this checkout, or from the environment variable. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');
@@ -117,7 +118,7 @@ export interface MemberOptions {
   readonly mdns?: boolean;
   /** The program of another version. */
   readonly bundle?: string;
-  /** Null: all interfaces and the first free port, as in the app. */
+  /** Port 0 stands for a new reserved port at each start. Null: all interfaces and the first free port, as in the app. */
   readonly listen?: string | null;
   /** `host:port` for `--announce`. */
   readonly announce?: string;
@@ -163,7 +164,9 @@ export class MemberProcess {
   }
 
   async start(): Promise<this> {
-    const { name, mdns = false, listen = '127.0.0.1:0', within = [] } = this.options;
+    const { name, mdns = false, within = [] } = this.options;
+    let { listen = '127.0.0.1:0' } = this.options;
+    if (listen?.endsWith(':0') === true) listen = listen.replace(/0$/, String(await reservePort()));
     const { snapshotEntries, trailingEntries, segmentBytes, digestCommands, awaySeconds, metricsPort } = this.options;
     const [program = process.execPath, ...args] = [
       ...within,
@@ -250,11 +253,13 @@ export class MemberProcess {
 
   /** Ends the process: SIGKILL like a crash, SIGTERM gracefully. */
   async end(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
-    if (this.child.exitCode !== null || this.child.signalCode !== null) return;
-    this.client.close();
-    const exited = once(this.child, 'exit');
-    if (isWindows && signal === 'SIGTERM') this.child.stdin?.end();
-    else this.child.kill(signal);
+    // A test can fail while a member starts, which then has no client or no process yet.
+    const { child, client } = this as Partial<MemberProcess>;
+    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    client?.close();
+    const exited = once(child, 'exit');
+    if (isWindows && signal === 'SIGTERM') child.stdin?.end();
+    else child.kill(signal);
     await exited;
   }
 
