@@ -148,7 +148,9 @@ async function loseThreeOthers({ members }: Desktop, { bosMember }: Pair): Promi
 
 /** `otherNotes`: the commands that write further notes before the shared one. */
 export async function startPair(desktop: Desktop, otherNotes?: Iterable<Command>): Promise<Pair> {
-  const [ana, bo] = await Promise.all([desktop.start('Ana'), desktop.start('Bo')]);
+  // The first app on a display loads the graphics driver that GTK tries there, and keeps 10 MB for it. Ana's memory is measured.
+  const bo = await desktop.start('Bo');
+  const ana = await desktop.start('Ana');
   await createGroup(ana, otherNotes);
   const [anasMember, bosMember] = await Promise.all([memberOf(ana), memberOf(bo)]);
   const note = await shareNote(anasMember, bosMember);
@@ -284,10 +286,7 @@ We meet in the morning at the **station** and take the train to [the lake](https
 const part = section.repeat(Math.floor(100_000 / section.length));
 const middle = part.length * 4 + part.indexOf('morning');
 
-/**
- * Leaves out what differs between two runs of one version: the garbage of the window, the benchmark's own tracing, and program files.
- * The first app on a display also loads the graphics driver that GTK tries there.
- */
+/** Leaves out what differs between two runs of one version: the garbage of the window, the benchmark's own tracing, and program files. */
 async function memoryOfApp(app: DesktopApp): Promise<number> {
   await restWindow(await app.page.context().newCDPSession(app.page), restSeconds);
   const processes = await app.electron.evaluate((electron) => electron.app.getAppMetrics());
