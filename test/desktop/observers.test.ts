@@ -21,9 +21,13 @@ describe('a guest without a vote', () => {
     const link = await app.get('invite-link').inputValue();
     await Promise.all([stays, goes].map((guest) => guest.call('joinByInvite', { link })));
     await app.get('close-button').click();
+    // A guest is also away between its admission and its first stream.
+    const untilShown = (name: string, role: string) =>
+      app.get('member-card').filter({ hasText: name }).getByText(role).waitFor();
+    await untilShown('Chen’s Air', 'guest, no vote');
     await goes.end('SIGKILL');
-    await app.get('member-vote').filter({ hasText: 'guest, away' }).waitFor();
-    await app.get('member-vote').filter({ hasText: 'guest, no vote' }).waitFor();
+    await untilShown('Chen’s Air', 'guest, away');
+    await untilShown('Bo’s ThinkPad', 'guest, no vote');
     expect(await app.get('cluster-observers').innerText()).toContain('2 guests have no vote');
     await app.get('cluster-observers').scrollIntoViewIfNeeded();
     await checkScreen(app, 'observers-host');
