@@ -19,6 +19,8 @@ export const keystrokeParts = ['drafts', 'yjs', 'other-window', 'start', 'long-n
 const lettersPerRound = 20;
 /** V8 decides when an idle member frees its garbage. After 20 s, that can still be half of its memory. */
 const restSeconds = 120;
+/** Apps go on working for some seconds after their start. That work would fall into the turns of the other version. */
+const settleSeconds = 30;
 const sharedTitle = 'Packing list';
 
 /** Two apps that show the same text. Ana types. */
@@ -64,6 +66,8 @@ export async function keystroke({ against, rounds, parts }: BenchOptions): Promi
 // Each of the next functions returns the figures of each pair.
 
 async function otherWindowFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
+  for (const pair of pairs) await measureOtherWindow(pair);
+  await wait(settleSeconds * 1000);
   return (await inTurns(pairs, rounds, measureOtherWindow)).map((shownAfterMs) => ({
     'keystroke.p50Ms': quantile(shownAfterMs, 0.5),
     'keystroke.p99Ms': quantile(shownAfterMs, 0.99),
