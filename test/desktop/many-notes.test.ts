@@ -114,6 +114,46 @@ describe('a person who keeps many notes in order', () => {
     await count('trip', 4);
   });
 
+  it('learns in the dialog of a tag that someone else has renamed it', async () => {
+    await tag('money').click();
+    await titles().toEqual(['Budget']);
+    await row('Budget').press('Shift+F10');
+    await app.get('move-to-tag').press('Enter');
+    await app.get('tag-name').fill('trip');
+    const { change } = await member.call('tags.rename', { tag: 'money', to: 'costs' });
+    const problem = app.page.getByText('No note has #money any more');
+    await problem.waitFor();
+    await app.get('tag-name').press('Enter');
+    await checkScreen(app, 'tag-is-gone');
+
+    await member.call('tags.undo', { change });
+    await problem.waitFor({ state: 'detached' });
+    await app.get('tag-name').press('Enter');
+    await tag('money').waitFor({ state: 'detached' });
+    await tag('trip').filter({ hasText: '3' }).waitFor();
+  });
+
+  it.each([
+    ['the menu of the note', () => app.get('menu-button').click()],
+    ['the menu of its row', () => row('Ideas').press('Shift+F10')],
+  ])('does not unpin a note that someone else pins while %s is open', async (_place, open) => {
+    const { notes } = await member.call('notes.list', {});
+    const { note } = notes.find(({ title }) => title === 'Ideas')!;
+    const pinnedHeading = app.get('sidebar').locator('h2', { hasText: 'Pinned' });
+    await app.openNote('Ideas');
+    await app.untilText('None yet');
+    await open();
+    await app.page.locator('[role=menuitem]:focus').waitFor();
+    await member.call('notes.pin', { note, pinned: true });
+    await pinnedHeading.waitFor();
+    await choose('Pin for everyone');
+    await app.untilSaved();
+
+    await open();
+    await choose('Unpin');
+    await pinnedHeading.waitFor({ state: 'detached' });
+  });
+
   it('sorts by title, and tags, exports and deletes the selected notes', async () => {
     await app.get('list-menu').click();
     await app.get('sort-by-title').click();

@@ -30,6 +30,8 @@ export const organizingEn = {
     nestTitle: (tag: string): string => `Move #${tag} into another tag`,
     nestHint: 'Leave the field empty to move it to the top of the tree.',
     intoItself: 'A tag cannot move into itself.',
+    gone: (tag: string): string =>
+      `No note has #${tag} any more. Someone has renamed or removed it. Cancel, and choose a tag in the tree.`,
     rename: 'Rename or merge…',
     renameTitle: (tag: string): string => `Rename #${tag}`,
     renameHint: (tagged: number): string =>

@@ -27,6 +27,7 @@ export const organizingZhCN: typeof organizingEn = {
     nestTitle: (tag) => `把 #${tag} 移入另一个标签`,
     nestHint: '留空则移到最上层。',
     intoItself: '标签不能移入它自己。',
+    gone: (tag) => `已经没有笔记带有 #${tag}，有人重命名或移除了它。请取消，再从标签树中选择。`,
     rename: '重命名或合并…',
     renameTitle: (tag) => `重命名 #${tag}`,
     renameHint: (tagged) => `将修改 ${tagged} 篇笔记，包括其下的子标签。要合并两个标签，请输入另一个标签的名称。`,

@@ -1,15 +1,23 @@
 <!-- A command in a menu. Without `notes`, it applies to the edited note. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { HTMLButtonAttributes } from 'svelte/elements';
   import type { AppCommandId } from '../../../src/api/shell/app-commands.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { command } from './commands.ts';
+  import { command, isOn } from './commands.ts';
 
-  let { id, notes, children, ...attributes }: { id: AppCommandId; notes?: readonly string[] } & HTMLButtonAttributes =
-    $props();
+  interface Props extends HTMLButtonAttributes {
+    id: AppCommandId;
+    notes?: readonly string[];
+    /** True while the menu is open, for a command that a colleague can switch. It then keeps its meaning. */
+    isHeld?: boolean;
+  }
+  let { id, notes, isHeld = false, children, ...attributes }: Props = $props();
   const app = useApp();
-  const { icon, label, shortcut, run } = $derived(command(app, id, notes));
+  const isOnNow = $derived(isOn(app, id, notes));
+  const isShownOn = $derived(isHeld ? untrack(() => isOnNow) : isOnNow);
+  const { icon, label, shortcut, run } = $derived(command(app, id, { notes, isShownOn }));
   const isForEdited = $derived(notes?.every((note) => note === app.edited?.note) ?? true);
 </script>
 

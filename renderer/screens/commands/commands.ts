@@ -30,7 +30,7 @@ import { focusNextPart, toggleSidebar } from './window-parts.ts';
 interface CommandAction {
   readonly icon: IconName;
   readonly isOn?: (app: AppState, notes: readonly string[]) => boolean;
-  readonly run: (app: AppState, notes: readonly string[]) => unknown;
+  readonly run: (app: AppState, notes: readonly string[], isShownOn: boolean) => unknown;
 }
 
 const isDark = new MediaQuery('(prefers-color-scheme: dark)');
@@ -121,10 +121,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   pin: {
     icon: 'pin',
     isOn: arePinned,
-    run(app, notes) {
-      const pinned = !arePinned(app, notes);
-      return changeEach(notes, (note) => app.notes.pin(note, pinned));
-    },
+    run: (app, notes, isShownOn) => changeEach(notes, (note) => app.notes.pin(note, !isShownOn)),
   },
   duplicate: {
     icon: 'copy',
@@ -178,23 +175,35 @@ export interface ShownCommand {
   readonly run: () => void;
 }
 
-export function command(app: AppState, id: AppCommandId, notes: readonly string[] = editedNotes(app)): ShownCommand {
+interface CommandOptions {
+  /** The default is the edited note. */
+  readonly notes?: readonly string[] | undefined;
+  /** An open menu passes the state at its opening. Otherwise "Pin" would become "Unpin" under the pointer when a colleague pins. */
+  readonly isShownOn?: boolean;
+}
+
+export function command(app: AppState, id: AppCommandId, options: CommandOptions = {}): ShownCommand {
+  const { notes = editedNotes(app), isShownOn = isOn(app, id, notes) } = options;
   const { icon, run } = actions[id];
   const [key] = keysOf(id);
   return {
     id,
     icon,
-    label: labelOf(app, id, notes),
+    label: labelOf(app, id, notes, isShownOn),
     shortcut: key === undefined ? null : shortcutName(key),
-    run: () => void app.toasting(() => run(app, notes)),
+    run: () => void app.toasting(() => run(app, notes, isShownOn)),
   };
+}
+
+export function isOn(app: AppState, id: AppCommandId, notes: readonly string[] = editedNotes(app)): boolean {
+  return actions[id].isOn?.(app, notes) === true;
 }
 
 const editedNotes = ({ edited }: AppState): string[] => (edited === null ? [] : [edited.note]);
 
-function labelOf(app: AppState, id: AppCommandId, notes: readonly string[]): string {
+function labelOf(app: AppState, id: AppCommandId, notes: readonly string[], isShownOn: boolean): string {
   const { name, nameWhenOn = name, nameForSeveral = name } = appCommands[id];
-  if (actions[id].isOn?.(app, notes) === true) return nameWhenOn[i18n.language];
+  if (isShownOn) return nameWhenOn[i18n.language];
   // "Pin for everyone" would sound as if it shared a private note.
   if (id === 'pin' && app.groups.isPrivate) return i18n.messages.groups.pinPrivate;
   return (notes.length > 1 ? nameForSeveral : name)[i18n.language];

@@ -288,7 +288,7 @@
     {#if phase.type !== 'deleted'}
       <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
         <CommandItem id="insert" data-testid="insert" />
-        <CommandItem id="pin" data-testid="pin-note" />
+        <CommandItem id="pin" isHeld={isMenuOpen} data-testid="pin-note" />
         <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tagsOf(isMenuOpen)}</small></CommandItem>
         <CommandItem id="authors" data-testid="show-authors" />
         <hr />

@@ -7,7 +7,7 @@
   import type { TagQuestion } from '../../../state/organizing/tags-state.svelte.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
-  import { tagForm } from './tag-forms.ts';
+  import { goneTag, tagForm } from './tag-forms.ts';
 
   let props: { question: TagQuestion } = $props();
   const question = untrack(() => props.question);
@@ -25,6 +25,8 @@
   const form = $derived(tagForm(question, name, tags, present));
   const suggestions = $derived(form.choices.filter(({ tag }) => tag.includes(tagKey(name))).slice(0, mostSuggestions));
   const refusal = $derived(hasTried ? form.refusal : null);
+  const gone = $derived(goneTag(question, tags));
+  const problem = $derived(gone === null ? refusal : t.gone(gone));
 
   $effect(() => input.select());
   // Without an answer, the dialog has no suggestions.
@@ -42,7 +44,7 @@
   function confirm(): void {
     hasTried = true;
     const { run } = form;
-    if (form.refusal !== null) return input.focus();
+    if (problem !== null) return input.focus();
     input.closest('dialog')?.close();
     void run();
   }
@@ -76,5 +78,5 @@
       {#each suggestions as branch (branch.tag)}<option value={branch.name}></option>{/each}
     </datalist>
   </div>
-  <p id="{id}-hint" class:error={refusal !== null} aria-live="polite">{refusal ?? form.hint}</p>
+  <p id="{id}-hint" class:error={problem !== null} aria-live="polite">{problem ?? form.hint}</p>
 </ConfirmDialog>

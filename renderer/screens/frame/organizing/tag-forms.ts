@@ -80,3 +80,24 @@ export function tagForm(
     }
   }
 }
+
+/** Returns the tag that a question is about, if a colleague has renamed or removed it meanwhile. */
+export function goneTag(question: TagQuestion, tags: TagsState): string | null {
+  const subject = subjectOf(question);
+  if (subject === null || tags.tree?.isComplete !== true) return null;
+  const key = tagKey(subject);
+  return tags.branches.some(({ tag }) => tag === key) ? null : subject;
+}
+
+function subjectOf(question: TagQuestion): string | null {
+  switch (question.type) {
+    case 'add':
+    case 'remove':
+      return null;
+    case 'move':
+      return question.tag;
+    case 'rename':
+    case 'nest':
+      return question.branch.name;
+  }
+}

@@ -18,7 +18,7 @@
 
 <ContextMenu {label} {...place}>
   {#if isOne}<CommandItem id="rename" {notes} />{/if}
-  <CommandItem id="pin" {notes} />
+  <CommandItem id="pin" isHeld {notes} />
   <button type="button" role="menuitem" onclick={() => (app.tags.question = { type: 'add', notes })}
     ><Icon name="tag" />{t.tags.add}</button
   >
