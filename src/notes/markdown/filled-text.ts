@@ -8,11 +8,14 @@
 import { visit, type Scalar } from 'yaml';
 import type { Splice } from '../text/splices.ts';
 import { frontMatterOf, withoutVariables } from './grammar/front-matter.ts';
-import { parseYaml, propertiesInYaml } from './grammar/properties.ts';
+import { isTagProperty, parseYaml, propertiesInYaml } from './grammar/properties.ts';
+import { hasBareWords } from './grammar/tag-values.ts';
 import type { SourceRange } from './parsed-note.ts';
 
 interface PlacedScalar extends SourceRange {
   readonly type: Scalar['type'];
+  /** True for `tags: {{title}}`. */
+  readonly isSplitAtSpaces: boolean;
 }
 
 /** `fillings` are in the order of the text. */
@@ -34,16 +37,23 @@ export function filledText(text: string, fillings: readonly Splice[]): string {
 /** Reads each property by itself, because another one may be broken. */
 function scalarsIn(text: string): PlacedScalar[] {
   const scalars: PlacedScalar[] = [];
-  for (const { from, to } of frontMatterOf(text)?.properties ?? [])
+  for (const property of frontMatterOf(text)?.properties ?? []) {
+    const { from, to } = property;
+    const isSplitAtSpaces = isTagProperty(property) && hasBareWords(property, text);
     visit(parseYaml(text.slice(from, to)), {
       Scalar(_key, { type, range }) {
-        if (range) scalars.push({ type, from: from + range[0], to: from + range[1] });
+        if (range) scalars.push({ type, isSplitAtSpaces, from: from + range[0], to: from + range[1] });
       },
     });
+  }
   return scalars;
 }
 
-function filledValue(text: string, { type, from, to }: PlacedScalar, fillings: readonly Splice[]): Splice {
+function filledValue(
+  text: string,
+  { type, isSplitAtSpaces, from, to }: PlacedScalar,
+  fillings: readonly Splice[],
+): Splice {
   const escaped = (escape: (value: string) => string): Splice => {
     const inserts = fillings.map((filling) => ({ ...filling, insert: escape(filling.insert) }));
     return { from, to, insert: filled(text, { from, to }, inserts) };
@@ -51,8 +61,9 @@ function filledValue(text: string, { type, from, to }: PlacedScalar, fillings: r
   if (type === 'QUOTE_DOUBLE') return escaped((value) => JSON.stringify(value).slice(1, -1));
   if (type === 'QUOTE_SINGLE') return escaped((value) => value.replaceAll("'", "''"));
   const plain = escaped((value) => value);
+  const wouldBeSplit = isSplitAtSpaces && fillings.some(({ insert }) => /\s/.test(insert));
   const value = plain.insert.replace(/\s*\n\s*/g, ' ');
-  if (type !== 'PLAIN' || needsNoQuotes(value)) return plain;
+  if (type !== 'PLAIN' || (needsNoQuotes(value) && !wouldBeSplit)) return plain;
   const isLink = text.startsWith('[[', from - 2) && text.startsWith(']]', to);
   return isLink
     ? { from: from - 2, to: to + 2, insert: JSON.stringify(`[[${value}]]`) }

@@ -20,6 +20,14 @@ const lists: [yaml: string, tags: string[]][] = [
   ['tags: a, b # why', ['a', 'b']],
   ['tags:\n- "#a" # why\n- b', ['a', 'b']],
   ['tags:\n  a', ['a']],
+  ['Tags: a b/c node.js # why, though', ['a', 'b/c']],
+  ['tags: a b, c', ['a-b', 'c']],
+  ['tags: [a b]', ['a-b']],
+  ['tags: "a b"', ['a-b']],
+  ["tags: 'a b'", ['a-b']],
+  ['tags:\n  - a b', ['a-b']],
+  ['tags: [[a b c]] - [[d]]', []],
+  ['tags: <% a b %>', []],
   ['tags: #a #b', ['a', 'b']],
   ['tag: a\nTags: [b]\ntags: c', ['a', 'b', 'c']],
   ['tags: [#a, #b]', ['a', 'b']],
@@ -106,4 +114,13 @@ it.each([
     true,
     wasFound,
   ]);
+});
+
+it.each([
+  ['tags: work plan', false],
+  ['tags: plan work', false],
+  ['tags: work/a plan', true],
+  ['tags: work', true],
+])('a link of release 0.4 for #work shows the bare words %j: %s', (yaml, isShown) => {
+  expect(finished(hadTagBefore(note(yaml), 'work'))).toBe(isShown);
 });

@@ -30,6 +30,7 @@ it.each([
 it.each([
   ['title: trip\ntags: [food, "Trip/New York"]', 'title: trip\ntags: [food, "travel/New York"]'],
   ['tags:\n  - trips\n  - trip # old', 'tags:\n  - trips\n  - travel # old'],
+  ['tags: food trip', 'tags: food travel'],
   ['tag: roadtrip, trip', 'tag: roadtrip, travel'],
   ['tags: #food #trip', 'tags: #food #travel'],
   ['tags: [trip, travel]', 'tags: [travel]'],
@@ -79,6 +80,10 @@ it.each([
   ['tags: "trip, food, trip/a"', 'tags: "food"'],
   ['tags: #trip #food', 'tags: #food'],
   ['tags: trip', 'tags:'],
+  ['tags: trip food trip/a sun', 'tags: food sun'],
+  ['tags: trip, New York, trip/a', 'tags: New-York'],
+  ['tags: trip, New York, food', 'tags: New York, food'],
+  ['tags: [trip, New York]', 'tags: [New York]'],
   ['tags: 旅行、trip、美食', 'tags: 旅行、美食'],
 ])('a removal turns the properties %j into %j', (before, after) => {
   expect(edited(withProperties(before), { type: 'remove', tag: 'trip' })).toBe(withProperties(after));

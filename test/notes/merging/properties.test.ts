@@ -36,6 +36,7 @@ it.each<[string, Change[], Change[], object, string]>([
   ['by:\n  - Ana', ['Ana{>\nday: 1}'], ['Ana{>\n  - Bo}'], { day: 1, by: ['Ana', 'Bo'] }, 'Text'],
   ['trip:\n  from: Oslo', ['Oslo{>\n  to: Paris}'], ['Oslo{>\n  to: Rome}'], { trip: { from: 'Oslo', to: 'Paris' } }, quote('trip', 'trip:', '  from: Oslo', '  to: Rome')],
   ['tags: 旅行、美食', ['{旅行、>}'], ['美食{>、京都}'], { tags: ['京都', '美食'] }, 'Text'],
+  ['tags: x y', ['{y>v}'], ['{y>w}'], { tags: ['v', 'w', 'x'] }, 'Text'],
   ['tags: x#y', ['{x#>}'], ['{x>w}'], { tags: ['w', 'y'] }, 'Text'],
   ['tags: [a, b]', ['{b>c}'], ['{b>d}'], { tags: ['a', 'c', 'd'] }, 'Text'],
   ['tags: [a, b]', ['{b>c}'], ['{a, b>d, b, a}'], { tags: ['a', 'c', 'd'] }, 'Text'],

@@ -31,12 +31,3 @@ export function tagAt(text: string, position: number): string | null {
 }
 
 export const isTagName = (name: string): boolean => wholeTagName.test(name);
-
-/** A comma, or a `#` that begins a tag. `C#` is not the tag `C`. */
-const separator = /[,，、]|(?<!\S)#|#(?=[^\s,，、])/;
-
-/** Splits the value of a property into the names that it lists: `a, #b #c` has three. They need not be tags. */
-export function namesInList(value: string): string[] {
-  const names = value.split(separator).map((name) => name.trim());
-  return names.filter((name) => name !== '');
-}

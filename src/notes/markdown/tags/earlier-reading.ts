@@ -1,7 +1,8 @@
 /** Release 1aaf3fc found fewer tags in properties. Its links for visitors keep that reading. */
 import { beginsWithEmptyLine, frontMatterOf } from '../grammar/front-matter.ts';
-import { isTagProperty } from '../grammar/properties.ts';
-import { signInWord } from '../grammar/tag-spelling.ts';
+import { isTagProperty, type Property } from '../grammar/properties.ts';
+import { isTagName, signInWord } from '../grammar/tag-spelling.ts';
+import { hasBareWords } from '../grammar/tag-values.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { isWithin } from './tag-names.ts';
 import { propertyTags, writtenTags, type WrittenTag } from './written-tags.ts';
@@ -18,11 +19,18 @@ export function* hadTagBefore(text: string, tag: string): Generator<void, boolea
   const inProperties = propertyTags(text).filter(isWanted);
   if (inProperties.length === 0) return true;
   // Only the first list counted, and no name with such a sign or next to a `、`.
-  const firstListTo = found.properties.find(isTagProperty)?.to ?? 0;
+  const firstList = found.properties.find(isTagProperty);
+  const firstListTo = firstList === undefined || hidInJoinedWords(firstList, found.source, tag) ? 0 : firstList.to;
   const wasRead = ({ name, range }: WrittenTag): boolean =>
     range !== null && range.to <= firstListTo && !sign.test(name) && !isAtEnumerationComma(found.source, range);
   if (inProperties.some(wasRead)) return true;
   return (yield* writtenTags(text)).some((each) => !each.isProperty && isWanted(each));
+}
+
+/** `tags: work plan` was the one tag `work-plan`. */
+function hidInJoinedWords(list: Property, source: string, tag: string): boolean {
+  const joined = list.values[0]?.text.replace(/\s+/g, '-') ?? '';
+  return hasBareWords(list, source) && !(isTagName(joined) && isWithin(joined, tag));
 }
 
 function isAtEnumerationComma(source: string, { from, to }: SourceRange): boolean {

@@ -6,6 +6,8 @@ import { tagAt } from '../grammar/tag-spelling.ts';
 import { isWithin } from './tag-names.ts';
 import { propertyTags } from './written-tags.ts';
 
+const furtherWords = /^(?: [^,，、#\]\n]*)?$/;
+
 /**
  * Returns true if an end of the selection is in the tag or one of its children, or where the next letter would continue it. Also counts
  * a tag in code. With `|` as the cursor:
@@ -29,11 +31,13 @@ function inLineAt(text: Text, position: number): string[] {
   return /^[-/]*$/.test(line.text.slice(start + written.length, column)) ? [written.slice('#'.length)] : [];
 }
 
-/** In a property, a space continues the name too. */
+/** In a property, a space continues the name too: `tags: work plan` may become `tags: work plan, trip`. */
 function inPropertiesAt(text: Text, position: number): string[] {
   if (position > maxFrontMatterLength || text.sliceString(0, 3) !== '---') return [];
   const source = text.sliceString(0, maxFrontMatterLength);
   return propertyTags(source)
-    .filter(({ range }) => range !== null && range.from <= position && /^ *$/.test(source.slice(range.to, position)))
+    .filter(
+      ({ range }) => range !== null && range.from <= position && furtherWords.test(source.slice(range.to, position)),
+    )
     .map(({ name }) => name);
 }

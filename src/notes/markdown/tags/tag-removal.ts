@@ -28,7 +28,22 @@ export function removalSplices(text: string, tags: readonly PlacedTag[], goes: (
     if (continuesRun) runs[runs.length - 1] = { ...last, to: whole.to };
     else runs.push(whole);
   }
-  return [...hashes, ...runs.map((run) => ({ ...(wholeLine(text, run) ?? withSeparator(text, run)), insert: '' }))];
+  const removals = runs.map((run) => ({ ...(wholeLine(text, run) ?? withSeparator(text, run)), insert: '' }));
+  const inProperties = removals.filter((_, index) => runs[index]?.isProperty === true);
+  const hyphens = tags
+    .filter((tag) => tag.isProperty && !goes(tag))
+    .flatMap((tag) => keepingWhole(text, tag, inProperties));
+  return [...hashes, ...removals, ...hyphens];
+}
+
+/** Without a comma, spaces would separate tags. So `tags: trip, New York` becomes `tags: New-York`. */
+function keepingWhole(text: string, tag: PlacedTag, removals: readonly Splice[]): Splice[] {
+  if (text.slice(tag.from, tag.to) === tag.name) return [];
+  const from = removals.find((removal) => removal.to === tag.from)?.from ?? tag.from;
+  const to = removals.find((removal) => removal.from === tag.to)?.to ?? tag.to;
+  const { before, after } = lineAround(text, { from, to });
+  const isAlone = /[:：]\s*$/.test(before) && !/^\s*[,，、]/.test(after);
+  return isAlone ? [{ from: tag.from, to: tag.to, insert: tag.name }] : [];
 }
 
 /** Adds the `#`, and quotation marks that enclose nothing else. */

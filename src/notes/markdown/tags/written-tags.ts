@@ -5,7 +5,8 @@ import { tagKey } from '../../text/tags-and-links.ts';
 import { tagPropertiesOf } from '../grammar/front-matter.ts';
 import { parserSkipping } from '../grammar/note-parser.ts';
 import type { PropertyValue } from '../grammar/properties.ts';
-import { isTagName, namesInList } from '../grammar/tag-spelling.ts';
+import { isTagName } from '../grammar/tag-spelling.ts';
+import { hasBareWords, namesInList } from '../grammar/tag-values.ts';
 import { isTag, ParsedNote, type SourceRange } from '../parsed-note.ts';
 
 export interface WrittenTag {
@@ -47,19 +48,26 @@ export function* textTags(
   return tags;
 }
 
-/** Reads `tags: a, b` and every kind of YAML list in the properties `tags` and `tag`. Spaces within a tag become hyphens. */
+/** Reads `tags: a, b`, `tags: a b` and every kind of YAML list in the properties `tags` and `tag`. Spaces within a tag become hyphens. */
 export function propertyTags(text: string): WrittenTag[] {
   const { source, properties } = tagPropertiesOf(text);
-  return properties.flatMap(({ values }) => values.flatMap((value) => tagsIn(value, source)));
+  return properties.flatMap((property) => {
+    const isSplitAtSpaces = hasBareWords(property, source);
+    return property.values.flatMap((value) => tagsIn(value, source, isSplitAtSpaces));
+  });
 }
 
-function tagsIn({ text, from: start, to: valueEnd }: PropertyValue, source: string): WrittenTag[] {
+function tagsIn(
+  { text, from: start, to: valueEnd }: PropertyValue,
+  source: string,
+  isSplitAtSpaces: boolean,
+): WrittenTag[] {
   // YAML takes `#travel` for a comment.
   const names = text || (/^#\S.*/.exec(source.slice(start))?.[0] ?? '');
   const end = Math.max(valueEnd, start + names.length);
   const tags: WrittenTag[] = [];
   let position = start;
-  for (const written of namesInList(names)) {
+  for (const written of namesInList(names, isSplitAtSpaces)) {
     const from = source.indexOf(written, position);
     const range = from === -1 || from + written.length > end ? null : { from, to: from + written.length };
     position = range?.to ?? position;

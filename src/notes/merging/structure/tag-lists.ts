@@ -5,7 +5,7 @@
  *     tags: [a, b]    tags: [a, c]    tags: [d, b, a]    tags: [a, c, d]
  */
 import { propertiesByLine } from '../../markdown/grammar/properties.ts';
-import { namesInList } from '../../markdown/grammar/tag-spelling.ts';
+import { hasBareWords, namesInList } from '../../markdown/grammar/tag-values.ts';
 import { tagKey } from '../../text/tags-and-links.ts';
 import type { Both } from '../words/sides.ts';
 
@@ -37,7 +37,9 @@ export function tagListLines(name: string, tags: TagItems, texts: Both<string>):
 }
 
 function itemsOf(property: string): [key: string, item: string][] {
-  const texts = propertiesByLine(property).flatMap(({ values }) => values.map(({ text }) => text));
+  const names = propertiesByLine(property).flatMap((read) =>
+    read.values.flatMap(({ text }) => namesInList(text, hasBareWords(read, property))),
+  );
   const written = (name: string): string => (/^[\p{L}\p{N}][^:[\]#]*$/u.test(name) ? name : JSON.stringify(name));
-  return texts.flatMap(namesInList).map((name) => [tagKey(name), written(name)]);
+  return names.map((name) => [tagKey(name), written(name)]);
 }

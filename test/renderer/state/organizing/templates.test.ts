@@ -33,6 +33,11 @@ it.each(['Q1: plans', 'a, b', '#1 "best"', "Bo's \\ [x]", '- a', '@home', '*', '
   },
 );
 
+it('a filled title with spaces is one tag', () => {
+  const text = textFromTemplate('---\ntags: {{title}}\n---', { ...values, title: 'new york' }, null);
+  expect(tagsAndLinksOf(text).tags).toEqual(['new-york']);
+});
+
 it('a filled link in a property stays a link', () => {
   const text = textFromTemplate('---\nup: [[{{title}}]]\n---\n{{title}}', { ...values, title: 'a, b' }, null);
   expect(text).toBe('---\nup: "[[a, b]]"\n---\na, b');
