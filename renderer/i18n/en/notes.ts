@@ -179,8 +179,7 @@ export const notesEn = {
     pinned: 'Pinned',
     earlier: 'Earlier',
     showAll: 'Show all notes',
-    noneTagged: (tag: string): string =>
-      `No note has this tag. Someone may have renamed it. Type #${tag} in a note to add it.`,
+    noneTagged: (tag: string): string => `No note has this tag. Type #${tag} in a note to add it.`,
     backlinks: (count: number): string => (count === 1 ? '1 note links here' : `${count} notes link here`),
     missingNote: (title: string): string => `No note is called “${title}”`,
     createNote: 'Create it',

@@ -167,7 +167,7 @@ export const notesZhCN: typeof notesEn = {
     pinned: '置顶',
     earlier: '更早',
     showAll: '显示全部笔记',
-    noneTagged: (tag) => `没有笔记带有这个标签，可能有人重命名了它。在笔记中输入 #${tag} 即可添加。`,
+    noneTagged: (tag) => `没有笔记带有这个标签。在笔记中输入 #${tag} 即可添加。`,
     backlinks: (count) => `${count} 篇笔记链接到这里`,
     missingNote: (title) => `没有名为“${title}”的笔记`,
     createNote: '新建',

@@ -5,6 +5,7 @@ import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
+import { hasTag } from '../../../src/notes/markdown/tags/tag-names.ts';
 import { finished } from '../../../src/notes/state/state-digest.ts';
 import { oneSeed } from '../../seeded-random.ts';
 import { randomLine } from './support/random-notes.ts';
@@ -30,6 +31,7 @@ const block = fc.oneof(
 const properties = names.chain((tags) =>
   fc.constantFrom(
     '',
+    `---\ntags: ${tags.join(' ')}\n---\n`,
     `---\ntags: [${tags.join(', ')}]\n---\n`,
     `---\ntitle: Q1: plans\ntags:\n${tags.map((tag) => `  - ${tag}\n`).join('')}---\n`,
   ),
@@ -52,6 +54,7 @@ it('adding, moving, renaming and removing tags changes no other shown word', () 
   fc.assert(
     fc.property(note, fc.array(edit, { minLength: 1, maxLength: 4 }), (source, edits) => {
       for (const each of edits) {
+        if (each.type === 'move' && !hasTag(tagsAndLinksOf(source).tags, each.tag)) continue;
         const text = Text.of(source.split('\n'));
         const after = finished(tagChanges(text, each))!.apply(text).toString();
         const tags = tagsAndLinksOf(after).tags.map((tag) => `${tag}/`);

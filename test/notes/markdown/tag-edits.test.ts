@@ -44,6 +44,11 @@ it('a rename changes the case, moves a tag below itself, and keeps the tag behin
   expect(edited('#旅行#计划', { type: 'rename', tag: '旅行', to: 'trip' })).toBe('#trip #计划');
 });
 
+it('a move skips a note that someone has put elsewhere, and can be repeated', () => {
+  expect(edited('#travel', { type: 'move', tag: 'trip', to: 'home' })).toBeUndefined();
+  expect(edited('#home', { type: 'move', tag: 'trip', to: 'home' })).toBe('#home');
+});
+
 it('a note is left alone if its tags would not be the wanted ones', () => {
   expect(edited('#a/child', { type: 'rename', tag: 'a', to: 'b'.repeat(99) })).toBeUndefined();
   expect(edited(withProperties('tags: "\\x61"'), { type: 'rename', tag: 'a', to: 'b' })).toBeUndefined();

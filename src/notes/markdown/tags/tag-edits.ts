@@ -44,11 +44,17 @@ function isLeftBehind(name: string, from: string, to: string): boolean {
 export function* tagChanges(text: Text, edit: TagEdit): Generator<void, ChangeSet | null> {
   const source = text.toString();
   const tags = yield* writtenTags(source);
+  if (hasGoneElsewhere(tags, edit)) return null;
   const changes = ChangeSet.of(yield* splicesFor(source, tags, edit), text.length);
   const namesOf = (written: readonly WrittenTag[]): string[] => written.map(({ name }) => name);
   const wanted = new Set(tagsAfter(namesOf(tags), edit).map(tagKey));
   const found = new Set(namesOf(yield* writtenTags(changes.apply(text).toString())).map(tagKey));
   return found.size === wanted.size && [...found].every((key) => wanted.has(key)) ? changes : null;
+}
+
+/** A colleague has renamed the tag or moved the note first. A move would then leave the note in two folders. */
+function hasGoneElsewhere(tags: readonly WrittenTag[], edit: TagEdit): boolean {
+  return edit.type === 'move' && !tags.some(({ name }) => isWithin(name, edit.tag) || isWithin(name, edit.to));
 }
 
 /**
