@@ -158,9 +158,9 @@ async function useTagsAndBin(examples: ExampleRunner, ana: MemberProcess, trip: 
   await examples.run(ana, 'tags.notes');
   await examples.run(ana, 'tags.add', { notes: [trip] });
   await examples.run(ana, 'tags.rename');
+  await examples.run(ana, 'tags.move', { notes: [trip] });
   const { change } = await examples.run(ana, 'tags.remove');
   await examples.run(ana, 'tags.undo', { change });
-  await examples.run(ana, 'tags.move', { notes: [trip] });
   await examples.run(ana, 'notes.backlinks', { note: trip });
   await examples.run(ana, 'links.targets');
 
