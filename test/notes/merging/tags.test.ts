@@ -1,9 +1,12 @@
+import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
+import { tagChanges, tagSteps, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
+import { taggedLines } from '../../../src/notes/markdown/tags/tagged-lines.ts';
 import { nextStamp } from '../../../src/notes/stamps/clock.ts';
 import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
+import { finished } from '../../../src/notes/state/state-digest.ts';
 import { committed, editBy, log, merge } from './apart.ts';
 import { noticeOf, paste, shown, stories, typed, type Action, type Notice } from './typing.ts';
 
@@ -14,14 +17,20 @@ const toOffice = rename('work', 'office');
 function after(base: string, editor: string, actions: readonly (Action | TagEdit)[], writer: string): StampedNote {
   return actions.reduce((note, action) => {
     if (typeof action === 'string' || 'paste' in action) return typed(note, editor, [action], writer);
-    const steps = tagChanges(note.text, action);
-    let step = steps.next();
-    while (step.done !== true) step = steps.next();
     const edit = { ...editBy(editor), sequence: mechanicalSequence };
-    return applyStep(note, step.value!, nextStamp(note.clock, writer), edit);
+    return finished(tagSteps(note.text, action, finished(tagChanges(note.text, action))!)).reduce(
+      (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
+      note,
+    );
   }, committed(base));
 }
 
+const writers = [
+  [log, 'Bo'],
+  ['Ana', log],
+  ['Ana', 'Bo'],
+  ['Zoe', 'Bo'],
+] as const;
 const ideas = 'Ideas\n- an idea #work\n- a plan';
 const dropIdea = '{- an idea #work\n>}';
 const properties = '---\ntags: [work, club]\n---\nText';
@@ -58,6 +67,8 @@ describe('a renamed or removed tag revives nothing and doubles nothing', () => {
     ['the same rename', ideas, [toOffice], [toOffice], 'Ideas\n- an idea #office\n- a plan'],
     ['two renames, of which the later one wins', properties, [toOffice], [rename('work', 'job')], '---\ntags: [job, club]\n---\nText'],
     ['a rename and a removal', ideas, [remove('work')], [toOffice], 'Ideas\n- an idea work\n- a plan'],
+    ['a merge into a tag that is removed', 'Do #work in the #office now', [toOffice], [remove('office')], 'Do #work in the #work now'],
+    ['a merge of a parent and its child', '#work #work/x #office', [toOffice], ['{>#new }#work'], '#new #office/x #office'],
     ['renames of two tags', '- a #work #club', [toOffice], [rename('club', 'choir')], '- a #office #choir'],
     ['a removed line of tags, and a further tag', 'Text\n\n#work', [remove('work')], ['#work{> #soon}'], 'Text\n#soon'],
     ['but marks before a rename stay', ideas, ['{>**}an', 'an{>**}', toOffice], ['{idea>aim}'], 'Ideas\n- **an** aim #office\n- a plan', 'doubt'],
@@ -65,12 +76,7 @@ describe('a renamed or removed tag revives nothing and doubles nothing', () => {
     ['but a tag that a person changes keeps a line', ideas, [paste('#{work>done}')], [dropIdea], 'Ideas\n- an idea #done\n- a plan', 'doubt'],
   ];
   it.each(list.map((each) => [each[0], each] as const))('%s', (_name, [, base, ana, bo, result, notice = 'silent']) => {
-    for (const [anasWriter, bosWriter] of [
-      [log, 'Bo'],
-      ['Ana', log],
-      ['Ana', 'Bo'],
-      ['Zoe', 'Bo'],
-    ] as const) {
+    for (const [anasWriter, bosWriter] of writers) {
       const merged = merge(after(base, 'Ana', ana, anasWriter), after(base, 'Bo', bo, bosWriter));
       expect([shown(merged.note), noticeOf(merged)]).toEqual([result, notice]);
     }
@@ -96,3 +102,43 @@ stories('a tag that someone took from a note does not come back', [
   ['but stays if the note still has it', `${ideas} #work`, [dropIdea], ['{an>my}'], 'Ideas\n- my idea #work\n- a plan #work', 'doubt'],
   ['but can be written anew', ideas, [dropIdea], ['plan{> #work}'], 'Ideas\n- a plan #work', 'silent'],
 ]);
+
+describe.each([
+  ['a line of tags', 'Top\n\n#a #b #c #old\n'],
+  ['lines of their own', 'Top\n\n#a\n#b\n#c #old\n'],
+  ['a sentence', 'Take #a and #b to #c #old'],
+  ['items', '- one #a\n- two #b\n- three #c #old'],
+  ['a property', '---\ntags: [a, b, c, old]\n---\nText'],
+  ['a property with quotes', '---\ntags: ["#a", "b", c, old]\n---\nText'],
+  ['a property with dashes', '---\ntags:\n  - a\n  - b\n  - c\n  - old\n---\nText'],
+  ['a property and the text', '---\ntags: a, b\n---\nSee #a here\nSee #b there\n\n#c #old'],
+  ['equal children', '#a/x #b/x #c/x #old'],
+  ['other children', '#a #a/x #b #b/y #c #old'],
+])('opposite changes of tags in %s', (_where, base) => {
+  const [aToB, bToA] = [rename('a', 'b'), rename('b', 'a')];
+  const tagsOf = ({ text }: StampedNote): string => {
+    const roots = taggedLines(text.toJSON()).flatMap(({ tags }) => tags.map((tag) => tag.split('/')[0]));
+    return ['a', 'b', 'c'].filter((tag) => roots.includes(tag)).join('');
+  };
+
+  it.each<[string, (Action | TagEdit)[], (Action | TagEdit)[], RegExp]>([
+    ['keep one tag', [aToB], [bToA], /^[ab]c$/],
+    ['keep one if a side types on', [aToB, 'old{>er}'], [bToA], /^[ab]c$/],
+    ['keep one if both type on', [aToB, 'old{>er}'], [bToA, 'old{>er}'], /^[ab]+c$/],
+    ['keep one after a detour', [rename('a', 'x'), rename('x', 'b')], [bToA], /^[ab]c$/],
+    ['keep one of a circle', [aToB, rename('b', 'c')], [rename('c', 'a')], /./],
+    ['keep the target if the merged tag is removed', [aToB], [remove('a')], /^bc$/],
+    ['differ from two removals', [remove('a')], [remove('b')], /^c$/],
+  ])('%s', (_name, ana, bo, tags) => {
+    for (const [anasWriter, bosWriter] of writers) {
+      const [first, second] = [after(base, 'Ana', ana, anasWriter), after(base, 'Bo', bo, bosWriter)];
+      const { note } = merge(first, second);
+      expect(tagsOf(note), [anasWriter, bosWriter, shown(note)].join('\n')).toMatch(tags);
+    }
+  });
+
+  it('keep one of a circle of three people', () => {
+    const two = merge(after(base, 'Ana', [aToB], log), after(base, 'Bo', [rename('b', 'c')], 'Bo')).note;
+    expect(tagsOf(merge({ ...two, earlier: [] }, after(base, 'Chen', [rename('c', 'a')], 'Chen')).note)).not.toBe('');
+  });
+});

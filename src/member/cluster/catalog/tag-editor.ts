@@ -1,9 +1,10 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import type { TagChange, TagProgress } from '../../../api/notes/tags.ts';
-import { tagChanges, type TagEdit } from '../../../notes/markdown/tags/tag-edits.ts';
+import { tagChanges, tagSteps, type TagEdit } from '../../../notes/markdown/tags/tag-edits.ts';
 import { isWritableTag } from '../../../notes/markdown/tags/tag-names.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { lateSplices } from '../../../notes/text/late-changes.ts';
+import type { Splice } from '../../../notes/text/splices.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
@@ -31,6 +32,8 @@ interface PlannedEdit {
   readonly base: Text;
   /** Null: the note cannot take the change. */
   readonly changes: ChangeSet | null;
+  /** The same changes as the steps of a draft. They apply only to `base`. */
+  readonly steps?: readonly Splice[][];
   /** False for a tag that a person gives to chosen notes. */
   readonly isMechanical: boolean;
 }
@@ -126,11 +129,12 @@ export class TagEditor {
     const { documents, notes } = this.#options;
     const base = (documents.local(note) ?? notes.document(note))?.text ?? Text.empty;
     const changes = yield* tagChanges(base, edit);
-    return { note, base, changes, isMechanical: edit.type === 'rename' || edit.type === 'remove' };
+    const steps = changes === null ? [] : yield* tagSteps(base, edit, changes);
+    return { note, base, changes, steps, isMechanical: edit.type === 'rename' || edit.type === 'remove' };
   }
 
   /** Reads and changes the note in one turn, so that no keystroke comes between. */
-  async #apply({ note, base, changes, isMechanical }: PlannedEdit): Promise<EditOutcome> {
+  async #apply({ note, base, changes, steps, isMechanical }: PlannedEdit): Promise<EditOutcome> {
     const { documents } = this.#options;
     try {
       const before = documents.use(note).text;
@@ -138,7 +142,9 @@ export class TagEditor {
       const splices = changes === null ? [] : lateSplices(changes, base, before);
       if (splices.length === 0) return { type: 'skipped', note };
       const applied = ChangeSet.of(splices, before.length);
-      await documents[isMechanical ? 'retag' : 'revise'](note, splices, commitWaitMs, this.#importedDate(note));
+      const atMs = this.#importedDate(note);
+      if (isMechanical) await documents.retag(note, steps && before.eq(base) ? steps : [splices], commitWaitMs, atMs);
+      else await documents.revise(note, splices, commitWaitMs, atMs);
       return {
         type: 'edited',
         undo: { note, base: applied.apply(before), changes: applied.invert(before), isMechanical },

@@ -1,5 +1,6 @@
 /** Adds, moves, renames and removes a tag in the text of one note. Each edit touches as little as it can, so that it merges with typing. */
 import { ChangeSet, Text } from '@codemirror/state';
+import { splicesOf } from '../../text/allowed-part.ts';
 import { criticMarksIn } from '../../text/critic-marks.ts';
 import type { Splice } from '../../text/splices.ts';
 import { tagKey } from '../../text/tags-and-links.ts';
@@ -50,6 +51,22 @@ export function* tagChanges(text: Text, edit: TagEdit): Generator<void, ChangeSe
   const wanted = new Set(tagsAfter(namesOf(tags), edit).map(tagKey));
   const found = new Set(namesOf(yield* writtenTags(changes.apply(text).toString())).map(tagKey));
   return found.size === wanted.size && [...found].every((key) => wanted.has(key)) ? changes : null;
+}
+
+/**
+ * Returns the steps in which to make the `changes` of an edit. In a list, a merge of two tags looks like a removal. So a first step
+ * renames the tag that will go, and the draft keeps that text for a later merge: `#trip #travel`, `#travel #travel`, `#travel`.
+ */
+export function* tagSteps(text: Text, edit: TagEdit, changes: ChangeSet): Generator<void, Splice[][]> {
+  const splices = splicesOf(changes);
+  if (edit.type !== 'rename') return [splices];
+  const source = text.toString();
+  const twice = twiceAfterRename(source, placedTags(source, yield* writtenTags(source)), edit.tag, edit.to);
+  // Without the space, the second step could delete the other one of two equal lines.
+  const first = twice.map(({ from, to, name }) => ({ from, to, insert: `${renamedTag(name, edit.tag, edit.to)} ` }));
+  const moved = ChangeSet.of(first, text.length);
+  const second = splices.map(({ from, to, insert }) => ({ from: moved.mapPos(from), to: moved.mapPos(to), insert }));
+  return first.length === 0 ? [splices] : [first, second];
 }
 
 /** A colleague has renamed the tag or moved the note first. A move would then leave the note in two folders. */
@@ -110,17 +127,22 @@ const lineEndAt = (text: string, position: number): string => (position === text
 
 /** A merge writes no tag twice into one list: `#trip #travel` becomes `#travel`. */
 function renames(text: string, tags: readonly PlacedTag[], from: string, to: string): Splice[] {
+  const twice = new Set(twiceAfterRename(text, tags, from, to));
+  const renamed = tags.filter((tag) => isWithin(tag.name, from) && !twice.has(tag));
+  return [
+    ...renamed.flatMap((tag) => replaceLevels(text, tag, from.split('/').length, to)),
+    ...removalSplices(text, tags, (tag) => twice.has(tag)),
+  ];
+}
+
+function twiceAfterRename(text: string, tags: readonly PlacedTag[], from: string, to: string): PlacedTag[] {
   const lines = Text.of(text.split('\n'));
   const entryOf = (tag: PlacedTag, name: string): string =>
     `${tag.isProperty ? 0 : lines.lineAt(tag.from).number} ${tagKey(name)}`;
   const staying = new Set(tags.filter(({ name }) => !isWithin(name, from)).map((tag) => entryOf(tag, tag.name)));
-  const isTwice = (tag: PlacedTag): boolean => staying.has(entryOf(tag, renamedTag(tag.name, from, to))) && !tag.isWord;
-  const affected = tags.filter(({ name }) => isWithin(name, from));
-  const renamed = affected.filter((tag) => !isTwice(tag));
-  return [
-    ...renamed.flatMap((tag) => replaceLevels(text, tag, from.split('/').length, to)),
-    ...removalSplices(text, tags, (tag) => isWithin(tag.name, from) && isTwice(tag)),
-  ];
+  return tags.filter(
+    (tag) => isWithin(tag.name, from) && !tag.isWord && staying.has(entryOf(tag, renamedTag(tag.name, from, to))),
+  );
 }
 
 /** Replaces the first levels of a name. The marks of a comment within them stay. */

@@ -8,17 +8,10 @@
  *     - idea #work    deletes the line          - good idea #work    - good idea work
  */
 import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
-import { isWithin } from '../../markdown/tags/tag-names.ts';
-import {
-  differOnlyInTags,
-  linesAfter,
-  taggedLines,
-  tagsOnlyIn,
-  type TaggedLine,
-} from '../../markdown/tags/tagged-lines.ts';
+import { differOnlyInTags, linesAfter, taggedLines, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
 import { mayHaveTags } from '../../markdown/tags/written-tags.ts';
 import type { Stamp } from '../../stamps/clock.ts';
-import { isMechanical, type EditName } from '../../stamps/lines.ts';
+import { isMechanical } from '../../stamps/lines.ts';
 import { tagKey, withParentTags } from '../../text/tags-and-links.ts';
 import { groupBy } from '../places/group-by.ts';
 import {
@@ -30,24 +23,14 @@ import {
   type LinePlace,
 } from '../places/places.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-
-/** Each change reads the whole note again. */
-const mostChanges = 32;
-
-/** A renamed or removed tag, which must apply to the lines of the other side too. */
-export interface SideTagEdit {
-  readonly edit: TagEdit;
-  readonly side: Side;
-  /** Null: a person has taken the tag, by any change or deletion. */
-  readonly by: EditName | null;
-}
+import { areRelated, editsBetween, mostChanges, renamesInDraft } from './tag-changes.ts';
+import type { SideTagEdit, TagCounts } from './tag-changes.ts';
 
 type LineTags = ReadonlyMap<LinePlace, TaggedLine | undefined>;
-/** The number of times that a note has each tag, by key. A child counts for its parents too. */
-type TagCounts = ReadonlyMap<string, number>;
 
 /** Returns the changes that `applyTagChanges` must make, in their order. */
-export function setAsideTagEdits({ oldOrder, orders, stamp }: AlignedLines): SideTagEdit[] {
+export function setAsideTagEdits(alignment: AlignedLines): SideTagEdit[] {
+  const { oldOrder, orders, stamp } = alignment;
   const touched = oldOrder.filter((place) => sides.some((side) => isTouchedBy(place, side)));
   const isAboutTags = ({ base, lines }: LinePlace): boolean =>
     mayHaveTags(base ?? '') || lines.some((line) => isMechanical(line?.edit ?? null));
@@ -70,7 +53,7 @@ export function setAsideTagEdits({ oldOrder, orders, stamp }: AlignedLines): Sid
       if (isContested && (edits !== null || place.lines.includes(null))) setAside(place, side, stamp);
     }
   }
-  return inOrder([...mechanical, ...takenTags(countTags(old), counts)]);
+  return inOrder(withoutOpposites(alignment, [...mechanical, ...takenTags(countTags(old), counts)], counts));
 }
 
 export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes: readonly SideTagEdit[]): void {
@@ -88,7 +71,7 @@ export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes:
       const edited = text === null ? [] : [{ ...line, text, stamp, edit: by ?? line.edit }];
       place.result = place.result.flatMap((each) => (each === line ? edited : each));
       if (place.appended.includes(line)) place.appended.splice(place.appended.indexOf(line), 1, ...edited);
-      if (by === null && place.base === null) doubtStructure(place);
+      if (edit.type === 'remove' && by === null && place.base === null) doubtStructure(place);
     }
   }
 }
@@ -113,35 +96,57 @@ function takenTags(old: TagCounts, counts: Both<TagCounts>): SideTagEdit[] {
   );
 }
 
+/**
+ * A merge of `b` into `a` gives way if the other side has merged `a` into `b`, or has removed `a`. Otherwise, `#a #b` would lose both
+ * tags. The note keeps `b`, which nobody has removed. Side 1 gives way first, because side 0 may be committed.
+ */
+function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: Both<TagCounts>): SideTagEdit[] {
+  let changes = all;
+  for (const side of [1, 0] as const) {
+    const other = otherSide(side);
+    if (!changes.some((change) => change.side === other)) continue;
+    const hasOnly = (owner: Side, tag: string): boolean =>
+      counts[owner].has(tagKey(tag)) && !counts[otherSide(owner)].has(tagKey(tag));
+    const visible = inOrder(changes).flatMap((each) =>
+      each.side === side && each.edit.type === 'rename' ? each.edit : [],
+    );
+    for (const { tag, to } of [...renamesInDraft(alignment, side, counts[side]), ...visible]) {
+      // The first change is the mechanical one, if there is one.
+      const rival = changes.find((change) => change.side === other && areRelated(change.edit.tag, to));
+      if (rival === undefined || !hasOnly(other, tag) || !hasOnly(side, to)) continue;
+      if (rival.edit.type === 'rename' && !areRelated(rival.edit.to, tag)) continue;
+      const edit = { type: 'rename', tag: to, to: tag } as const;
+      const others = changes.filter((change) => change.side === other || !areRelated(change.edit.tag, tag));
+      changes = [...others, { ...rival, edit }];
+      editContestedLines(alignment.orders[side], side, edit);
+    }
+  }
+  return changes;
+}
+
+/** Makes an edit in the lines that are still to be merged by word or as a list, where each side would seem to delete one tag. */
+function editContestedLines(order: readonly LinePlace[], side: Side, edit: TagEdit): void {
+  const texts = linesAfter(
+    order.map((place) => textOn(place, side)),
+    edit,
+  );
+  for (const [i, place] of order.entries()) {
+    const line = place.lines[side];
+    if (line !== null && isTouchedBy(place, otherSide(side)))
+      place.lines[side] = { ...line, text: texts[i] ?? line.text };
+  }
+}
+
 /** A tag that a side has renamed is not also removed by it. Between the sides, a removal wins, and else the later rename. */
 function inOrder(changes: readonly SideTagEdit[]): SideTagEdit[] {
   const keyOf = ({ edit, side }: SideTagEdit): string => `${JSON.stringify(edit)} ${side}`;
   const distinct = [...groupBy(changes, keyOf).values()].flatMap((equal) => equal.slice(0, 1));
   const renames = distinct.filter(({ edit }) => edit.type === 'rename').slice(0, mostChanges);
   const isRenamed = ({ edit: { tag }, side }: SideTagEdit): boolean =>
-    renames.some((each) => each.side === side && (isWithin(tag, each.edit.tag) || isWithin(each.edit.tag, tag)));
+    renames.some((each) => each.side === side && areRelated(tag, each.edit.tag));
   const removals = distinct.filter((change) => change.edit.type === 'remove' && !isRenamed(change));
   renames.sort((a, b) => (b.by?.atMs ?? 0) - (a.by?.atMs ?? 0) || (keyOf(a) < keyOf(b) ? -1 : 1));
   return [...removals.slice(0, mostChanges), ...renames];
-}
-
-/**
- * Returns null if the line has gained a tag. `remaining`: the tags of the whole note afterwards. If it has no `work`, then `work/a` became
- * `office/a` because `work` was renamed.
- */
-function editsBetween(before: TaggedLine, after: TaggedLine, remaining: TagCounts): TagEdit[] | null {
-  const [lost, gained] = [tagsOnlyIn(before, after), tagsOnlyIn(after, before)];
-  if (gained.length > lost.length) return null;
-  return lost.map((tag, i): TagEdit => {
-    const [from, to] = [tag.split('/'), gained[i]?.split('/')];
-    if (to === undefined) return { type: 'remove', tag };
-    const isParentGone = (): boolean => !remaining.has(tagKey(from.slice(0, -1).join('/')));
-    while (from.length > 1 && to.length > 1 && from.at(-1) === to.at(-1) && isParentGone()) {
-      from.pop();
-      to.pop();
-    }
-    return { type: 'rename', tag: from.join('/'), to: to.join('/') };
-  });
 }
 
 function tagsByPlace(order: readonly LinePlace[], textOf: (place: LinePlace) => string): LineTags {

@@ -1,0 +1,90 @@
+/** Reads from the texts of a line which tags a side has renamed or removed. */
+import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
+import { isWithin, renamedTag } from '../../markdown/tags/tag-names.ts';
+import { taggedLines, tagsOnlyIn, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
+import { isMechanical, type EditName } from '../../stamps/lines.ts';
+import { tagKey } from '../../text/tags-and-links.ts';
+import { groupBy } from '../places/group-by.ts';
+import type { AlignedLines } from '../places/places.ts';
+import type { Side } from '../words/sides.ts';
+
+/** Each change reads the whole note again. */
+export const mostChanges = 32;
+
+/** A renamed or removed tag, which must apply to the lines of the other side too. */
+export interface SideTagEdit {
+  readonly edit: TagEdit;
+  readonly side: Side;
+  /** Null: a person has taken the tag, by any change or deletion. */
+  readonly by: EditName | null;
+}
+
+/** The number of times that a note has each tag, by key. A child counts for its parents too. */
+export type TagCounts = ReadonlyMap<string, number>;
+
+interface TagRename {
+  readonly tag: string;
+  readonly to: string;
+}
+
+/** Returns true for one tag, and for a parent and its child. */
+export function areRelated(a: string, b: string): boolean {
+  return isWithin(a, b) || isWithin(b, a);
+}
+
+/**
+ * Returns null if the line has gained a tag. `remaining`: the tags of the whole note afterwards. If it has no `work`, then `work/a` became
+ * `office/a` because `work` was renamed.
+ */
+export function editsBetween(before: TaggedLine, after: TaggedLine, remaining: TagCounts): TagEdit[] | null {
+  const [lost, gained] = [tagsOnlyIn(before, after), gainedTags(before, after)];
+  if (gained.length > lost.length) return null;
+  // A list that had `b` gains only `b/x` for `a` and `a/x`. So the tags whose last level is still there come first.
+  const lastLevel = (tag: string): string => tag.slice(tag.lastIndexOf('/') + 1);
+  const levels = new Set(gained.map(lastLevel));
+  if (gained.length < lost.length)
+    lost.sort((a, b) => Number(levels.has(lastLevel(b))) - Number(levels.has(lastLevel(a))));
+  return lost.map((tag, i): TagEdit => {
+    const [from, to] = [tag.split('/'), gained[i]?.split('/')];
+    if (to === undefined) return { type: 'remove', tag };
+    const isParentGone = (): boolean => !remaining.has(tagKey(from.slice(0, -1).join('/')));
+    while (from.length > 1 && to.length > 1 && from.at(-1) === to.at(-1) && isParentGone()) {
+      from.pop();
+      to.pop();
+    }
+    return { type: 'rename', tag: from.join('/'), to: to.join('/') };
+  });
+}
+
+/** Returns the renames in the earlier texts of a draft, each with its last name. The log keeps no such texts. */
+export function renamesInDraft({ oldOrder, histories }: AlignedLines, side: Side, remaining: TagCounts): TagRename[] {
+  const steps = oldOrder.flatMap(({ id, lines }) =>
+    histories.textsOf(id, side).flatMap(({ text, until, replacedBy }, i, texts) => {
+      const next = texts[i + 1] ?? lines[side];
+      if (next === null || !isMechanical(replacedBy) || histories.isCommon(until)) return [];
+      const edits = editsBetween(taggedAlone(text), taggedAlone(next.text), remaining) ?? [];
+      return edits.flatMap((edit) => (edit.type === 'rename' ? { ...edit, step: until.step } : []));
+    }),
+  );
+  const distinct = new Map(steps.sort((a, b) => a.step - b.step).map((each) => [`${each.tag} ${each.to}`, each]));
+  return [...distinct.values()].slice(0, mostChanges).map(({ tag, to }, i, all) => ({
+    tag,
+    to: all.slice(i + 1).reduce((name, later) => renamedTag(name, later.tag, later.to), to),
+  }));
+}
+
+/** Includes a tag that the line has more often now: `#a and #b` becomes `#b and #b`. */
+function gainedTags(before: TaggedLine, after: TaggedLine): string[] {
+  const [old, present] = [groupBy(before.tags, String), groupBy(after.tags, String)];
+  return [...present].flatMap(([tag, { length }]) => (length > (old.get(tag)?.length ?? 0) ? tag : []));
+}
+
+/** Reads a line that is known to have tags without its note: as text, as a property, or as an item of a property. */
+function taggedAlone(text: string): TaggedLine {
+  const notes = [[text.trim()], ['---', text, '---'], ['---', 'tags:', text, '---']];
+  for (const lines of notes) {
+    const tags = taggedLines(lines).flatMap((line) => line.tags);
+    if (tags.length > 0) return { text, tags };
+  }
+  return { text, tags: [] };
+}

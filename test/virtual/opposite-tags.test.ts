@@ -1,0 +1,45 @@
+import { afterEach, expect, it } from 'vitest';
+import type { Laptop } from './support/laptop.ts';
+import { Office } from './support/office.ts';
+
+let office: Office;
+afterEach(() => office.close());
+
+/** Each note, and its text with only one of the tags. */
+const notes: [base: string, merged: string][] = [
+  ['Line\n\n#trip #旅行\n', 'Line\n\n#?\n'],
+  ['Our #trip is a #旅行 too\n', 'Our #? is a #? too\n'],
+  ['- one #trip\n- two #旅行\n', '- one #?\n- two #?\n'],
+  ['---\ntags: [trip, 旅行]\n---\n', '---\ntags: [?]\n---\n'],
+  ['---\ntags:\n  - trip\n  - 旅行\n---\n', '---\ntags:\n  - ?\n---\n'],
+  ['#trip/x #旅行/x #旅行/y\n', '#?/x #?/y\n'],
+];
+
+it.each([
+  ['one is away', ['AC'], false],
+  ['one is away and restarts', ['AC'], true],
+  ['both are alone', [], false],
+  ['both act at the same moment', ['ABC'], false],
+])('two people who merge two tags into each other keep one of them, if %s', async (_name, rooms, restarts) => {
+  office = await Office.open({ laptops: 3 });
+  const [ana, bo] = office.laptops as [Laptop, Laptop];
+  const expected = new Map<string, string[]>();
+  for (const [base, merged] of notes)
+    expected.set(await office.createNote(base), [merged.replaceAll('?', 'trip'), merged.replaceAll('?', '旅行')]);
+  office.arrange(...rooms);
+  await office.time.pass(12_000);
+  await office.time.finish(
+    Promise.all([
+      ana.call('tags.rename', { tag: 'trip', to: '旅行' }),
+      bo.call('tags.rename', { tag: '旅行', to: 'trip' }),
+    ]),
+  );
+  if (restarts) {
+    bo.crash();
+    await office.time.finish(bo.start());
+  }
+  for (const { note, text } of await office.gather()) {
+    expect.soft(expected.get(note)).toContain(text);
+    expect.soft(office.doubtsIn(note)).toEqual([]);
+  }
+});
