@@ -8,6 +8,7 @@ import { applyChanges } from '../text/apply-changes.ts';
 import { disturbs } from '../text/disturbance.ts';
 import type { Edit } from '../text/rebase.ts';
 import type { Splice } from '../text/splices.ts';
+import { repetitionsIn } from './doubts/repetitions.ts';
 import { mergeFinely } from './merge-finely.ts';
 
 /**
@@ -36,7 +37,8 @@ export function fitByPosition(base: Text, theirs: ChangeSet, own: Edit, closenes
   const spots = spotsOf(theirs, own.changes);
   const sentences = sharedGroups(spots, (from, to) => isOneSentence(base, from, to));
   const mayShare = (spot: ChangedSpot): boolean => closeness !== 'apart' && addsPlainWords(spot, base);
-  return sentences.flat().every(mayShare) && lineRulesAgree(base, spots);
+  if (!sentences.flat().every(mayShare) || !lineRulesAgree(base, spots)) return false;
+  return !needsPositions(base, theirs, own.changes) || !repeatsText(base, theirs, own.changes);
 }
 
 /** Returns true if the changes have a part that a merge by line can get wrong. */
@@ -47,6 +49,12 @@ export function needsPositions(base: Text, theirs: ChangeSet, own: ChangeSet): b
 /** Returns true if Enter has moved a part of a line to another one. */
 export function splitsLine(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
   return spotsOf(theirs, own).some((spot) => isSplit(spot, base));
+}
+
+/** Only `mergeFinely` can leave a doubt, so it gets two people who have added nearly the same sentence to one paragraph. */
+function repeatsText(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
+  const texts = [applyChanges(theirs, base), applyChanges(own, base)] as const;
+  return repetitionsIn(applyChanges(own.map(theirs), texts[0]), texts).length > 0;
 }
 
 function spotsOf(theirs: ChangeSet, own: ChangeSet): ChangedSpot[] {

@@ -107,7 +107,7 @@ it('each part of a split line is doubted if the other side has moved and reworde
   const base = committed('Pack the tent, lock the door\nPay');
   const bo = edited(base, 'Bo', ['{Pack the tent, lock the door\n>}', 'Pay{>\nPack the red tent, lock the door}']);
   const { note } = merge(edited(base, 'Ana', ['{, >\n}']), bo);
-  expect(note.doubts.map(({ text }) => text)).toEqual(['Pack the tent', 'lock the door']);
+  expect(note.doubts.map(({ text }) => text)).toEqual(['Pack the tent\nlock the door']);
 });
 
 it('only the authors of a doubted line are told its place', () => {

@@ -1,16 +1,17 @@
-/** Turns the places that a merge has doubted into doubts that stay with the note, with the text and the author of each side. */
+/** Turns doubted places and repeated text into doubts that stay with the note, with the text and the author of each side. */
 import { derivedId, type EditName } from '../../stamps/lines.ts';
-import { linesOf, type DraftDoubt, type StampedNote } from '../../stamps/stamped-note.ts';
+import type { DraftDoubt, StampedNote } from '../../stamps/stamped-note.ts';
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
+import { doubtId } from '../../text/doubt-reasons.ts';
 import { doubtLimits, withinLimit } from '../../text/doubts.ts';
-import { textOf } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
 import { Effort } from '../words/effort.ts';
 import { forBoth, type Side } from '../words/sides.ts';
-import { doubtedSentences } from './doubted-sentences.ts';
 import { doubtedPlaces } from './doubted-places.ts';
+import { DoubtedRanges, type DoubtedRange } from './doubted-ranges.ts';
 import { RealDoubts } from './real-doubts.ts';
+import { overlap, repetitionsIn } from './repetitions.ts';
 
 /** `merged`: the result of the alignment. */
 export function doubtsOfMerge(
@@ -20,23 +21,38 @@ export function doubtsOfMerge(
 ): DraftDoubt[] {
   const effort = new Effort();
   const doubted = doubtedPlaces(alignment, passages, effort);
-  if (doubted.length === 0) return [];
-  const judge = new RealDoubts(alignment, effort);
-  const real = doubted.filter((each) => judge.isReal(each)).slice(0, doubtLimits.doubts);
-  const numbers = new Map(linesOf(merged).map(({ id }, i) => [id, i + 1]));
-  return real.flatMap(({ place, texts }) => {
-    const number = numbers.get(place.result[0]?.id ?? -1);
-    if (number === undefined) return [];
-    const { start, text, versions } = doubtedSentences(textOf(place.result), texts);
-    if (text === '') return [];
-    const sides = forBoth((side) => {
-      const [edit, version] = [nearestEdit(place, side, alignment), versions[side]];
-      return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: version && withoutCriticMarks(version) };
-    });
-    const id = derivedId(place.id, ...sides.map((side) => side.text ?? '').sort());
-    const from = merged.text.line(number).from + start;
-    return withinLimit({ id, from, text, sides, isCut: false, stamp: alignment.stamp });
+  const repetitions = repetitionsIn(
+    merged.text,
+    forBoth((side) => alignment.notes[side].text),
+  );
+  if (doubted.length + repetitions.length === 0) return [];
+  const [judge, ranges] = [new RealDoubts(alignment, effort), new DoubtedRanges(alignment, merged)];
+  const chosen: DoubtedRange[] = [];
+  const add = (range: DoubtedRange | null): void => {
+    if (range === null || range.from === range.to || chosen.some((each) => overlap(each, range))) return;
+    chosen.push(range);
+    for (const place of range.places) place.finding ??= 'doubt';
+  };
+  for (const each of doubted) if (chosen.length < doubtLimits.doubts && judge.isReal(each)) add(ranges.ofPlace(each));
+  for (const copies of repetitions) {
+    const isMarked = copies.some((copy) => chosen.some((each) => overlap(each, copy)));
+    if (chosen.length < doubtLimits.doubts && !isMarked) add(ranges.ofRepetition(copies));
+  }
+  return chosen.map((range) => doubtOf(range, alignment, merged));
+}
+
+function doubtOf(
+  { reason, from, to, places, texts }: DoubtedRange,
+  alignment: AlignedLines,
+  merged: StampedNote,
+): DraftDoubt {
+  const sides = forBoth((side) => {
+    const [edit, text] = [nearestEdit(places[side], side, alignment), texts[side]];
+    return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: text && withoutCriticMarks(text) };
   });
+  const hash = derivedId(Math.min(places[0].id, places[1].id), ...sides.map((side) => side.text ?? '').sort());
+  const text = merged.text.sliceString(from, to);
+  return withinLimit({ id: doubtId(reason, hash), from, text, sides, isCut: false, stamp: alignment.stamp });
 }
 
 /** Returns the change of a side at a place, or else its nearest change. Null: the side has only deleted lines in the log. */

@@ -40,7 +40,7 @@ export class RealDoubts {
 
   isReal({ place, base, texts: [first, second] }: DoubtedPlace): boolean {
     const parent = this.#parentsNow.get(place);
-    if (place.breaksStructure === true) return true;
+    if (place.breaksStructure !== undefined) return true;
     if (first === second) return false;
     // A program has no harmless changes.
     if (parent !== undefined && isFence(resultText(parent))) return true;

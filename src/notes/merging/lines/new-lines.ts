@@ -5,7 +5,7 @@ import { groupBy } from '../places/group-by.ts';
 import { newLine, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
 import { isBlank, isHeading, parentsOf, saysSomething } from '../words/line-syntax.ts';
 import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { areFilledDifferently, blockEnds, continuesList, isTelling } from './blocks.ts';
+import { areFilledDifferently, blockEnds, continuesList } from './blocks.ts';
 import { keepOnce, type AmountTest } from './equal-lines.ts';
 
 /** The lines that one side has in a gap. */
@@ -89,7 +89,6 @@ function arrange(gap: LinePlace[], isBelowBlank: boolean, stamp: Stamp, areTwoAm
   const start = takeEqualStart(longer, shorter, areOneLine, stamp);
   const items = [takeItems(longer), takeItems(shorter)] as const;
   keepEqualItemsOnce(items, areOneLine, stamp);
-  doubtEqualLines([...items[0], ...longer], [...items[1], ...shorter]);
   const remaining = runs.sort((a, b) => rankOf(a, isBelowBlank) - rankOf(b, isBelowBlank));
   return [quotes, start, ...items, ...remaining].flat();
 }
@@ -148,19 +147,8 @@ function keepEqualItemsOnce([first, second]: Both<Run>, areOneLine: TwinTest, st
   }
 }
 
-/** Tells the authors about the first line that stays twice: a long one, or one under the same parent. */
-function doubtEqualLines(first: Run, second: Run): void {
-  const telling = (run: Run): Run => [
-    ...plainItems(run).filter((place) => !isHeading(resultText(place))),
-    ...run.filter((place) => isTelling(resultText(place))),
-  ];
-  const texts = new Set(telling(second).map(resultText));
-  const repeated = telling(first).find((place) => texts.has(resultText(place)));
-  if (repeated !== undefined) repeated.finding ??= 'doubt';
-}
-
 /** Returns the new lines without a new parent and without children. Other equal lines are different lines. */
-function plainItems(run: Run): LinePlace[] {
+export function plainItems(run: Run): LinePlace[] {
   const parents = parentsOf(run.map(resultText));
   const withChildren = new Set(parents);
   return run.filter(

@@ -12,6 +12,7 @@ import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import type { MergeFinding } from '../../stamps/findings.ts';
 import type { LineId, StampedLine } from '../../stamps/lines.ts';
 import type { StampedNote } from '../../stamps/stamped-note.ts';
+import type { DoubtReason } from '../../text/doubt-reasons.ts';
 import { isFence, isListItem, parentsOf } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import type { LineHistories } from './line-histories.ts';
@@ -36,7 +37,7 @@ export interface LinePlace {
   /** The reason to tell the authors about this line. A `doubt` asks them to read it again. */
   finding: MergeFinding['kind'] | null;
   /** The result may not work as a footnote, a property, a tag or code, however harmless its words look. */
-  breaksStructure?: true;
+  breaksStructure?: DoubtReason;
 }
 
 /** Reasons why the sides may have parted at another text than the base. */
@@ -105,9 +106,9 @@ export interface ResultLine {
   readonly place: LinePlace;
 }
 
-export function doubtStructure(place: LinePlace): void {
+export function doubtStructure(place: LinePlace, reason: DoubtReason): void {
   place.finding ??= 'doubt';
-  place.breaksStructure = true;
+  place.breaksStructure = reason;
 }
 
 /** Takes a place out of the merge, because another place has its content. */

@@ -8,7 +8,7 @@
  *                                         [^2]: Dog book
  */
 import { groupBy } from '../places/group-by.ts';
-import { doubtStructure, resultLines, textOn, type AlignedLines } from '../places/places.ts';
+import { textOn, type AlignedLines } from '../places/places.ts';
 import { definedLabel } from '../words/line-syntax.ts';
 import { forBoth, sides } from '../words/sides.ts';
 
@@ -45,18 +45,6 @@ export function renumberFootnotes({ places, orders, stamp }: AlignedLines): void
       place.lines[side] = { ...line, text };
       place.result = place.result.map((each) => ({ ...each, text, stamp }));
     }
-  }
-}
-
-/** Doubts a label of a footnote or link that the result defines more often than either side. */
-export function doubtRepeatedDefinitions({ places, notes }: AlignedLines): void {
-  const definitions = groupBy(resultLines(places), ({ line }) => definedLabel(line.text));
-  const repeated = [...definitions].filter(([label, lines]) => label !== undefined && lines.length > 1);
-  if (repeated.length === 0) return;
-  const before = notes.map(({ text }) => groupBy(text.iterLines(), definedLabel));
-  for (const [label, lines] of repeated) {
-    const last = lines.at(-1);
-    if (last && before.every((each) => (each.get(label)?.length ?? 0) < lines.length)) doubtStructure(last.place);
   }
 }
 

@@ -57,7 +57,7 @@ function keepChangedOn({ stamp }: AlignedLines, { blocks, single }: PairedProper
     const [head] = places;
     if (head === undefined || !isDeleted(head) || !places.some(staysChanged)) continue;
     const deleted = [...places, ...dashes].filter(({ result }) => result.length === 0);
-    if (deleted.length > 0) doubtStructure(head);
+    if (deleted.length > 0) doubtStructure(head, 'deleted');
     keep(deleted);
   }
 }
@@ -146,5 +146,5 @@ function doubtLinesOutside({ places }: AlignedLines, { blocks }: PairedPropertie
   const count = lineCountOfProperties(textOf(lines.map(({ line }) => line)));
   const inside = new Set(lines.slice(0, count).map(({ place }) => place));
   const outside = changed.find((place) => !inside.has(place) && places.includes(place));
-  if (outside !== undefined) doubtStructure(outside);
+  if (outside !== undefined) doubtStructure(outside, 'property');
 }

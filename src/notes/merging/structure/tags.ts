@@ -71,7 +71,7 @@ export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes:
       const edited = text === null ? [] : [{ ...line, text, stamp, edit: by ?? line.edit }];
       place.result = place.result.flatMap((each) => (each === line ? edited : each));
       if (place.appended.includes(line)) place.appended.splice(place.appended.indexOf(line), 1, ...edited);
-      if (edit.type === 'remove' && by === null && place.base === null) doubtStructure(place);
+      if (edit.type === 'remove' && by === null && place.base === null) doubtStructure(place, 'tag');
     }
   }
 }

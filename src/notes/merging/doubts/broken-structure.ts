@@ -1,19 +1,22 @@
-/** Code is exact, so two changes that fit as text may not fit as a program. */
+/** Code and labels are exact, so two changes that fit as text may not work together. */
 import { criticMarksOf } from '../../markdown/note-comments.ts';
 import { ParsedNote } from '../../markdown/parsed-note.ts';
 import { criticMarksIn } from '../../text/critic-marks.ts';
+import { groupBy } from '../places/group-by.ts';
 import { doubtStructure, isInCode, isTouchedBy, resultLines, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
+import { definedLabel } from '../words/line-syntax.ts';
 import { sides, type Both } from '../words/sides.ts';
 
 /** Doubts different changes of both sides in one line of code, or in neighbouring lines. One finding is enough for a block. */
-export function doubtNeighboursInCode({ places }: AlignedLines, parents: Both<Parents>): void {
+export function doubtNeighboursInCode(places: readonly LinePlace[], parents: Both<Parents>): void {
   const lines = places.filter((place) => place.lines.some((line) => line !== null));
   const isSameChange = (place: LinePlace): boolean => place.lines[0]?.text === place.lines[1]?.text;
   const isChangedCode = (place: LinePlace): boolean => !isSameChange(place) && isInCode(place, parents);
   const doubtedBlocks = new Set<LinePlace | undefined>();
   let isDue = false;
   for (const [i, place] of lines.entries()) {
+    if (!isDue && isSameChange(place)) continue;
     const near = lines.slice(i, i + 2).filter(isChangedCode);
     const block = parents[0].get(place) ?? parents[1].get(place);
     const areNeighbours = near.includes(place) && sides.every((side) => near.some((each) => isTouchedBy(each, side)));
@@ -23,7 +26,7 @@ export function doubtNeighboursInCode({ places }: AlignedLines, parents: Both<Pa
     }
     // A deleted line cannot carry a finding, so the next line gets it.
     if (!isDue || place.result.length === 0) continue;
-    doubtStructure(place);
+    doubtStructure(place, 'code');
     isDue = false;
   }
 }
@@ -49,5 +52,18 @@ export function doubtCommentsInCode({ places, notes }: AlignedLines): void {
     return criticMarksIn(text).flatMap(({ source }) => (comments.has(source) ? [] : source));
   });
   const known = new Set(hiddenBefore);
-  for (const { source, place } of hidden) if (!known.has(source)) doubtStructure(place);
+  for (const { source, place } of hidden) if (!known.has(source)) doubtStructure(place, 'comment');
+}
+
+/** Doubts a label of a footnote or link that the result defines more often than either side. */
+export function doubtRepeatedDefinitions({ places, notes }: AlignedLines): void {
+  const definitions = groupBy(resultLines(places), ({ line }) => definedLabel(line.text));
+  const repeated = [...definitions].filter(([label, lines]) => label !== undefined && lines.length > 1);
+  if (repeated.length === 0) return;
+  const before = notes.map(({ text }) => groupBy(text.iterLines(), definedLabel));
+  for (const [label, lines] of repeated) {
+    const last = lines.at(-1);
+    if (last && before.every((each) => (each.get(label)?.length ?? 0) < lines.length))
+      doubtStructure(last.place, 'label');
+  }
 }

@@ -1,22 +1,30 @@
 /** Asks people to read a line of one side whose surroundings the other side has changed. */
+import { plainItems } from '../lines/new-lines.ts';
+import { groupBy } from '../places/group-by.ts';
 import { parentsIn, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isHeading, isListItem, saysSomething } from '../words/line-syntax.ts';
-import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 
 /**
  * Doubts a changed line that the other side has deleted, and a new line that has got another parent: `- stove` was added under
- * `# Gear`, the other side deleted that section, and now it stands under `# Food`.
+ * `# Gear`, the other side deleted that section, and now it stands under `# Food`. `settled`: these places need no doubt.
  */
-export function doubtDisplacedLines({ places, orders }: AlignedLines, parents: Both<Parents>): void {
+export function doubtDisplacedLines(
+  { places, orders }: AlignedLines,
+  parents: Both<Parents>,
+  settled: ReadonlySet<LinePlace>,
+): void {
   const kept = places.filter(({ result }) => result.length > 0);
+  if (kept.every(({ owner }) => owner === null)) return;
   for (const side of sides) findSplitSurvivors(orders[side], side);
   const parentsNow = parentsIn(kept, resultText);
   const doubtedParents = new Set<LinePlace | undefined>();
   for (const place of kept) {
     const { owner } = place;
-    if (owner === null || !place.lines.includes(null) || !saysSomething(resultText(place))) continue;
+    if (owner === null || settled.has(place) || !place.lines.includes(null) || !saysSomething(resultText(place)))
+      continue;
     const parent = parentsNow.get(place);
     const wasDeleted = place.base !== null;
     // A deleted line of tags stays deleted, whatever the other side has added to it.
@@ -25,6 +33,24 @@ export function doubtDisplacedLines({ places, orders }: AlignedLines, parents: B
     // One finding is enough for the new lines below one parent.
     if (wasDeleted || !doubtedParents.has(parent)) place.finding ??= 'doubt';
     doubtedParents.add(parent);
+  }
+}
+
+/** Tells the authors about the first line of a gap that both have added and that stays twice, like `- bus 3`. */
+export function doubtEqualLines({ places }: AlignedLines): void {
+  let gap = 0;
+  const gaps = groupBy(places, ({ owner }) => (gap += Number(owner === null)));
+  for (const lines of gaps.values()) {
+    if (lines.length < 2) continue;
+    const runs = forBoth((side) => lines.filter(({ owner, result }) => owner === side && result.length > 0));
+    if (runs.some((run) => run.length === 0)) continue;
+    const texts = new Set(
+      plainItems(runs[1])
+        .map(resultText)
+        .filter((text) => !isHeading(text)),
+    );
+    const repeated = plainItems(runs[0]).find((place) => texts.has(resultText(place)));
+    if (repeated !== undefined) repeated.finding ??= 'doubt';
   }
 }
 

@@ -1,0 +1,112 @@
+/** Chooses the text that a doubt covers, so that one choice settles one question. */
+import type { Text } from '@codemirror/state';
+import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
+import type { DoubtReason } from '../../text/doubt-reasons.ts';
+import { textOf } from '../passages/merge-passage.ts';
+import { resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { isBlank, isHeading, saysSomething } from '../words/line-syntax.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import type { DoubtedPlace } from './doubted-places.ts';
+import { doubtedSentences } from './doubted-sentences.ts';
+import type { TextSpan } from './statements.ts';
+
+export interface DoubtedRange extends TextSpan {
+  readonly reason: DoubtReason;
+  /** The places that name the author of each side. */
+  readonly places: Both<LinePlace>;
+  /** The text that takes the place of the range if a person chooses that side. */
+  readonly texts: Both<string | null>;
+}
+
+/** Two copies share a card if no more characters than these stand between them. */
+const mostBetweenCopies = 200;
+
+export class DoubtedRanges {
+  readonly #text: Text;
+  /** The place of each merged line. */
+  readonly #places: readonly (LinePlace | undefined)[];
+  readonly #indexes: ReadonlyMap<number, number>;
+  /** The places that a block has covered. */
+  readonly #covered = new Set<LinePlace | undefined>();
+
+  constructor({ places }: AlignedLines, merged: StampedNote) {
+    const byId = new Map(resultLines(places).map(({ line, place }) => [line.id, place]));
+    const lines = linesOf(merged);
+    this.#text = merged.text;
+    this.#places = lines.map(({ id }) => byId.get(id));
+    this.#indexes = new Map(lines.map(({ id }, i) => [id, i]));
+  }
+
+  /** Null: an earlier range has the place, or the note does not. */
+  ofPlace({ place, texts }: DoubtedPlace): DoubtedRange | null {
+    const index = this.#indexes.get(place.result[0]?.id ?? -1);
+    if (index === undefined || this.#covered.has(place)) return null;
+    const author = sides.find((side) => texts[otherSide(side)] === null);
+    const reason = place.breaksStructure;
+    const isOfBlock = reason === undefined || (reason === 'code' && place.base !== null);
+    if (author !== undefined && isOfBlock) return this.#ofBlock(place, index, author);
+    const { start, text, versions } = doubtedSentences(textOf(place.result), texts);
+    const from = this.#text.line(index + 1).from + start;
+    return { reason: reason ?? 'merged', from, to: from + text.length, places: [place, place], texts: versions };
+  }
+
+  /** Covers both copies, and each side has the text without the other copy. Of two distant copies, covers only the lower one. */
+  ofRepetition(copies: Both<TextSpan>): DoubtedRange | null {
+    const [first, second] = copies.map(({ from }) => this.#places[this.#text.lineAt(from).number - 1]);
+    if (first === undefined || second === undefined) return null;
+    const upperSide = copies[0].from < copies[1].from ? 0 : 1;
+    const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];
+    const slice = (from: number, to: number): string => this.#text.sliceString(from, to);
+    const common = { reason: 'repeated', places: [first, second], to: lower.to } as const;
+    const between = slice(upper.to, lower.from);
+    // A choice must not join two lines, or take the marker from the rest of an item.
+    const areSeparable = !between.includes('\n') || copies.every((copy) => this.#fillsLines(copy));
+    if (between.length > mostBetweenCopies || !areSeparable) {
+      const texts = forBoth((side) => (side === upperSide ? null : slice(lower.from, lower.to)));
+      return { ...common, from: lower.from, texts };
+    }
+    const withUpper = slice(upper.from, lower.from).trimEnd();
+    const withLower = slice(upper.to, lower.to).replace(/^ *\n*/, '');
+    return { ...common, from: upper.from, texts: forBoth((side) => (side === upperSide ? withUpper : withLower)) };
+  }
+
+  /**
+   * Covers all that `author` has changed or added in a block that the other side has deleted. If that side has written other lines
+   * among them, these are its text.
+   */
+  #ofBlock(place: LinePlace, index: number, author: Side): DoubtedRange {
+    const [first, last] = [this.#endOfBlock(index, -1, author), this.#endOfBlock(index, 1, author)];
+    const [places, lines] = [this.#places.slice(first, last + 1), [...this.#text.iterLines(first + 1, last + 2)]];
+    for (const each of places) this.#covered.add(each);
+    const texts = forBoth((side) => {
+      const own = lines.filter((_, i) => places[i]?.lines[side] !== null);
+      return own.every(isBlank) ? null : own.join('\n');
+    });
+    const survivor = places.find((each) => each?.lines[otherSide(author)] === null && each.base !== null);
+    return {
+      reason: survivor === undefined ? 'displaced' : 'deleted',
+      from: this.#text.line(first + 1).from,
+      to: this.#text.line(last + 1).to,
+      places: [survivor ?? place, survivor ?? place],
+      texts,
+    };
+  }
+
+  /** A block ends at words that both sides have, at two versions, and at a new section of its author. */
+  #endOfBlock(start: number, step: 1 | -1, author: Side): number {
+    let end = start;
+    for (let i = start + step; ; i += step) {
+      const place = this.#places[i];
+      if (place === undefined || place.finding === 'two-versions' || this.#covered.has(place)) return end;
+      const text = textOn(place, author);
+      if (place.lines[otherSide(author)] !== null) {
+        if (saysSomething(text)) return end;
+      } else if (place.base === null && isHeading(text)) return end;
+      else if (!isBlank(text)) end = i;
+    }
+  }
+
+  #fillsLines({ from, to }: TextSpan): boolean {
+    return this.#text.lineAt(from).from === from && this.#text.lineAt(to).to === to;
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * Tells one statement in two wordings from two statements of one pattern.
+ *
+ *     The bus leaves at nine from the gate.    The bus leaves from the gate at ten.    nearly equal
+ *     - 用Python写脚本,再测试                    - 用 Python 写脚本，再测试                nearly equal
+ *     - Send the invoice to Meier              - Send the invoice to Okafor            two things
+ */
+import { withoutCriticMarks } from '../../text/critic-marks.ts';
+import { areFilledDifferently } from '../lines/blocks.ts';
+import { isRespelling } from '../words/likeness.ts';
+import { isRow, splitMarker } from '../words/line-syntax.ts';
+import { hasNumber } from '../words/names-and-numbers.ts';
+import { isUnspaced } from '../words/tokens.ts';
+import { WordBag } from '../words/word-bag.ts';
+import type { Statement } from './statements.ts';
+
+export interface Wording extends Statement {
+  readonly bag: WordBag;
+}
+
+/** The part of their words that two wordings have in common. */
+const leastShare = 0.7;
+/** Shorter statements, such as `Agreed.`, can be right twice, and more so under different headings. */
+const leastWords = { together: 3, apart: 7 } as const;
+/** From this length on, a few other words make no other thing. */
+const longWords = { together: 6, apart: 14 } as const;
+const spacesAtChinese = /(?<=\p{sc=Han}\p{P}?) |(?<=\w) (?=\p{sc=Han})/gu;
+const article = /^(?:an?|the|[的了])$/;
+
+/** Case, spaces, punctuation and the width of characters are no difference. */
+export function wordingOf(statement: Statement): Wording {
+  return { ...statement, bag: bagOf(statement.text) };
+}
+
+export function areNearlyEqual(a: Wording, b: Wording): boolean {
+  if (shareOf(a.bag, b.bag) < leastShare) return false;
+  const length = Math.min(lengthOf(a.bag), lengthOf(b.bag));
+  if (a.type === 'section') return length >= leastWords.apart && areOneSection(a, b);
+  const areTogether = a.context === b.context;
+  if (areTogether && isRespacedChinese(a, b)) return true;
+  if (length < leastWords[areTogether ? 'together' : 'apart']) return false;
+  if (a.type === 'entry' && b.type === 'entry') return areOneEntry(a, b, length);
+  return length >= longWords[areTogether ? 'together' : 'apart'] || onlyAddsWords(a.bag, b.bag);
+}
+
+/** `买水(2箱)` and `买水（2 箱）` are equal, however short. */
+function isRespacedChinese(a: Wording, b: Wording): boolean {
+  const hasSameWords = a.bag.words.join('') === b.bag.words.join('');
+  return hasSameWords && a.bag.words.some(isUnspaced) && splitMarker(a.text).body !== splitMarker(b.text).body;
+}
+
+/** The entries of a list often follow one pattern, so another name, number or heading makes another entry. */
+function areOneEntry(a: Wording, b: Wording, length: number): boolean {
+  // Equal entries that stay twice are two expenses, or parts of two forms (lines/equal-lines.ts).
+  if (a.text === b.text && (hasNumber(a.text) || length < leastWords.apart)) return false;
+  if (length < longWords.apart || isRow(a.text)) return a.context === b.context && onlyAddsWords(a.bag, b.bag);
+  return ![a.bag.without(b.bag), b.bag.without(a.bag)].every(({ words }) => hasNumber(words.join(' ')));
+}
+
+/** Sections about two days, or two forms with different names, are two sections. */
+function areOneSection(a: Wording, b: Wording): boolean {
+  const linesOf = ({ text }: Wording): string[] => text.normalize('NFKC').replace(spacesAtChinese, '').split('\n');
+  return onlyAddsWords(bagOf(a.context), bagOf(b.context)) && !areFilledDifferently(linesOf(a), linesOf(b));
+}
+
+/** Returns true if the longer text has all words of the other one in their order, but for articles and typing errors. */
+function onlyAddsWords(a: WordBag, b: WordBag): boolean {
+  const [short = [], long = []] = [a, b]
+    .map(({ words }) => words.filter((word, i) => i === words.length - 1 || !article.test(word)))
+    .sort((x, y) => x.length - y.length);
+  let found = 0;
+  for (const word of long) {
+    const wanted = short[found] ?? '';
+    if (word === wanted || (Math.min(word.length, wanted.length) > 5 && isRespelling(word, wanted))) found += 1;
+  }
+  return found === short.length;
+}
+
+/** An address stays one word, so that two links to one site are not alike. */
+function bagOf(text: string): WordBag {
+  const { body } = splitMarker(withoutCriticMarks(text));
+  const withAddresses = body.replace(/https?:\/\/[!-~]+/g, (address) => address.replace(/\W/g, ''));
+  return WordBag.of(withAddresses.normalize('NFKC').replace(/[\p{P}`$<>]/gu, ' '));
+}
+
+const shareOf = (a: WordBag, b: WordBag): number => (2 * a.shared(b)) / Math.max(1, a.size + b.size);
+
+/** Three Chinese characters say about as much as two words. */
+function lengthOf({ words, size }: WordBag): number {
+  return size - words.filter(isUnspaced).length / 3;
+}

@@ -1,0 +1,118 @@
+/** Finds a sentence or section that a merged text has more often than either side, in nearly the same words. Reads only the three texts. */
+import type { Text } from '@codemirror/state';
+import { groupBy } from '../places/group-by.ts';
+import { Effort } from '../words/effort.ts';
+import { forBoth, type Both } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
+import { areNearlyEqual, wordingOf, type Wording } from './nearly-equal.ts';
+import { paragraphsIn, sectionsOf, sentencesIn, type Statement, type TextSpan } from './statements.ts';
+
+/** The statements of side 0, of side 1, and of the merged text. */
+type Readings = readonly (readonly Statement[])[];
+
+/** Reading a character takes as long as so many comparisons. */
+const effortOfCharacter = 20;
+/** A statement is compared only with the first few that have one of its rarest words. */
+const [rareWords, mostCandidates] = [4, 16];
+
+/** Returns the copy of each side, with its position in `merged`. Sections come first. */
+export function repetitionsIn(merged: Text, sides: Both<Text>): Both<TextSpan>[] {
+  const partsOf = (readings: Readings, split: (whole: Statement) => Statement[]): Readings =>
+    differing(readings.map((list) => list.flatMap(split)));
+  const sections = differing([...sides, merged].map(sectionsOf));
+  const sentences = partsOf(partsOf(sections, paragraphsIn), sentencesIn);
+  return [withSimilarHeadings(sections), sentences].flatMap((readings) => joinNeighbours(twinsIn(readings), merged));
+}
+
+export function overlap(a: TextSpan, b: TextSpan): boolean {
+  return a.from < b.to && b.from < a.to;
+}
+
+/** Leaves out the statements that all three texts have equally often. */
+function differing(readings: Readings): Readings {
+  const counts = new Map<string, number[]>();
+  for (const [i, list] of readings.entries())
+    for (const { text } of list) {
+      const count = counts.get(text) ?? [0, 0, 0];
+      count[i] = (count[i] ?? 0) + 1;
+      counts.set(text, count);
+    }
+  return readings.map((list) => list.filter(({ text }) => counts.get(text)?.some((count, _, all) => count !== all[0])));
+}
+
+/** Leaves out the sections whose heading shares no word with another one, so that most merges read no section word by word. */
+function withSimilarHeadings(sections: Readings): Readings {
+  const wordsOf = ({ context }: Statement): string[] => [...new Set(WordBag.of(context).words)];
+  const byWord = groupBy(sections.at(-1)?.flatMap(wordsOf) ?? [], String);
+  const isShared = (word: string): boolean => (byWord.get(word)?.length ?? 0) > 1;
+  const mayRepeat = sections.at(-1)?.some((each) => each.context !== '' && wordsOf(each).every(isShared)) === true;
+  return mayRepeat ? sections.map((list) => list.filter((each) => wordsOf(each).some(isShared))) : [];
+}
+
+function twinsIn([first = [], second = [], merged = []]: Readings): Both<TextSpan>[] {
+  const effort = new Effort();
+  const length = [...first, ...second, ...merged].reduce((sum, { text }) => sum + text.length, 0);
+  if (merged.length < 2 || !effort.spend(effortOfCharacter * length)) return [];
+  const written = [new WordingIndex(first, effort), new WordingIndex(second, effort)] as const;
+  const result = new WordingIndex(merged, effort);
+  const paired = new Set<Wording>();
+  return result.wordings.flatMap((one): Both<TextSpan>[] => {
+    const [other, ...more] = result.like(one);
+    if (other === undefined || paired.has(one) || paired.has(other)) return [];
+    // A side that has the statement twice has meant that, or has seen it.
+    const counts = forBoth((side) => new Set([one, other].flatMap((each) => written[side].like(each))).size);
+    if (counts.some((count) => count === 0 || count >= 2 + more.length) || effort.remaining === 0) return [];
+    const fit = (a: Wording, b: Wording): number => Number(written[0].has(a)) + Number(written[1].has(b));
+    if (written.some((side) => one.text !== other.text && side.has(one) && side.has(other))) return [];
+    paired.add(one).add(other);
+    return [fit(one, other) >= fit(other, one) ? [one, other] : [other, one]];
+  });
+}
+
+/** Repeated sentences that follow each other in both copies are one repetition. */
+function joinNeighbours(pairs: readonly Both<TextSpan>[], merged: Text): Both<TextSpan>[] {
+  const follows = (a: TextSpan, b: TextSpan): boolean =>
+    a.to <= b.from && /^[\s>]*$/.test(merged.sliceString(a.to, b.from));
+  const joined: Both<TextSpan>[] = [];
+  for (const pair of pairs) {
+    const last = joined.at(-1);
+    const next =
+      last && [pair, [pair[1], pair[0]] as const].find(([a, b]) => follows(last[0], a) && follows(last[1], b));
+    if (last === undefined || next === undefined) joined.push(pair);
+    else joined[joined.length - 1] = forBoth((side) => ({ from: last[side].from, to: next[side].to }));
+  }
+  return joined;
+}
+
+class WordingIndex {
+  readonly wordings: readonly Wording[];
+  readonly #texts: ReadonlySet<string>;
+  readonly #byWord = new Map<string, Wording[]>();
+  readonly #effort: Effort;
+
+  constructor(statements: readonly Statement[], effort: Effort) {
+    this.wordings = statements.map(wordingOf);
+    this.#texts = new Set(statements.map(({ text }) => text));
+    this.#effort = effort;
+    for (const wording of this.wordings)
+      for (const word of new Set(wording.bag.words))
+        if (this.#byWord.get(word)?.push(wording) === undefined) this.#byWord.set(word, [wording]);
+  }
+
+  has({ text }: Statement): boolean {
+    return this.#texts.has(text);
+  }
+
+  /** Returns the other wordings that are nearly equal. */
+  like(wording: Wording): Wording[] {
+    const candidates = [...new Set(wording.bag.words)]
+      .map((word) => this.#byWord.get(word) ?? [])
+      .filter((list) => list.some((each) => each !== wording))
+      .sort((a, b) => a.length - b.length)
+      .slice(0, rareWords)
+      .flatMap((list) => list.slice(0, mostCandidates));
+    return [...new Set(candidates)].filter(
+      (each) => each !== wording && this.#effort.spend(each.text.length) && areNearlyEqual(wording, each),
+    );
+  }
+}

@@ -1,0 +1,46 @@
+/** Reads a finished merge, and finds the places that a person should read again. The note is complete by then, so no rule here can change it. */
+import { findingsOfKind, type MergeFinding } from '../../stamps/findings.ts';
+import type { DraftDoubt, StampedNote } from '../../stamps/stamped-note.ts';
+import type { Passage } from '../passages/passages.ts';
+import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
+import type { Both } from '../words/sides.ts';
+import { doubtCommentsInCode, doubtNeighboursInCode, doubtRepeatedDefinitions } from './broken-structure.ts';
+import { doubtDisplacedLines, doubtEqualLines } from './displaced-lines.ts';
+import { doubtsOfMerge } from './doubts-of-merge.ts';
+
+/** The facts about a merge that its finished alignment no longer shows. */
+export interface MergeRecord {
+  readonly passages: readonly Passage[];
+  readonly parents: Both<Parents>;
+  /** The places before new lines were arranged, with the deleted ones. */
+  readonly unarranged: readonly LinePlace[];
+  /** The properties that were merged as a whole. */
+  readonly properties: readonly { readonly places: ReadonlySet<LinePlace> }[];
+}
+
+interface Review {
+  /** The marks that stay. */
+  readonly doubts: readonly DraftDoubt[];
+  /** The reasons for a notice. */
+  readonly findings: readonly MergeFinding[];
+}
+
+export function review(alignment: AlignedLines, record: MergeRecord, merged: StampedNote): Review {
+  const { passages, parents, unarranged, properties } = record;
+  doubtNeighboursInCode(unarranged, parents);
+  doubtEqualLines(alignment);
+  doubtDisplacedLines(alignment, parents, new Set(properties.flatMap(({ places }) => [...places])));
+  doubtRepeatedDefinitions(alignment);
+  doubtCommentsInCode(alignment);
+  const doubts = doubtsOfMerge(alignment, passages, merged);
+  return { doubts, findings: [...findingsIn(alignment, 'two-versions'), ...findingsIn(alignment, 'doubt')] };
+}
+
+function findingsIn({ places }: AlignedLines, kind: MergeFinding['kind']): MergeFinding[] {
+  return places
+    .filter(({ finding }) => finding === kind)
+    .slice(0, findingsOfKind)
+    .flatMap(({ result: [first], lines }) =>
+      first === undefined ? [] : { kind, line: first.id, editors: lines.flatMap((line) => line?.edit?.editor ?? []) },
+    );
+}
