@@ -62,6 +62,31 @@ describe('a doubt', () => {
     expect(await textOn(chen)).toBe('# Food\n- rice\n');
   });
 
+  it('covers a deleted block, which one choice removes', async () => {
+    await begin({ laptops: 3 }, '# Food\n- rice\n# Gear\n- tent\n- rope\n- mat\n');
+    await stay('AC');
+    for (const item of ['tent', 'mat']) await replace(bo, item, `${item} for Eva`);
+    await replace(chen, '# Gear\n- tent\n- rope\n- mat\n', '');
+    await stay('AC');
+    await office.gather();
+    const sides = [{ by: { name: 'Chen' }, text: null }, { by: { name: 'Bo' } }];
+    expect(office.doubtsIn(note)).toMatchObject([{ reason: 'deleted', sides }]);
+    await settle(chen, 0);
+    expect(await office.gather()).toMatchObject([{ text: '# Food\n- rice\n' }]);
+  });
+
+  it('offers to keep one of two nearly equal sentences, also after a short break', async () => {
+    await begin({ laptops: 3 }, '周六出发。路很远。带水。\n');
+    await stay('AC');
+    await replace(ana, '出发。', '出发。大巴9点在北门等,别迟到。');
+    await replace(bo, '带水。', '带水。大巴 9 点在北门等，别迟到。');
+    await office.gather();
+    expect(office.doubtsIn(note)).toMatchObject([{ reason: 'repeated' }]);
+    expect(bo.notices).toMatchObject([{ type: 'check-merge' }]);
+    await settle(chen, 1);
+    expect(await textOn(chen)).toBe('周六出发。路很远。带水。大巴 9 点在北门等，别迟到。\n');
+  });
+
   it('follows its place through waiting edits, a draft and a later merge', async () => {
     await mergeOnReturn();
     await stay('AB');

@@ -35,6 +35,15 @@ export interface DoubtLine {
   readonly title: string;
   /** Names the doubt within its note. */
   readonly doubt: number;
+  /**
+   * - `deleted`: one side deleted or replaced the text, and the other changed it.
+   * - `displaced`: one side wrote the text, and the other changed its surroundings.
+   * - `repeated`: both sides wrote nearly the same. If a side has no text, its copy stands above the place.
+   * - `code`: both changed neighbouring code. `comment`: a comment is now in code. `label`: a label is defined twice.
+   * - `property`: a property is now outside the properties. `tag`: the line has lost a tag that one side took from the note.
+   * - `merged`: any other doubt, and each doubt that release 0.5 has made.
+   */
+  readonly reason: 'merged' | 'deleted' | 'displaced' | 'repeated' | 'code' | 'comment' | 'label' | 'property' | 'tag';
   /** The place in the local text. */
   readonly place: MatchRange;
   /** The local text that `place` refers to, see `DocumentState`. The epoch is '' if nobody has the note open. */

@@ -11,6 +11,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import { shortcutName } from '../../../ui/input/shortcuts.ts';
   import CommentAuthor from '../comments/CommentAuthor.svelte';
+  import { explanationOf } from './explanation.ts';
   import { ownWords } from './own-words.ts';
 
   interface Props {
@@ -24,10 +25,7 @@
   const t = $derived(i18n.messages.doubts);
   const doubt = $derived(card.doubt);
   const result = $derived(withoutCriticMarks(doubt.text));
-  const explanation = $derived.by(() => {
-    if (doubt.isCut) return t.isCut;
-    return doubt.sides.some(({ text }) => text === null || text === result) ? t.placed : t.joined;
-  });
+  const explanation = $derived(explanationOf(doubt, result, t));
   let isSettling = false;
 
   /** A taken text is one step of the editor's undo history. */
@@ -71,7 +69,8 @@
   {@attach (element) => on(element, 'keydown', leaveOnEscape)}
 >
   <header class="heading"><Icon name="warning" size={16} /><b>{t.title}</b></header>
-  <p class="hint">{explanation}</p>
+  <p class="hint">{explanation.summary}</p>
+  {#if doubt.isCut}<p class="hint">{t.isCut}</p>{/if}
   {#each [0, 1] as const as side (side)}
     {@const { by, atMs, text } = doubt.sides[side]}
     {@const name = by?.name ?? t.unknown}
@@ -91,7 +90,7 @@
         {/if}
       </header>
       {#if text === null}
-        <p class="hint">{t.withoutLine}</p>
+        <p class="hint">{explanation.absence}</p>
       {:else}
         <p class="written" dir="auto">
           {#each ownWords(text, doubt.sides[side === 0 ? 1 : 0].text) as part, i (i)}

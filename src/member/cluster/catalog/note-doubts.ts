@@ -3,6 +3,7 @@ import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import { carryDoubts, unseenDoubts } from '../../../notes/stamps/draft-doubts.ts';
 import { newNote } from '../../../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../../../notes/text/apply-changes.ts';
+import { reasonOf } from '../../../notes/text/doubt-reasons.ts';
 import { followDoubts, joinDoubts, locateDoubts, type Doubt, type DoubtSide } from '../../../notes/text/doubts.ts';
 import { takeSide } from '../../../notes/text/take-side.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -117,6 +118,7 @@ export class NoteDoubts {
       note,
       title,
       doubt: id,
+      reason: reasonOf(id),
       place: [from, from + text.length],
       ...(documents.local(note)?.position() ?? { epoch: '', version: 0 }),
       line: whole.lineAt(from).number,

@@ -1,0 +1,36 @@
+import type { DoubtLine } from '../../../../src/api/contract.ts';
+import type { doubtsEn } from '../../../i18n/en/doubts.ts';
+
+interface DoubtExplanation {
+  readonly summary: string;
+  /** Stands for the side without a text. */
+  readonly absence: string;
+}
+
+/** Says what happened at the place of a doubt. `result`: its present text, without comments. */
+export function explanationOf(
+  { reason, sides }: Pick<DoubtLine, 'reason' | 'sides'>,
+  result: string,
+  t: typeof doubtsEn,
+): DoubtExplanation {
+  const [author, other] = sides[0].text === null ? [sides[1], sides[0]] : sides;
+  const names = [author.by?.name ?? t.unknown, other.by?.name ?? t.unknown] as const;
+  const hasOneText = other.text === null;
+  switch (reason) {
+    case 'deleted':
+      return { summary: hasOneText ? t.deleted(...names) : t.replaced, absence: t.deletedIt };
+    case 'repeated':
+      return { summary: hasOneText ? t.repeatedAbove(...names) : t.repeated, absence: t.wroteAbove };
+    case 'displaced':
+    case 'merged': {
+      const ofBoth = reason === 'displaced' || sides.some(({ text }) => text === result) ? t.placed : t.joined;
+      return { summary: hasOneText ? t.displaced(...names) : ofBoth, absence: t.withoutLine };
+    }
+    case 'code':
+    case 'comment':
+    case 'label':
+    case 'property':
+    case 'tag':
+      return { summary: t[reason], absence: t.withoutLine };
+  }
+}

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { doubtsEn } from '../../../renderer/i18n/en/doubts.ts';
+import { doubtsZhCN } from '../../../renderer/i18n/zh-CN/doubts.ts';
+import { explanationOf } from '../../../renderer/screens/notes/doubts/explanation.ts';
+
+const ana = { by: { member: 'a', name: 'Ana' }, atMs: 0, text: null };
+const bo = { by: { member: 'b', name: 'Bo' }, atMs: 0, text: '- tent' };
+
+it.each([
+  ['deleted', /Ana deleted.*Bo changed/, /Ana 删除.*Bo 修改/],
+  ['displaced', /Bo wrote.*Ana changed/, /Bo 写下.*Ana 修改/],
+  ['repeated', /Bo wrote this.*Ana wrote nearly/, /Bo 写了.*Ana 在上文/],
+] as const)('the card of a %s text says who did what', (reason, english, chinese) => {
+  for (const sides of [
+    [ana, bo],
+    [bo, ana],
+  ] as const) {
+    expect(explanationOf({ reason, sides }, bo.text, doubtsEn).summary).toMatch(english);
+    expect(explanationOf({ reason, sides }, bo.text, doubtsZhCN).summary).toMatch(chinese);
+  }
+});
