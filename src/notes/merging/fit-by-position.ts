@@ -1,5 +1,5 @@
 /** Decides if two changes of one text may simply both apply, each at its position. Otherwise they need the rules of `mergeFinely`. */
-import { ChangeSet, type Text } from '@codemirror/state';
+import { ChangeSet, Text } from '@codemirror/state';
 import { sharedEnds } from '../stamps/pair-lines.ts';
 import { stampWhole } from '../stamps/stamped-note.ts';
 import { applyStep } from '../stamps/steps.ts';
@@ -53,8 +53,20 @@ export function splitsLine(base: Text, theirs: ChangeSet, own: ChangeSet): boole
 
 /** Only `mergeFinely` can leave a doubt, so it gets two people who have added nearly the same sentence to one paragraph. */
 function repeatsText(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
-  const texts = [applyChanges(theirs, base), applyChanges(own, base)] as const;
-  return repetitionsIn(applyChanges(own.map(theirs), texts[0]), texts).length > 0;
+  const both = theirs.compose(own.map(theirs));
+  const repeatsIn = (textAfter: typeof applyChanges): boolean =>
+    repetitionsIn(textAfter(both, base), [textAfter(theirs, base), textAfter(own, base)]).length > 0;
+  // The whole note has the headings and fences, but reading 1 MB makes a merge 30 % slower.
+  return repeatsIn(changedLines) && repeatsIn(applyChanges);
+}
+
+function changedLines(changes: ChangeSet, base: Text): Text {
+  const text = applyChanges(changes, base);
+  const numbers = new Set<number>();
+  changes.iterChangedRanges((_fromA, _toA, from, to) => {
+    for (let number = text.lineAt(from).number; number <= text.lineAt(to).number; number += 1) numbers.add(number);
+  });
+  return Text.of([...numbers].map((number) => text.line(number).text));
 }
 
 function spotsOf(theirs: ChangeSet, own: ChangeSet): ChangedSpot[] {

@@ -140,6 +140,7 @@ describe('a doubt says what happened', () => {
     ['for each of two deleted blocks', ['# A\n# B\n- x 1\n# C\n# D\n- y 2', ['{# B\n- x 1\n>}', '{\n# D\n- y 2>}'], ['{1>3}', '{2>4}']], [['deleted', null, '- x 3'], ['deleted', null, '- y 4']]],
     ['for all new lines of a deleted section', [base, ['rope{>\n- axe\n- saw}'], [`{${gear}>}`]], [['displaced', '- axe\n- saw', null]]],
     ['in code', ['```\na = 1\nb = 2\n```', ['{1>5}'], ['{2>6}']], [['code', 'a = 5', 'a = 1']]],
+    ['in two new programs with one long line', ['Top', ['Top{>\n```\ndef f(a, b, c, d, e, g):\n  one\n```}'], ['Top{>\n~~~\ndef f(a, b, c, d, e, g):\n  two\n~~~}']], [['code', 'def f(a, b, c, d, e, g):', null]]],
     ['to a label', ['See\n[map]', ['See{>\n[map]: a.org/x}'], ['[map]{>\n[map]: b.org/y}']], [['label', null, '[map]: b.org/y']]],
   ])('%s', (_name, example, cards) => {
     expect(cardsOf(example)).toEqual(cards);

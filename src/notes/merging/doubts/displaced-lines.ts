@@ -1,7 +1,9 @@
 /** Asks people to read a line of one side whose surroundings the other side has changed. */
+import { isTelling } from '../lines/blocks.ts';
 import { plainItems } from '../lines/new-lines.ts';
 import { groupBy } from '../places/group-by.ts';
-import { parentsIn, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
+import { doubtStructure, isInCode, parentsIn, resultText, textOn } from '../places/places.ts';
+import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isHeading, isListItem, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
@@ -36,21 +38,23 @@ export function doubtDisplacedLines(
   }
 }
 
-/** Tells the authors about the first line of a gap that both have added and that stays twice, like `- bus 3`. */
-export function doubtEqualLines({ places }: AlignedLines): void {
+/** Tells the authors about the first line of a gap that both have added and that stays twice: a long one, or an item like `- bus 3`. */
+export function doubtEqualLines({ places }: AlignedLines, parents: Both<Parents>): void {
+  const telling = (run: LinePlace[]): LinePlace[] => [
+    ...plainItems(run).filter((place) => !isHeading(resultText(place))),
+    ...run.filter((place) => isTelling(resultText(place))),
+  ];
   let gap = 0;
   const gaps = groupBy(places, ({ owner }) => (gap += Number(owner === null)));
   for (const lines of gaps.values()) {
     if (lines.length < 2) continue;
     const runs = forBoth((side) => lines.filter(({ owner, result }) => owner === side && result.length > 0));
     if (runs.some((run) => run.length === 0)) continue;
-    const texts = new Set(
-      plainItems(runs[1])
-        .map(resultText)
-        .filter((text) => !isHeading(text)),
-    );
-    const repeated = plainItems(runs[0]).find((place) => texts.has(resultText(place)));
-    if (repeated !== undefined) repeated.finding ??= 'doubt';
+    const texts = new Set(telling(runs[1]).map(resultText));
+    const repeated = telling(runs[0]).find((place) => texts.has(resultText(place)));
+    if (repeated === undefined) continue;
+    if (isInCode(repeated, parents)) doubtStructure(repeated, 'code');
+    else repeated.finding ??= 'doubt';
   }
 }
 

@@ -28,7 +28,7 @@ interface Review {
 export function review(alignment: AlignedLines, record: MergeRecord, merged: StampedNote): Review {
   const { passages, parents, unarranged, properties } = record;
   doubtNeighboursInCode(unarranged, parents);
-  doubtEqualLines(alignment);
+  doubtEqualLines(alignment, parents);
   doubtDisplacedLines(alignment, parents, new Set(properties.flatMap(({ places }) => [...places])));
   doubtRepeatedDefinitions(alignment);
   doubtCommentsInCode(alignment);
