@@ -142,3 +142,16 @@ describe.each([
     expect(tagsOf(merge({ ...two, earlier: [] }, after(base, 'Chen', [rename('c', 'a')], 'Chen')).note)).not.toBe('');
   });
 });
+
+it.each(['#a #a/x', 'See #a and #a/x now', '---\ntags: [a, a/x]\n---'])(
+  'a parent and its child that are merged into each other leave a tag in %j',
+  (base) => {
+    for (const [ana, bo] of writers) {
+      const { note } = merge(
+        after(base, 'Ana', [rename('a', 'a/x')], ana),
+        after(base, 'Bo', [rename('a/x', 'a')], bo),
+      );
+      expect(taggedLines(note.text.toJSON()).flatMap(({ tags }) => tags)).not.toEqual([]);
+    }
+  },
+);
