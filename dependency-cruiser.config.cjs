@@ -12,7 +12,7 @@ const layers = {
     ['text'],
     ['encoding'],
   ],
-  'src/notes/merging': [['doubts', 'structure'], ['lines'], ['passages'], ['places'], ['words']],
+  'src/notes/merging': [['gate'], ['doubts', 'structure'], ['lines'], ['passages'], ['places'], ['words']],
   'src/storage': [['snapshot', 'log', 'identity'], ['files']],
   'src/network': [
     ['diagnosis', 'peers'],

@@ -83,6 +83,24 @@ export default defineConfig(
     },
   },
   {
+    files: ['src/notes/**'],
+    ignores: ['src/notes/{stamps,state}/**', 'src/notes/merging/gate/gate.ts'],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        {
+          patterns: [
+            {
+              group: ['**/stamps/merge.ts'],
+              importNames: ['mergeVersions', 'mergedVersion'],
+              message: 'Use `mergeNotes`, which passes the gate.',
+            },
+          ],
+        },
+      ],
+    },
+  },
+  {
     files: ['test/**'],
     rules: {
       'no-restricted-properties': [

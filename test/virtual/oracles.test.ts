@@ -22,12 +22,14 @@ describe('the judge of stories', () => {
     isTold,
     doubts,
     fault: null,
+    isMended: false,
     snapshotsSent: 0,
     trace: [],
   });
 
   it.each([
     ['two versions', ending(both), 'marked'],
+    ['two versions from the gate', { ...ending(both), isMended: true }, 'wrong'],
     ['two versions in the other order', ending(`Meet at eight\n${heading}\n> Meet at ten\n\n`), 'marked'],
     ['two versions without a notice', ending(both, false), 'wrong'],
     ['a lost change', ending('Meet at ten\n'), 'wrong'],

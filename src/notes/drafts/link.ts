@@ -1,9 +1,8 @@
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { SnapshotError } from '../encoding/snapshot-error.ts';
-import type { FineMerge } from '../merging/merge-finely.ts';
 import { decodeDraft, draftLimits, encodeDraft } from '../stamps/encoding.ts';
-import { readFindings, writeFindings, type MergeFinding } from '../stamps/findings.ts';
+import { readFindings, writeFindings, type MergeFinding, type VersionWithFindings } from '../stamps/findings.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
 import { differenceOf, withDifference } from './byte-difference.ts';
@@ -45,7 +44,7 @@ export class DraftLink {
     this.#sent.delete(note);
   }
 
-  pack(note: NoteId, { note: version, findings }: FineMerge): PackedVersion {
+  pack(note: NoteId, { note: version, findings }: VersionWithFindings): PackedVersion {
     const base = this.#sent.get(note);
     const whole = encodings.get(version) ?? encodeDraft(version);
     encodings.set(version, whole);
@@ -57,7 +56,7 @@ export class DraftLink {
   }
 
   /** Returns null if the bytes are damaged, or their base is not known. */
-  unpack(note: NoteId, packed: PackedVersion): FineMerge | null {
+  unpack(note: NoteId, packed: PackedVersion): VersionWithFindings | null {
     const base = packed.base === null ? undefined : this.#received.get(note);
     const start = packed.base === (base?.id ?? null) ? splitFindings(packed.bytes) : null;
     if (start === null) return null;

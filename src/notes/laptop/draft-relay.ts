@@ -1,5 +1,5 @@
 import { versionId } from '../drafts/version-id.ts';
-import type { FineMerge } from '../merging/merge-finely.ts';
+import type { VersionWithFindings } from '../stamps/findings.ts';
 import { covers } from '../stamps/clock.ts';
 import type { EditorId, NoteId } from '../types.ts';
 import type { DraftProposer } from './draft-proposer.ts';
@@ -33,7 +33,7 @@ export class DraftRelay {
     this.#parts.wantsTick();
   }
 
-  receivedVersion(from: EditorId, note: NoteId, relayed: FineMerge): void {
+  receivedVersion(from: EditorId, note: NoteId, relayed: VersionWithFindings): void {
     const { notes } = this.#parts;
     const version = relayed.note;
     const clock = notes.clock(note);

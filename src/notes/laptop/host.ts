@@ -60,6 +60,8 @@ export type LocalEvent = { readonly note: NoteId } & (
       readonly hasTwoVersions: boolean;
       readonly doubtAt: number | null;
     }
+  /** The rules of a merge would have lost or invented a word, and the gate has stepped in. */
+  | { readonly type: 'merge-mended' }
   /** The local text differed from the log. This is a fault in Raftpad. */
   | { readonly type: 'repaired' }
 );

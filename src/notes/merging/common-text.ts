@@ -8,6 +8,7 @@ import type { EarlierLine } from '../stamps/earlier-lines.ts';
 import { sameEdit, type EditName, type LineId, type StampedLine } from '../stamps/lines.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
+import { asSides } from './gate/gate.ts';
 
 /** The present and the earlier lines of both versions. */
 interface KnownLines {
@@ -23,9 +24,10 @@ interface KnownLines {
  * @param arrived edits that `own` has made again, and that `theirs` has got too. They are part of the common text
  */
 export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditName[]): Text | null {
-  const [theirLines, ownLines] = [linesOf(theirs), linesOf(own)];
-  const earlier = [...theirs.earlier, ...own.earlier];
-  const known = { present: [...theirLines, ...ownLines], earlier, order: orderOf(theirLines, earlier, ownLines) };
+  const [first, second] = asSides(theirs, own);
+  const [firstLines, secondLines] = [linesOf(first), linesOf(second)];
+  const earlier = [...first.earlier, ...second.earlier];
+  const known = { present: [...firstLines, ...secondLines], earlier, order: orderOf(firstLines, earlier, secondLines) };
   const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp);
   const lines = linesAfter(known, isCommon);
   if (lines === null) return null;

@@ -12,6 +12,11 @@ export interface MergeFinding {
   readonly editors: readonly EditorId[];
 }
 
+export interface VersionWithFindings {
+  readonly note: StampedNote;
+  readonly findings: readonly MergeFinding[];
+}
+
 /** The limit for each kind of finding in one merge. */
 export const findingsOfKind = 16;
 

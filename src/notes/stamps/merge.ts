@@ -24,23 +24,12 @@ export type AlignedLine =
   /** Both sides changed the line, possibly to the same text. */
   | { readonly type: 'conflict'; readonly theirs: StampedLine; readonly own: StampedLine };
 
-/**
- * Returns the lines of a merge. Each line that it rewrites, chooses or keeps in two versions must get `stamp`. Order, IDs and texts
- * must not depend on `stamp`, because several laptops merge the same versions.
- */
-export type LineMerger = (theirs: StampedNote, own: StampedNote, stamp: Stamp) => readonly StampedLine[];
-
 /** Returns the version that covers the other one, without a step. Otherwise, merges them in the step `nextStamp()`. */
-export function mergeVersions(
-  theirs: StampedNote,
-  own: StampedNote,
-  nextStamp: () => Stamp,
-  merger: LineMerger = keepBoth,
-): StampedNote {
+export function mergeVersions(theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp): StampedNote {
   if (covers(theirs.clock, own.clock)) return theirs;
   if (covers(own.clock, theirs.clock)) return own;
   const stamp = nextStamp();
-  return mergedVersion(theirs, own, merger(theirs, own, stamp), stamp);
+  return mergedVersion(theirs, own, keepBoth(theirs, own, stamp), stamp);
 }
 
 /** Completes the merge that gave `lines`. The result covers `own`, even if its clock must forget writers. It may be too long. */

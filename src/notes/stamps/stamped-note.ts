@@ -58,10 +58,11 @@ export function stampWhole(title: string, text: Text, stamp: Stamp): StampedNote
 
 /** Returns the lines from `from` to before `to`, counted from 0. */
 export function linesOf({ text, runs }: Pick<StampedNote, 'text' | 'runs'>, from = 0, to = text.lines): StampedLine[] {
-  const texts = text.iterLines(from + 1, to + 1);
+  // A merge reads whole notes many times, and `toJSON` takes a third of the time.
+  const texts = to - from === text.lines ? text.toJSON() : [...text.iterLines(from + 1, to + 1)];
   const lines: StampedLine[] = [];
   for (const { id, count, stamp, edit } of runs.slice(from, to))
-    for (let i = 0; i < count; i += 1) lines.push({ id: id + i, text: texts.next().value, stamp, edit });
+    for (let i = 0; i < count; i += 1) lines.push({ id: id + i, text: texts[lines.length] ?? '', stamp, edit });
   return lines;
 }
 

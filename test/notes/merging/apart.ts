@@ -1,6 +1,8 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { expect } from 'vitest';
-import { mergeFinely, type FineMerge } from '../../../src/notes/merging/merge-finely.ts';
+import type { CheckedMerge } from '../../../src/notes/merging/gate/gate.ts';
+import { mergeFinely } from '../../../src/notes/merging/merge-finely.ts';
+import type { Signer } from '../../../src/notes/merging/passages/settle-passage.ts';
 import { logWriter, nextStamp } from '../../../src/notes/stamps/clock.ts';
 import type { EditName } from '../../../src/notes/stamps/lines.ts';
 import { linesOf, stampWhole, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
@@ -11,6 +13,7 @@ export type Change = string;
 
 export const log = logWriter(1);
 export const boHeading = '> **Bo · 2026-03-14 09:30**';
+export const sign: Signer = ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' });
 let sequence = 0;
 
 export function committed(text: string): StampedNote {
@@ -37,17 +40,24 @@ export function edited(note: StampedNote, editor: string, changes: readonly Chan
   );
 }
 
-/** Also checks that the lines do not depend on the order of the versions or on who merges. `lost`: the lines that the note once had. */
-export function merge(a: StampedNote, b: StampedNote, merger = 'merger', lost = ''): FineMerge {
-  const by = (writer: string, theirs: StampedNote, own: StampedNote): FineMerge =>
+/** Fails if the rules need the gate. `lost`: the lines that the note once had. */
+export function merge(a: StampedNote, b: StampedNote, merger = 'merger', lost = ''): CheckedMerge {
+  const result = mergeBothWays(a, b, merger, lost);
+  expect(result.isMended, 'The gate has stepped in, so a rule is broken').toBe(false);
+  return result;
+}
+
+/** Also checks that the lines do not depend on the order of the versions or on who merges. */
+export function mergeBothWays(a: StampedNote, b: StampedNote, merger: string, lost = ''): CheckedMerge {
+  const by = (writer: string, theirs: StampedNote, own: StampedNote): CheckedMerge =>
     mergeFinely(
       theirs,
       own,
       () => ({ writer, step: Math.max(...[a, b].map(({ clock }) => nextStamp(clock, writer).step)) }),
-      ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' }),
+      sign,
       (line) => lost.split('\n').includes(line),
     );
-  const contentOf = ({ note, findings }: FineMerge): string =>
+  const contentOf = ({ note, findings }: CheckedMerge): string =>
     [
       ...linesOf(note).map(({ id, text, edit }) => `${id} ${edit?.sequence ?? 0} ${text}`),
       JSON.stringify(findings),

@@ -8,7 +8,7 @@ import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
 import { linkStep } from '../../../src/notes/state/link-update.ts';
 import { keepVersion, versionsAt } from '../../../src/notes/text/second-version.ts';
 import { Random, seeds } from '../support/random.ts';
-import { boHeading, changesOf, committed, editBy, edited, log, merge } from './apart.ts';
+import { boHeading, changesOf, committed, editBy, edited, log, merge, mergeBothWays } from './apart.ts';
 
 const mergedText = (a: StampedNote, b: StampedNote): string => merge(a, b).note.text.toString();
 const replaced = (note: StampedNote, editor: string, changes: ChangeSet, writer = editor): StampedNote =>
@@ -188,7 +188,7 @@ it('random edits of three laptops lose no word and glue none, whoever merges', (
     const notes = [0, 1, 2].map(() => committed(lines.join('\n')));
     const deleted = new Set<string>();
     const meet = (a: number, b: number): void => {
-      notes[a] = merge(notes[a]!, notes[b]!, `L${a}`).note;
+      notes[a] = mergeBothWays(notes[a]!, notes[b]!, `L${a}`).note;
     };
     for (let step = 0; step < 14; step += 1) {
       const at = random.below(3);

@@ -1,7 +1,7 @@
 /** People who type letter by letter while they are apart. */
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import type { FineMerge } from '../../../src/notes/merging/merge-finely.ts';
+import type { CheckedMerge } from '../../../src/notes/merging/gate/gate.ts';
 import { nextStamp } from '../../../src/notes/stamps/clock.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
@@ -52,7 +52,7 @@ export function typed(note: StampedNote, editor: string, actions: readonly Actio
 
 export type Notice = 'silent' | 'doubt' | 'two-versions';
 
-export function noticeOf({ findings }: FineMerge): Notice {
+export function noticeOf({ findings }: CheckedMerge): Notice {
   return findings[0]?.kind ?? 'silent';
 }
 

@@ -25,17 +25,22 @@ export async function playGroupDay(seed: number): Promise<DayResult & { readonly
     seenByDeleters: new Map(),
     titles: new Map(),
   };
-  const result = { description, trace: office.trace.lines };
+  const result = () => ({
+    description,
+    trace: office.trace.lines,
+    checksum: office.trace.checksum,
+    isMended: office.isMended,
+  });
   try {
     await work(place, random);
     const notes = await office.gather();
     for (const { note, title, text } of notes) office.trace.add(`${note.slice(0, 4)} ends as ${title}\n${text}`);
     const found = audit(place, notes);
     const marked = notes.map(({ note, text }) => ({ text, doubts: office.doubtsIn(note).map((doubt) => doubt.text) }));
-    return { ...result, ...found, unmarked: unmarkedWords(found.repeated, marked), checksum: office.trace.checksum };
+    return { ...result(), ...found, unmarked: unmarkedWords(found.repeated, marked) };
   } catch (error) {
     const nothing = { words: 0, repeated: [], unmarked: [] };
-    return { ...result, ...nothing, problems: [String(error)], checksum: office.trace.checksum };
+    return { ...result(), ...nothing, problems: [String(error)] };
   } finally {
     await office.close();
   }

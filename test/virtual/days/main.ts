@@ -10,14 +10,16 @@ const [first = NaN, last = first] = process.argv.slice(2).map(Number);
 if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last) || last < first)
   throw new Error('Usage: node test/virtual/days/main.ts FIRST_SEED [LAST_SEED]');
 
-const totals = { failed: 0, words: 0, repeated: 0, unmarked: 0 };
+const totals = { failed: 0, words: 0, repeated: 0, unmarked: 0, mended: 0 };
 for (let seed = first; seed <= last; seed++) {
-  const { description, problems, words, repeated, unmarked, trace } = await playSeed(seed);
+  const { description, problems, words, repeated, unmarked, isMended, trace } = await playSeed(seed);
   if (first === last) console.log(trace.join('\n'));
   if (problems.length > 0) console.log(`seed ${seed} (${description}) fails: ${problems.slice(0, 4).join('; ')}`);
   const how = unmarked.length > 0 ? 'without a mark' : 'with a mark';
   if (repeated.length > 0)
     console.log(`seed ${seed} (${description}) repeats ${how}: ${repeated.slice(0, 8).join(' ')}`);
+  if (isMended) console.log(`seed ${seed} (${description}) needs the gate`);
+  totals.mended += Number(isMended);
   totals.failed += problems.length > 0 ? 1 : 0;
   totals.unmarked += unmarked.length;
   totals.words += words;
@@ -32,4 +34,5 @@ console.log(
 );
 console.log(`${shareOf(totals.repeated - totals.unmarked)} are repeated, and a doubt or two versions point to them.`);
 console.log(`${shareOf(totals.unmarked)} are repeated without any mark.`);
+console.log(`The gate stepped in on ${totals.mended} days.`);
 if (totals.failed > 0 || totals.unmarked / totals.words >= mostRepeatedShare) process.exitCode = 1;

@@ -14,13 +14,14 @@ const chosenCuts = (Object.keys(cuts) as Stall['cut'][]).filter((cut) => cut.inc
 
 const table: Record<string, unknown> = {};
 for (const cut of chosenCuts) {
-  const row = { exact: 0, marked: 0, wrong: 0, 'longest unseen (ms)': 0 };
+  const row = { exact: 0, marked: 0, wrong: 0, gate: 0, 'longest unseen (ms)': 0 };
   for (const breakMs of breaksMs)
     for (let seed = 1; seed <= Number(values.seeds); seed++) {
       const stall: Stall = { cut, breakMs, seed, language: seed % 3 === 0 ? 'Chinese' : 'English' };
-      const { text, wanted, isMarked, unseenMs } = await playStall(stall);
+      const { text, wanted, isMarked, isMended, unseenMs } = await playStall(stall);
       if (text === wanted) row.exact += 1;
       else row[isMarked ? 'marked' : 'wrong'] += 1;
+      row.gate += Number(isMended);
       row['longest unseen (ms)'] = Math.max(row['longest unseen (ms)'], unseenMs);
       if (text !== wanted) console.log(`${JSON.stringify(stall)} gives\n${text}instead of\n${wanted}`);
     }

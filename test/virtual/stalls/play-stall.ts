@@ -38,6 +38,7 @@ export interface StallResult {
   readonly wanted: string;
   /** True if the note has two versions or a stored doubt. */
   readonly isMarked: boolean;
+  readonly isMended: boolean;
   /** From the return of the links until each window had all that the others had typed by then. */
   readonly unseenMs: number;
 }
@@ -88,7 +89,7 @@ export async function playStall({ cut: name, breakMs, language: languageName, se
     const { text } = (await office.gather())[0]!;
     const wanted = noteWith(typists.map(({ typed }) => typed));
     const isMarked = /^> /m.test(text) || office.doubtsIn(note).length > 0;
-    return { text, wanted, isMarked, unseenMs };
+    return { text, wanted, isMarked, isMended: office.isMended, unseenMs };
   } finally {
     await office.close();
   }

@@ -14,6 +14,7 @@ export type Verdict =
 /** Decides if a person would accept the ending. `calm`: the ending of the same story in a calm return. */
 export function judge(story: Story, order: Order, ending: Ending, calm: Ending): Verdict {
   if (ending.fault !== null) return { type: 'wrong', problem: ending.fault };
+  if (ending.isMended) return { type: 'wrong', problem: 'the gate has stepped in, so a rule is broken' };
   const isRight = story.right.some((right) => tidy(right) === tidy(ending.text));
   const damage = isRight ? null : damageIn(story, order, ending);
   if (damage !== null) return { type: 'wrong', problem: damage };

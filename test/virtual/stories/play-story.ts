@@ -8,6 +8,7 @@ export interface Ending {
   readonly text: string;
   /** True if somebody got a notice about the merge. */
   readonly isTold: boolean;
+  readonly isMended: boolean;
   /** The texts of the stored doubts. */
   readonly doubts: readonly string[];
   /** A fault of the members, such as different notes. `text` is empty then. */
@@ -23,6 +24,7 @@ export async function playStory(story: Pick<Story, 'base' | 'a' | 'b'>, order: O
   const ending = (shown: ShownNote | null, fault: string | null): Ending => ({
     text: shown?.text ?? '',
     fault,
+    isMended: office.isMended,
     isTold: shown !== null && office.wasToldOfMerge(shown.note),
     doubts: shown === null ? [] : office.doubtsIn(shown.note).map(({ text }) => text),
     snapshotsSent: office.network.snapshotsSent,

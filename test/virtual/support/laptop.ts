@@ -34,6 +34,7 @@ export class Laptop implements ProcessListener {
   readonly #random: Random;
   readonly #windows = new Map<string, NoteWindow>();
   #windowCount = 0;
+  #mendedBeforeStart = 0;
   #clock: ProcessClock | null = null;
   #process: MemberProcess | null = null;
 
@@ -120,6 +121,11 @@ export class Laptop implements ProcessListener {
     return window?.takesKeys === true ? window : null;
   }
 
+  /** The merges of all starts in which the gate has stepped in. */
+  get mendedMerges(): number {
+    return this.#mendedBeforeStart + (this.#process?.member.metrics().mendedMerges ?? 0);
+  }
+
   /** True if no window has text that the member has not confirmed. */
   get hasSettledWindows(): boolean {
     return [...this.#windows.values()].every((window) => !window.takesKeys || window.session.isSettled);
@@ -141,6 +147,7 @@ export class Laptop implements ProcessListener {
   }
 
   #endProcess(): void {
+    this.#mendedBeforeStart = this.mendedMerges;
     this.#clock?.end();
     this.#process?.disconnect();
     this.#process = null;

@@ -122,6 +122,11 @@ export class Office {
     return notices.some((each) => (each.type === 'two-versions' || each.type === 'check-merge') && each.note === note);
   }
 
+  /** True if the gate has stepped in on any laptop. */
+  get isMended(): boolean {
+    return this.laptops.some(({ mendedMerges }) => mendedMerges > 0);
+  }
+
   /** Returns the doubts that a laptop shows in a note. After `gather`, these are the stored ones. */
   doubtsIn(note: string, laptop = this.laptops[0]!): readonly DoubtLine[] {
     return partsOf(laptop).doubts.linesOf(note);

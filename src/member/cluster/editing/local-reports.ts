@@ -1,6 +1,7 @@
 import type { LocalEvent } from '../../../notes/laptop/host.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { EditorId, NoteId } from '../../../notes/types.ts';
+import type { MemberMetrics } from '../../monitoring/metrics/member-metrics.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import { Emitter } from '../../shared/emitter.ts';
@@ -16,6 +17,7 @@ export interface LocalReportsOptions {
   readonly noteList: Pick<NoteListChanges, 'changed' | 'binChanged'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateCounters'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;
+  readonly metrics: Pick<MemberMetrics, 'mergeMended'>;
 }
 
 /** Tells windows, scripts and the other parts of the member what happens to the local notes. */
@@ -31,7 +33,7 @@ export class LocalReports {
   }
 
   report(event: LocalEvent): void {
-    const { noteList, events, memberEvents } = this.#options;
+    const { noteList, events, memberEvents, metrics } = this.#options;
     const { note } = event;
     switch (event.type) {
       case 'text':
@@ -55,6 +57,8 @@ export class LocalReports {
         return this.#reportReturned(event);
       case 'merged':
         return this.#reportMerged(event);
+      case 'merge-mended':
+        return metrics.mergeMended();
       case 'repaired':
         return console.error(
           `raftpad: the local text of note ${note} differed from the log and was corrected; please report this`,

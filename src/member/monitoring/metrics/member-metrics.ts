@@ -13,6 +13,7 @@ export class MemberMetrics {
   readonly #elections = { started: 0, won: 0, leaders: 0 };
   readonly #snapshots = { taken: 0, sent: 0, installed: 0 };
   #commands = 0;
+  #mendedMerges = 0;
   /** The last known leader and its term. */
   #leadership = '';
   /** Entries that this leader appended and no majority has stored yet. */
@@ -21,6 +22,10 @@ export class MemberMetrics {
 
   commandApplied(): void {
     this.#commands += 1;
+  }
+
+  mergeMended(): void {
+    this.#mendedMerges += 1;
   }
 
   observe(event: TraceEvent): void {
@@ -41,6 +46,7 @@ export class MemberMetrics {
       processorMs: (user + system) / 1_000,
       memory: { residentBytes: rss, heapBytes: heapUsed },
       commands: this.#commands,
+      mendedMerges: this.#mendedMerges,
       timeToMajority: this.#timeToMajority.report(),
       diskWrites: this.diskWrites.report(),
       elections: { ...this.#elections },

@@ -29,7 +29,7 @@ export function doubtedPlaces({ places }: AlignedLines, passages: readonly Passa
     });
 }
 
-/** Returns the lines that `side` has changed elsewhere, and that the other side has put into `holder` (lines/distant-joins.ts). */
+/** Returns the lines that `side` has changed elsewhere, and that the other side has put into `holder` (lines/joins.ts). */
 function carriedLines(
   holder: LinePlace,
   side: Side,

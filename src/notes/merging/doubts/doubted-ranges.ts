@@ -47,6 +47,8 @@ export class DoubtedRanges {
     if (author !== undefined && isOfBlock) return this.#ofBlock(place, index, author);
     const { start, text, versions } = doubtedSentences(textOf(place.result), texts);
     const from = this.#text.line(index + 1).from + start;
+    // The gate may have replaced the line.
+    if (this.#text.sliceString(from, from + text.length) !== text) return null;
     return { reason: reason ?? 'merged', from, to: from + text.length, places: [place, place], texts: versions };
   }
 

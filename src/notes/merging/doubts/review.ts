@@ -1,5 +1,5 @@
 /** Reads a finished merge, and finds the places that a person should read again. The note is complete by then, so no rule here can change it. */
-import { findingsOfKind, type MergeFinding } from '../../stamps/findings.ts';
+import type { MergeFinding } from '../../stamps/findings.ts';
 import type { DraftDoubt, StampedNote } from '../../stamps/stamped-note.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
@@ -18,7 +18,7 @@ export interface MergeRecord {
   readonly properties: readonly { readonly places: ReadonlySet<LinePlace> }[];
 }
 
-interface Review {
+export interface Review {
   /** The marks that stay. */
   readonly doubts: readonly DraftDoubt[];
   /** The reasons for a notice. */
@@ -33,14 +33,10 @@ export function review(alignment: AlignedLines, record: MergeRecord, merged: Sta
   doubtRepeatedDefinitions(alignment);
   doubtCommentsInCode(alignment);
   const doubts = doubtsOfMerge(alignment, passages, merged);
-  return { doubts, findings: [...findingsIn(alignment, 'two-versions'), ...findingsIn(alignment, 'doubt')] };
+  return { doubts, findings: alignment.places.flatMap(findingsAt) };
 }
 
-function findingsIn({ places }: AlignedLines, kind: MergeFinding['kind']): MergeFinding[] {
-  return places
-    .filter(({ finding }) => finding === kind)
-    .slice(0, findingsOfKind)
-    .flatMap(({ result: [first], lines }) =>
-      first === undefined ? [] : { kind, line: first.id, editors: lines.flatMap((line) => line?.edit?.editor ?? []) },
-    );
+function findingsAt({ finding: kind, result, lines }: LinePlace): MergeFinding[] {
+  if (kind === null || result[0] === undefined) return [];
+  return [{ kind, line: result[0].id, editors: lines.flatMap((line) => line?.edit?.editor ?? []) }];
 }

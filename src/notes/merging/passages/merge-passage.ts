@@ -9,7 +9,6 @@ import { mergeLine } from '../words/merge-line.ts';
 import { agreed, unmerged, type MergedText } from '../words/merged-text.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
 import { forBoth, otherSide, sides, type Both } from '../words/sides.ts';
-import { WordBag } from '../words/word-bag.ts';
 import { mergeWrapped } from '../words/wrapping.ts';
 import { withComments } from './comments.ts';
 import type { Passage } from './passages.ts';
@@ -50,7 +49,6 @@ function mergeFromBase(
   // With an outdated base, words that both sides have would count as two insertions.
   if (merged.needsReading && places.some(({ baseDoubts }) => baseDoubts.isOutdated)) return null;
   if (!rivalsAgree(passage, texts, merged, effort)) return null;
-  if (places.length > 1 && losesCommonWord(texts, merged)) return null;
   if (isSameEntryOfTwoPeople(base, passage, texts))
     return { ...merged, needsReading: true, ...(hasNumber(texts[0]) && { areTwoEntries: true }) };
   return isTableHead ? merged : guardEntries(base, texts, merged);
@@ -74,14 +72,6 @@ function rivalsAgree({ places }: Passage, texts: Both<string>, merged: MergedTex
     return sides.every((side) => versions[side] === merged.versions[side]);
   };
   return places.every(({ baseDoubts }) => baseDoubts.rivals.every(givesSameResult));
-}
-
-/** The base of several lines is put together, and can have a sentence twice. Then each side seems to delete another copy. */
-function losesCommonWord(texts: Both<string>, { versions }: MergedText): boolean {
-  const wordsIn = (text: string): Set<string> => new Set(text.split('\n').flatMap((line) => WordBag.of(line).words));
-  const [first, second] = forBoth((side) => wordsIn(texts[side]));
-  const kept = wordsIn(versions.join('\n'));
-  return [...first].some((word) => second.has(word) && !kept.has(word));
 }
 
 /** Two people who write `- bus ticket` into one empty item may mean two tickets. With a number, they mostly do. */

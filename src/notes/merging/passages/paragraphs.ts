@@ -27,14 +27,15 @@ export interface ParagraphSpan {
 
 export class Paragraphs {
   readonly #old: ParagraphIndex;
-  readonly #ofSides: Both<ParagraphIndex>;
+  readonly #orders: AlignedLines['orders'];
   readonly #flows: WordFlows;
   readonly #quoted: ReadonlySet<LinePlace>;
   readonly #effort: Effort;
+  #indexesOfSides: Both<ParagraphIndex> | undefined;
 
   constructor({ oldOrder, orders }: AlignedLines, flows: WordFlows, quoted: ReadonlySet<LinePlace>, effort: Effort) {
     this.#old = new ParagraphIndex(oldOrder, ({ base }) => base);
-    this.#ofSides = forBoth((side) => new ParagraphIndex(orders[side], ({ lines }) => lines[side]?.text ?? null));
+    this.#orders = orders;
     this.#flows = flows;
     this.#quoted = quoted;
     this.#effort = effort;
@@ -79,6 +80,14 @@ export class Paragraphs {
     const [deleter, ...more] = sides.filter((side) => isGone(place, side));
     if (deleter === undefined || more.length > 0 || old.length !== 1 || !isProse(place.base ?? '')) return null;
     return this.#replacementOf(old, deleter).length === 0 ? null : this.around(old);
+  }
+
+  /** Most merges do not need these indexes, which take a tenth of the time of a long one. */
+  get #ofSides(): Both<ParagraphIndex> {
+    this.#indexesOfSides ??= forBoth(
+      (side) => new ParagraphIndex(this.#orders[side], ({ lines }) => lines[side]?.text ?? null),
+    );
+    return this.#indexesOfSides;
   }
 
   /** Small changes within their lines need no paragraph. */

@@ -38,6 +38,12 @@ export function quotesIn<Line>(lines: readonly Line[], textOf: (line: Line) => s
   });
 }
 
+/** Groups the quotes that have the same first version. */
+export function siblingQuotes(lines: readonly StampedLine[]): Quote<StampedLine>[][] {
+  const quotes = quotesIn(lines, ({ text }) => text);
+  return [...groupBy(quotes, ({ first }) => first.at(-1)).values()];
+}
+
 export function unquoted(line: string): string {
   return line.replace(/^> ?/, '');
 }
@@ -49,8 +55,7 @@ export function withoutRepeatedQuotes(
   histories: LineHistories,
 ): readonly StampedLine[] {
   const [dropped, chosen] = [new Set<StampedLine>(), new Set<StampedLine>()];
-  const quotes = quotesIn(lines, ({ text }) => text);
-  for (const siblings of groupBy(quotes, ({ first }) => first.at(-1)).values()) {
+  for (const siblings of siblingQuotes(lines)) {
     if (siblings.every(({ all }) => all.every((line) => histories.isCommon(line.stamp)))) continue;
     const seen = new Map<string, readonly StampedLine[]>();
     for (const { first, second, all } of siblings) {

@@ -21,7 +21,7 @@ export function align(notes: Both<StampedNote>, stamp: Stamp, wasDeleted: Deleti
   const repeated = repeatedMerges(notes, linesById, histories);
   const places = new Map<LineId, LinePlace>();
   for (const aligned of alignLines(notes[0], notes[1], stamp)) {
-    const { id } = aligned.type === 'conflict' ? aligned.own : aligned.line;
+    const id = idOf(aligned);
     const lines: Lines = [linesById[0].get(id) ?? null, linesById[1].get(id) ?? null];
     const hasNoNews = forBoth((side) => repeated[side].has(id));
     places.set(id, placeOf(id, withoutRepeatedMerge(aligned, lines, hasNoNews), lines, histories));
@@ -80,7 +80,11 @@ function wasDroppedByMerge(id: LineId, histories: LineHistories): boolean {
   return sides.some((side) => histories.textsOf(id, side).at(-1)?.replacedBy === null);
 }
 
-function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, histories: LineHistories): LinePlace {
+export function idOf(aligned: AlignedLine): LineId {
+  return aligned.type === 'conflict' ? aligned.own.id : aligned.line.id;
+}
+
+export function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, histories: LineHistories): LinePlace {
   const isChanged = changedSides(aligned);
   const unchanged = unchangedLine(lines, isChanged, histories);
   const base = unchanged === null ? earlierBase(id, lines, histories) : certainBase(unchanged);

@@ -90,7 +90,8 @@ export class LineHistories {
     if (earlier.length === 0 || logSteps.length === 0) return [];
     const until = newestStamp(new Map(logSteps));
     const isCommitted = isLogWriter(newestStamp(note.clock).writer);
-    const presentStamps = new Map(linesOf(note).map(({ id, stamp }) => [id, stamp]));
+    const changed = linesOf(note).filter(({ id }) => this.#earlier[otherSide(side)].has(id));
+    const presentStamps = new Map(changed.map(({ id, stamp }) => [id, stamp]));
     const wasReplaced = ({ id, stamp }: EarlierLine): boolean => {
       const present = presentStamps.get(id);
       const wasInLog = (isCommitted || isLogWriter(stamp.writer)) && hasSeen(note.clock, stamp);

@@ -37,14 +37,16 @@ export function areRelated(a: string, b: string): boolean {
  * `office/a` because `work` was renamed.
  */
 export function editsBetween(before: TaggedLine, after: TaggedLine, remaining: TagCounts): TagEdit[] | null {
-  const [lost, gained] = [tagsOnlyIn(before, after), gainedTags(before, after)];
+  const removed = tagsOnlyIn(before, after).filter((tag) => countAsWord(tag, after) > countAsWord(tag, before));
+  const lost = tagsOnlyIn(before, after).filter((tag) => !removed.includes(tag));
+  const gained = gainedTags(before, after);
   if (gained.length > lost.length) return null;
   // A list that had `b` gains only `b/x` for `a` and `a/x`. So the tags whose last level is still there come first.
   const lastLevel = (tag: string): string => tag.slice(tag.lastIndexOf('/') + 1);
   const levels = new Set(gained.map(lastLevel));
   if (gained.length < lost.length)
     lost.sort((a, b) => Number(levels.has(lastLevel(b))) - Number(levels.has(lastLevel(a))));
-  return lost.map((tag, i): TagEdit => {
+  return [...lost, ...removed].map((tag, i): TagEdit => {
     const [from, to] = [tag.split('/'), gained[i]?.split('/')];
     if (to === undefined) return { type: 'remove', tag };
     const isParentGone = (): boolean => !remaining.has(tagKey(from.slice(0, -1).join('/')));
@@ -71,6 +73,11 @@ export function renamesInDraft({ oldOrder, histories }: AlignedLines, side: Side
     tag,
     to: all.slice(i + 1).reduce((name, later) => renamedTag(name, later.tag, later.to), to),
   }));
+}
+
+/** A removed tag can stay as a word. So `idea #work` has become `idea work #soon` by a removal and a new tag, not by a rename. */
+function countAsWord(tag: string, { text }: TaggedLine): number {
+  return text.replace(/#[^\s,.，。、]+/g, '').split(tag).length - 1;
 }
 
 /** Includes a tag that the line has more often now: `#a and #b` becomes `#b and #b`. */

@@ -49,8 +49,9 @@ export function setAsideTagEdits(alignment: AlignedLines): SideTagEdit[] {
       if (!isMechanical(line.edit) || !differOnlyInTags(before, after)) continue;
       const edits = editsBetween(before, after, counts[side]);
       for (const edit of edits ?? []) mechanical.push({ edit, side, by: line.edit });
-      // A tag that an undo has put back merges like a word, but keeps no deleted line either.
-      if (isContested && (edits !== null || place.lines.includes(null))) setAside(place, side, stamp);
+      // A `#` that an undo has put back merges like a word, but keeps no deleted line either. A new tag does.
+      const isUndo = before.text.replaceAll('#', '') === after.text.replaceAll('#', '');
+      if (isContested && (edits !== null || (isUndo && place.lines.includes(null)))) setAside(place, side, stamp);
     }
   }
   return inOrder(withoutOpposites(alignment, [...mechanical, ...takenTags(countTags(old), counts)], counts));

@@ -1,14 +1,20 @@
 /**
- * A side can move a line and then join it to another line. Then it is neither a plain move nor a join of
- * neighbours. Its words must still not stand twice, so these rules look for the old text within other lines. A line that they
- * change gets a notice.
+ * A line that a side has joined to another line, its *holder*, stands exactly once. A passage has this effect for most joins of
+ * neighbours. This rule has it for all others, such as a line that was moved first. The holder gets a notice.
+ *
+ *     the other side has            the words of the line
+ *     changed the line              stay in the holder, with that change
+ *     taken the line elsewhere      stay at one of the two places
+ *     taken them from the holder    stay in the line
  */
 import type { Stamp } from '../../stamps/clock.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import { mayHaveCriticMarks } from '../../text/critic-marks.ts';
 import { quoteVersion } from '../../text/second-version.ts';
+import { textOf } from '../passages/merge-passage.ts';
+import type { Passage } from '../passages/passages.ts';
 import { firstAddedId, type Signer } from '../passages/settle-passage.ts';
-import { resultText, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { isTouchedBy, resultText, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isRow, saysSomething, splitMarker } from '../words/line-syntax.ts';
@@ -26,7 +32,7 @@ interface Context {
   readonly effort: Effort;
 }
 
-export function followDistantJoins(alignment: AlignedLines, sign: Signer, effort: Effort): void {
+export function followJoins(alignment: AlignedLines, passages: readonly Passage[], sign: Signer, effort: Effort): void {
   const { places, deletedByBoth, stamp } = alignment;
   const context = { stamp, sign, effort };
   const isCandidate = (place: LinePlace, side: Side): boolean =>
@@ -39,6 +45,8 @@ export function followDistantJoins(alignment: AlignedLines, sign: Signer, effort
       const holder = find(place.base, otherSide(side));
       if (holder !== undefined && isJoinedTo(holder, place.base, otherSide(side))) carryChange(place, holder, context);
     }
+    const dropped = places.filter((place) => isDroppedBy(side, place));
+    if (dropped.length > 0) for (const passage of passages) keepAsLines(dropped, passage, side, context);
   }
   for (const { text } of deletedByBoth) {
     const [first, second] = forBoth((side) => find(text, side));
@@ -131,6 +139,36 @@ function keeperFirst(body: string, [first, second]: Both<LinePlace>): Both<LineP
   };
   const isSwapped = rank(first) === rank(second) ? resultText(first) > resultText(second) : rank(first) > rank(second);
   return isSwapped ? [second, first] : [first, second];
+}
+
+/**
+ * After two laptops have merged the same split, the base can have both the whole line and its second part. If `side` then joins the
+ * parts again, each side seems to delete another copy.
+ *
+ *     base            side 0          side 1          result
+ *     Pack up. Go.    Pack all up.    Pack up. Go.    Pack all up.
+ *     Go.             Go.                             Go.
+ */
+function keepAsLines(dropped: readonly LinePlace[], holder: Passage, side: Side, { stamp, effort }: Context): void {
+  const { host, base, lines } = holder;
+  const lost = WordBag.of(textOf(lines[side])).without(WordBag.of(textOf(host.result)));
+  if (lost.size === 0) return;
+  const takenOut = WordBag.of(base ?? '').without(WordBag.of(textOf(lines[otherSide(side)])));
+  for (const place of dropped) {
+    const line = place.lines[otherSide(side)];
+    if (line === null || !effort.spend(line.text.length)) return;
+    const words = WordBag.of(line.text);
+    if (3 * words.shared(takenOut) < 2 * words.size || words.shared(lost) === 0) continue;
+    // Under its old edit, the line would count as a copy and be deleted again by the next merge.
+    place.result = [{ ...line, edit: lines[side][0]?.edit ?? null, stamp }];
+    host.finding ??= 'doubt';
+  }
+}
+
+/** Returns true if a side has deleted or emptied a line that the other side has left as it was. */
+function isDroppedBy(side: Side, place: LinePlace): boolean {
+  if (!isTouchedBy(place, side) || saysSomething(textOn(place, side)) || saysSomething(resultText(place))) return false;
+  return !place.isChanged[otherSide(side)] && saysSomething(textOn(place, otherSide(side)));
 }
 
 function addVersion(place: LinePlace, line: StampedLine, { stamp, sign }: Context): void {

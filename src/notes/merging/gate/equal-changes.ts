@@ -1,0 +1,45 @@
+/**
+ * The exceptions for text that both sides have written, and that stands once. `dueWords` has the usual case, in which both sides have
+ * a word more often than the base.
+ */
+import { sameStamp } from '../../stamps/clock.ts';
+import type { StampedLine } from '../../stamps/lines.ts';
+import { textOn } from '../places/places.ts';
+import { forBoth } from '../words/sides.ts';
+import type { PlainMerge } from './plain-merge.ts';
+import type { TouchedLines } from './touched-lines.ts';
+import { countedWords, WordCounts } from './word-counts.ts';
+
+/** A rule may drop words if it keeps a side's new line that consists mostly of them. Returns the words of such lines. */
+export function equalLines(missing: WordCounts, result: readonly StampedLine[], { stamp }: PlainMerge): WordCounts {
+  const isEqual = (text: string): boolean => 3 * WordCounts.in([text]).shared(missing) > 2 * countedWords(text).length;
+  const ofSides = missing.size === 0 ? [] : result.filter((line) => !sameStamp(line.stamp, stamp));
+  return WordCounts.in(ofSides.map(({ text }) => text).filter(isEqual));
+}
+
+/**
+ * Returns the old words that both sides have also written next to the same word. Their counts hide that, if a side deletes another one:
+ *
+ *     base      Take bus. Bring a tea.
+ *     side 0    Take a bus. Bring a tea.
+ *     side 1    Take a bus. Bring tea.
+ */
+export function equalWords({ places, result, words }: TouchedLines, { histories, aligned }: PlainMerge): WordCounts {
+  const deletedByBoth = histories.ids().flatMap((id) => (aligned.has(id) ? [] : (histories.baseOf(id)?.text ?? [])));
+  const old = pairsIn([...places.map(({ base }) => base ?? ''), ...deletedByBoth]);
+  const [first, second] = forBoth((side) => pairsIn(places.map((place) => textOn(place, side))).without(old));
+  const [asLeft, asRight] = [new WordCounts(), new WordCounts()];
+  for (const [pair, count] of first.within(second).within(pairsIn(result.map(({ text }) => text)))) {
+    const [left = '', right = ''] = pair.split(' ');
+    asLeft.count(left, count);
+    asRight.count(right, count);
+  }
+  return asLeft.raiseTo(asRight).within(words.base);
+}
+
+function pairsIn(lines: readonly string[]): WordCounts {
+  const pairs = new WordCounts();
+  for (const words of lines.map(countedWords))
+    for (const [i, word] of words.slice(1).entries()) pairs.count(`${words[i]} ${word}`);
+  return pairs;
+}

@@ -1,0 +1,100 @@
+/** The documented changes for which a merge may drop a word. One more is in `countedWords`: a footnote may get a new number. */
+import { hasSeen, sameStamp } from '../../stamps/clock.ts';
+import { isMechanical, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import { isRepeated } from '../../stamps/repeated-edits.ts';
+import { tagKey, withParentTags } from '../../text/tags-and-links.ts';
+import { textOn, type LinePlace } from '../places/places.ts';
+import { forBoth, otherSide, sides, type Side } from '../words/sides.ts';
+import { equalWords } from './equal-changes.ts';
+import type { PlainMerge } from './plain-merge.ts';
+import type { TouchedLines } from './touched-lines.ts';
+import { countedWords, WordCounts } from './word-counts.ts';
+
+/**
+ * Returns the words that only seem to be added by `side`, because the other side has had them, and so may have deleted them:
+ *
+ * - `side` has moved a line that the other side has deleted.
+ * - Two rooms have made the same merge, and a person in the other room has settled it.
+ * - An unanswered edit has reached `side`, and its author has changed it since.
+ * - An early merge of `side` has repeated the beginning of an entry, and is taken back.
+ */
+export function knownWords(places: readonly LinePlace[], side: Side, plain: PlainMerge): WordCounts {
+  const { histories, notes } = plain;
+  const { clock, repeated } = notes[otherSide(side)];
+  const isKnown = (line: StampedLine): boolean => hasSeen(clock, line.stamp) || isRepeated(repeated, line);
+  const knownIn = (id: LineId, present: StampedLine | null): WordCounts => {
+    const earlier = sides
+      .flatMap((each) => histories.textsOf(id, each))
+      .filter(({ until }) => !histories.isCommon(until));
+    const texts = [...earlier, ...(present === null ? [] : [present])].filter(isKnown);
+    return texts.reduce((words, { text }) => words.raiseTo(WordCounts.in([text])), new WordCounts());
+  };
+  const isMerged = (line: StampedLine | null): boolean =>
+    line !== null &&
+    histories
+      .textsOf(line.id, side)
+      .some(({ until, replacedBy }) => replacedBy === null && sameStamp(until, line.stamp));
+
+  const known = new WordCounts();
+  for (const id of histories.ids()) if (!plain.aligned.has(id)) known.add(knownIn(id, null));
+  for (const { id, base, lines } of places) {
+    const words = knownIn(id, lines[side]);
+    known.add(isMerged(lines[side]) ? words : words.without(WordCounts.in([base ?? ''])));
+  }
+  return known;
+}
+
+/** Leaves out the words that an exception allows to be missing. */
+export function withoutExcused(missing: WordCounts, touched: TouchedLines, plain: PlainMerge): WordCounts {
+  if (missing.size === 0) return missing;
+  const { places } = touched;
+  const excused = WordCounts.in([
+    ...takenTags(plain),
+    ...renamedTags(places, plain),
+    ...places.flatMap(updatedLinks),
+    ...places.flatMap(halfTypedWords),
+  ]);
+  return new WordCounts([...missing.without(equalWords(touched, plain))].filter(([word]) => !excused.has(word)));
+}
+
+/** A rename gives way to a deletion and to a later rename. But a line that has grown also has a word or tag of a person. */
+function renamedTags(places: readonly LinePlace[], { tags }: PlainMerge): string[] {
+  const lengthOf = (text: string): number => text.trim().split(/[\s,，、]+/).length;
+  return places.flatMap(({ id, base, lines, isChanged }) =>
+    sides.flatMap((side) => {
+      const line = lines[side];
+      if (line === null || !isChanged[side] || !isMechanical(line.edit)) return [];
+      return lengthOf(line.text) > lengthOf(base ?? line.text) ? [] : (tags[side].get(id) ?? []);
+    }),
+  );
+}
+
+/** Returns the old tags that one side has renamed or removed, with their children. They also leave the lines of the other side. */
+export function takenTags({ lines, notes, histories, tags: byLine }: PlainMerge): string[] {
+  const tags = forBoth((side) => [...new Set([...byLine[side].values()].flat().map(tagKey))]);
+  if (tags.flat().length === 0) return [];
+  const withParents = forBoth((side) => new Set(withParentTags(tags[side])));
+  const common = [...lines.flat(), ...notes.flatMap(({ earlier }) => earlier)].filter(({ stamp }) =>
+    histories.isCommon(stamp),
+  );
+  const oldWords = WordCounts.in(common.map(({ text }) => text));
+  const isTaken = (tag: string): boolean =>
+    withParents.some((all) => !all.has(tag)) && countedWords(tag).every((word) => oldWords.has(word));
+  return tags.flat().filter((tag) => [...withParentTags([tag])].some(isTaken));
+}
+
+/** The log has changed `[[Plan]]` to `[[Trip]]`. A person's change of that link, or a deletion of its line, wins. */
+function updatedLinks(place: LinePlace): string[] {
+  return place.linkUpdate === null ? [] : (textOn(place, place.linkUpdate).match(/\[\[[^[\]|]*/g) ?? []);
+}
+
+/** `mil` gives way to `milk` if the stamps show that the connection broke while the other side typed in this line. */
+function halfTypedWords(place: LinePlace): string[] {
+  const { typedOnBy, unanswered } = place.baseDoubts;
+  const typists = sides.filter((side) => side === typedOnBy || side === unanswered?.side);
+  return typists.flatMap((typist) => {
+    const words = forBoth((side) => WordCounts.in([textOn(place, side)]));
+    const finished = ` ${[...words[typist].without(words[otherSide(typist)]).keys()].join(' ')}`;
+    return [...words[otherSide(typist)].without(words[typist]).keys()].filter((word) => finished.includes(` ${word}`));
+  });
+}

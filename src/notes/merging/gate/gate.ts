@@ -1,0 +1,96 @@
+/**
+ * Every merge of a laptop passes this gate. Whatever the rules propose, the result has these invariants:
+ *
+ * 1. Each line that differs from the plain merge by stamps has the merge's stamp.
+ * 2. Words that both sides have stay, and so do words that one side added. No word appears that neither side has.
+ */
+import { covers, isLogWriter, newestStamp, type Clock, type Stamp } from '../../stamps/clock.ts';
+import { joinEarlier } from '../../stamps/earlier-lines.ts';
+import { findingsOfKind, type MergeFinding, type VersionWithFindings } from '../../stamps/findings.ts';
+import { derivedId, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import { mergedVersion, mergeVersions } from '../../stamps/merge.ts';
+import type { StampedNote } from '../../stamps/stamped-note.ts';
+import { joinDoubts } from '../../text/doubts.ts';
+import type { Signer } from '../passages/settle-passage.ts';
+import { sides, type Both } from '../words/sides.ts';
+import { mend } from './mend.ts';
+import { PlainMerge } from './plain-merge.ts';
+import type { Merger, ProposedLine } from './proposal.ts';
+
+export interface CheckedMerge extends VersionWithFindings {
+  /** The rules would have lost or invented a word. */
+  readonly isMended: boolean;
+}
+
+/** Longer notes get the plain merge. The rules take about three times as long, and block the member meanwhile. */
+const mostLines = 50_000;
+
+export function mergeChecked(
+  theirs: StampedNote,
+  own: StampedNote,
+  nextStamp: () => Stamp,
+  sign: Signer,
+  merger: Merger,
+): CheckedMerge {
+  if (!needsRules(theirs, own)) return { note: mergeVersions(theirs, own, nextStamp), findings: [], isMended: false };
+  const [notes, stamp] = [asSides(theirs, own), nextStamp()];
+  const proposal = merger(notes, stamp);
+
+  const plain = new PlainMerge(notes, stamp);
+  const stamped = withUniqueIds(withStamps(proposal.lines, plain), stamp);
+  const mended = mend(stamped, plain, sign);
+  const note = mergedVersion(theirs, own, mended === null ? stamped : withUniqueIds(mended.lines, stamp), stamp);
+
+  const replacedInLog = sides.flatMap((side) => plain.histories.replacedInLog(side));
+  const earlier = replacedInLog.length === 0 ? note.earlier : joinEarlier(replacedInLog, note.earlier);
+  const review = proposal.review(note);
+  const doubts = joinDoubts(note.doubts, review.doubts);
+  const findings = firstOfEachKind([...(mended?.findings ?? []), ...review.findings]);
+  return { note: { ...note, earlier, doubts }, findings, isMended: mended !== null };
+}
+
+/** Returns false if one version covers the other, or if the note is too long. */
+export function needsRules(a: StampedNote, b: StampedNote): boolean {
+  return !covers(a.clock, b.clock) && !covers(b.clock, a.clock) && Math.max(a.text.lines, b.text.lines) <= mostLines;
+}
+
+/**
+ * The first side breaks ties and gives the order of the common lines, so the choice must not depend on who merges. The side with more
+ * of the log comes first: if committed lines changed places, a keystroke on its way to the log would miss its line.
+ */
+export function asSides(a: StampedNote, b: StampedNote): Both<StampedNote> {
+  const logSteps = (clock: Clock): number =>
+    [...clock].reduce((sum, [writer, step]) => (isLogWriter(writer) ? sum + step : sum), 0);
+  const lead = logSteps(a.clock) - logSteps(b.clock);
+  const isInOrder = lead === 0 ? newestStamp(a.clock).writer < newestStamp(b.clock).writer : lead > 0;
+  return isInOrder ? [a, b] : [b, a];
+}
+
+/**
+ * Invariant 1. Bo has cut `- insulin` and pasted it elsewhere, and a rule keeps the old line instead of the pasted one. Dee has seen
+ * the cut. Under its old stamp, the line would count as deleted when she returns.
+ */
+function withStamps(lines: readonly ProposedLine[], plain: PlainMerge): StampedLine[] {
+  return lines.map(({ id, text, edit, isChosen }) => {
+    const kept = plain.keptLine(id);
+    return kept?.text === text && !isChosen ? kept : { id, text, edit, stamp: plain.stamp };
+  });
+}
+
+/** Like `fromLines`, but the new IDs do not depend on who merges. Another merge may have quoted the same line with the same IDs. */
+function withUniqueIds(lines: readonly StampedLine[], stamp: Stamp): StampedLine[] {
+  if (lines.length === 0) return [{ id: derivedId('empty'), text: '', stamp, edit: null }];
+  const used = new Set<LineId>();
+  return lines.map((line) => {
+    let { id } = line;
+    while (used.has(id)) id = derivedId(id);
+    used.add(id);
+    return id === line.id ? line : { ...line, id, stamp };
+  });
+}
+
+function firstOfEachKind(findings: readonly MergeFinding[]): MergeFinding[] {
+  return ['two-versions', 'doubt'].flatMap((kind) =>
+    findings.filter((each) => each.kind === kind).slice(0, findingsOfKind),
+  );
+}

@@ -1,0 +1,29 @@
+/** The rules of a merge only propose. Their lines have no stamps, so nothing but the gate can make a version of them. */
+import { sameStamp, type Stamp } from '../../stamps/clock.ts';
+import type { StampedLine } from '../../stamps/lines.ts';
+import type { StampedNote } from '../../stamps/stamped-note.ts';
+import type { Review } from '../doubts/review.ts';
+import type { Both } from '../words/sides.ts';
+
+/** Order, IDs and texts must not depend on `stamp`, because several laptops merge the same versions. */
+export type Merger = (notes: Both<StampedNote>, stamp: Stamp) => ProposedMerge;
+
+export interface ProposedMerge {
+  readonly lines: readonly ProposedLine[];
+  review(merged: StampedNote): Review;
+}
+
+export interface ProposedLine extends Omit<StampedLine, 'stamp'> {
+  /** A rule has kept this line instead of another one. It gets the merge's stamp even if it is unchanged. */
+  readonly isChosen: boolean;
+}
+
+/** A rule chooses a line by giving it the `stamp` of the merge. */
+export function proposedLines(lines: readonly StampedLine[], stamp: Stamp): ProposedLine[] {
+  return lines.map((line) => ({
+    id: line.id,
+    text: line.text,
+    edit: line.edit,
+    isChosen: sameStamp(line.stamp, stamp),
+  }));
+}

@@ -1,0 +1,62 @@
+/**
+ * Finds lost and invented words. A loss is counted in the touched lines only, so the same word elsewhere cannot hide it.
+ *
+ *     base    side 0    side 1    due
+ *     1       1         1         1      both sides have the word
+ *     1       0         1         0      one has deleted it
+ *     0       1         0         1      one has added it
+ *     0       1         1         1      both have added it: equal lines and equal changes stand once
+ *     2       1         1         0      each has deleted another one, but see `two-copies.ts`
+ */
+import type { StampedLine } from '../../stamps/lines.ts';
+import { forBoth, type Both } from '../words/sides.ts';
+import { equalLines } from './equal-changes.ts';
+import { knownWords, withoutExcused } from './exceptions.ts';
+import type { PlainMerge } from './plain-merge.ts';
+import type { TouchedLines, TouchedScopes } from './touched-lines.ts';
+import { lostCopies } from './two-copies.ts';
+import { countedWords, WordCounts } from './word-counts.ts';
+
+/** Counts in the lines that the merge has rewritten or dropped. This is the sharper count. */
+export function lostByRules({ byMerge, byAnyone }: TouchedScopes, plain: PlainMerge): WordCounts {
+  const missing = missingWords(byMerge, plain);
+  return withoutExcused(missing.without(equalLines(missing, byAnyone.result, plain)), byMerge, plain);
+}
+
+/** Counts in all touched lines. The plain merge can lose words too, if earlier merges have each dropped another copy. */
+export function lostInAll({ byAnyone }: TouchedScopes, plain: PlainMerge): WordCounts {
+  const { words } = byAnyone;
+  const [first, second] = words.ofSides;
+  const copies = lostCopies(first.within(second).without(words.kept), byAnyone, plain);
+  return withoutExcused(missingWords(byAnyone, plain).raiseTo(copies), byAnyone, plain);
+}
+
+function missingWords({ places, words: { base, ofSides, kept } }: TouchedLines, plain: PlainMerge): WordCounts {
+  const added = forBoth((side) => ofSides[side].without(base));
+  // Most merges need no exception, and end here.
+  if (dueWords(base, ofSides, added).without(kept).size === 0) return new WordCounts();
+  const news = forBoth((side) => added[side].without(knownWords(places, side, plain)));
+  return dueWords(base, ofSides, news).without(kept);
+}
+
+/** Returns the lines with a word that neither side has anywhere: a second version can repeat lines that nobody has touched. */
+export function inventedLines({ byMerge }: TouchedScopes, plain: PlainMerge): readonly StampedLine[] {
+  const { kept, ofSides } = byMerge.words;
+  const suspects = [...kept.keys()].filter((word) => !ofSides[0].has(word) && !ofSides[1].has(word));
+  if (suspects.length === 0) return [];
+  const written = WordCounts.in(plain.lines.flat().map(({ text }) => text));
+  return byMerge.result.filter(({ text }) => countedWords(text).some((word) => !written.has(word)));
+}
+
+/** Returns how often the result must have each word. */
+function dueWords(base: WordCounts, ofSides: Both<WordCounts>, added: Both<WordCounts>): WordCounts {
+  const due = new WordCounts();
+  for (const word of new Set([...ofSides[0].keys(), ...ofSides[1].keys()])) {
+    const counts = forBoth((side) => ofSides[side].of(word));
+    const deleted = forBoth((side) => Math.max(0, base.of(word) - counts[side]));
+    const deletedByNobody = Math.max(0, base.of(word) - deleted[0] - deleted[1]);
+    const onBothSides = Math.min(...counts) - Math.min(...deleted);
+    due.set(word, Math.max(onBothSides, deletedByNobody + Math.max(added[0].of(word), added[1].of(word))));
+  }
+  return due;
+}

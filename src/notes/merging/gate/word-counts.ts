@@ -1,0 +1,58 @@
+/** The gate counts words by itself, so that a fault in the tokens of the rules cannot hide a loss. */
+import { isVersionHeading } from '../../text/second-version.ts';
+import { splitMarker } from '../words/line-syntax.ts';
+
+const character = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{Extended_Pictographic}]`;
+const word = new RegExp(String.raw`${character}|(?:[a-z\d]|(?!${character})[\p{L}\p{N}])+`, 'gu');
+const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
+
+/** Leaves out the parts that a merge writes itself: the heading of a version, the marker of a line, and the label of a footnote. */
+export function countedWords(line: string): string[] {
+  if (isVersionHeading(line)) return [];
+  return splitMarker(line).body.replace(footnoteLabel, ' ').toLowerCase().match(word) ?? [];
+}
+
+export class WordCounts extends Map<string, number> {
+  static in(lines: readonly string[]): WordCounts {
+    const counts = new WordCounts();
+    for (const line of lines) for (const each of countedWords(line)) counts.count(each);
+    return counts;
+  }
+
+  of(each: string): number {
+    return this.get(each) ?? 0;
+  }
+
+  /** Returns the words that `other` has less often. */
+  without(other: WordCounts): WordCounts {
+    const rest = new WordCounts();
+    for (const [each, count] of this) if (count > other.of(each)) rest.set(each, count - other.of(each));
+    return rest;
+  }
+
+  /** Returns the lower count of each word. */
+  within(other: WordCounts): WordCounts {
+    return this.without(this.without(other));
+  }
+
+  count(each: string, times = 1): void {
+    this.set(each, this.of(each) + times);
+  }
+
+  add(other: WordCounts): void {
+    for (const [each, count] of other) this.count(each, count);
+  }
+
+  /** Takes the higher count of each word. */
+  raiseTo(other: WordCounts): this {
+    for (const [each, count] of other) if (count > this.of(each)) this.set(each, count);
+    return this;
+  }
+
+  /** Returns the number of words that both have. */
+  shared(other: WordCounts): number {
+    let shared = 0;
+    for (const [each, count] of this) shared += Math.min(count, other.of(each));
+    return shared;
+  }
+}

@@ -1,0 +1,24 @@
+/** The merge that a laptop makes as a step of its own. The state machine does not use it, so it can improve in any release. */
+import type { Stamp } from '../stamps/clock.ts';
+import type { EditName } from '../stamps/lines.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import { mergeChecked, type CheckedMerge } from './gate/gate.ts';
+import { positionMerger } from './merge-by-position.ts';
+import { fineMerger } from './merge-finely.ts';
+import type { Signer } from './passages/settle-passage.ts';
+import type { DeletionTest } from './places/places.ts';
+
+export interface MergeContext {
+  /** Not called if one version covers the other. */
+  readonly nextStamp: () => Stamp;
+  readonly sign: Signer;
+  readonly wasDeleted: DeletionTest;
+  /** See `commonText`. */
+  readonly arrived: readonly EditName[];
+}
+
+export function mergeNotes(theirs: StampedNote, own: StampedNote, context: MergeContext): CheckedMerge {
+  const { nextStamp, sign, wasDeleted, arrived } = context;
+  const merger = positionMerger(theirs, own, arrived) ?? fineMerger(sign, wasDeleted);
+  return mergeChecked(theirs, own, nextStamp, sign, merger);
+}

@@ -1,0 +1,13 @@
+import type { Merger, ProposedLine } from '../../../src/notes/merging/gate/proposal.ts';
+import { fineMerger } from '../../../src/notes/merging/merge-finely.ts';
+import { sign } from './apart.ts';
+
+export type Damage = (lines: readonly ProposedLine[]) => readonly ProposedLine[];
+
+/** The gate sees only the proposed lines, so a damage to them stands for a fault in any rule. */
+export function brokenMerger(damage: Damage): Merger {
+  return (notes, stamp) => {
+    const proposal = fineMerger(sign, () => false)(notes, stamp);
+    return { ...proposal, lines: damage(proposal.lines) };
+  };
+}

@@ -1,0 +1,126 @@
+import { describe, expect, it } from 'vitest';
+import { mergeChecked, type CheckedMerge } from '../../../src/notes/merging/gate/gate.ts';
+import { mergeNotes } from '../../../src/notes/merging/merge-notes.ts';
+import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { linesOf, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { committed, edited, log, sign, type Change } from './apart.ts';
+import { brokenMerger, type Damage } from './broken-merger.ts';
+
+const stamp = { writer: 'merger', step: 1 };
+const quote = (name: string, text: string): string => `> **${name} · 2026-03-14 09:30**\n> ${text}\n`;
+
+/** Unlike `committed`, gives the lines an author. */
+const byEva = (text: string): StampedNote => edited(committed(''), 'Eva', [`{>${text}}`], log);
+
+function mergeAs(writer: string, theirs: StampedNote, own: StampedNote): CheckedMerge {
+  const context = { nextStamp: () => nextStamp(own.clock, writer), sign, wasDeleted: () => false, arrived: [] };
+  return mergeNotes(theirs, own, context);
+}
+
+function mergeBadly(base: string, ana: Change[], bo: Change[], damage: Damage): CheckedMerge {
+  const start = byEva(base);
+  return mergeChecked(edited(start, 'Ana', ana, log), edited(start, 'Bo', bo), () => stamp, sign, brokenMerger(damage));
+}
+
+/** Changes the first line with `old`. */
+const writes =
+  (old: string, text: string): Damage =>
+  (lines) => {
+    const first = lines.find((line) => line.text.includes(old));
+    return lines.map((line) => (line === first ? { ...line, text: line.text.replace(old, text) } : line));
+  };
+
+const drops =
+  (start: string): Damage =>
+  (lines) =>
+    lines.filter((line) => line !== lines.find(({ text }) => text.startsWith(start)));
+
+describe('stamps', () => {
+  it('a line that a rule rewrites or brings back gets the stamp of the merge, and no other line does', () => {
+    const start = byEva('- tents\n- maps\n- stove');
+    const maps = { ...linesOf(start)[1]!, isChosen: false };
+    const merger = brokenMerger((lines) => [...writes('- tents', '* tents')(lines), maps]);
+    const [ana, bo] = [edited(start, 'Ana', ['{stove>gas}'], log), edited(start, 'Bo', ['{- maps\n>}'])];
+    const lines = linesOf(mergeChecked(ana, bo, () => stamp, sign, merger).note);
+    expect(lines.map((line) => `${line.text} ${line.stamp.writer}`)).toEqual([
+      '* tents merger',
+      `- gas ${log}`,
+      '- maps merger',
+    ]);
+  });
+
+  it('a moved line outlasts the second return of a shared draft', () => {
+    const start = byEva(
+      'We leave at six. The bus waits.\n\n- tents\n- maps\n- insulin for Eva\n- stove\n\nLunch is free.',
+    );
+    const bo = edited(start, 'Bo', ['{- insulin for Eva\n>}', 'tents\n{>- insulin for Eva\n}', 'six.{ >\n}']);
+    const first = mergeAs('Bo', edited(start, 'Ana', ['{free>cheap}'], log), bo).note;
+    const { note, isMended } = mergeAs('Dee', { ...first, earlier: [] }, edited(bo, 'Dee', ['stove{>\n- matches}']));
+    expect(note.text.toString()).toContain('\n\n- tents\n- insulin for Eva\n- maps\n- stove\n- matches\n\n');
+    expect(isMended).toBe(false);
+  });
+});
+
+describe('a passage gets two versions if a rule', () => {
+  const top = '{Top>Trip}';
+  // prettier-ignore
+  it.each<[string, string, Change[], Change[], Damage, string]>([
+    ['drops a word that both sides have', 'Top\nDo not go', [top], ['go{> now}'], writes('not ', ''), `Trip\nDo go now\n${quote('Eva', 'Do not go')}`],
+    ['drops a word that one side added', 'Top\nDo go', [top], ['Do{> not}'], writes('not ', ''), `Trip\nDo go\n${quote('Bo', 'Do not go')}`],
+    ['drops a Chinese character', 'Top\n可以去', [top], ['{>不}可'], writes('不', ''), `Trip\n可以去\n${quote('Bo', '不可以去')}`],
+    ['drops a word that the other side added elsewhere', 'Do go\nDo stay', ['{>not }stay'], ['{>not }go'], writes('not ', ''), `Do go\n${quote('Bo', 'Do not go')}\nDo not stay`],
+    ['drops a line that nobody touched', 'Top\n- tea\nEnd', [top], ['End{>.}'], drops('- tea'), `Trip\n\n${quote('Eva', '- tea')}\nEnd.`],
+    ['drops a new line that also stands elsewhere', 'Top\n# A\n# B\n- tea', [top], ['A{>\n- tea}'], drops('- tea'), `Trip\n# A\n\n${quote('Bo', '- tea')}\n# B\n- tea`],
+    ['takes “room 1” for the beginning of “room 12”', '- hall', ['hall{>\n- room 12}'], ['{>- room 1\n}'], drops('- room 1'), `\n${quote('Bo', '- room 1')}\n- hall\n- room 12`],
+    ['glues two words', 'Ana cooks. Go', ['{Ana>Eva}'], ['Go{> on}'], writes('Go on', 'Goon'), `Ana cooks. Go on\n${quote('Ana', 'Eva cooks. Go')}`],
+    ['harms a second version', 'At nine', ['{nine>ten}'], ['{nine>six sharp}'], writes(' sharp', ''), `At ten\n${quote('Bo', 'At six')}\n${quote('Bo', 'At six sharp')}`],
+    ['harms a property', '---\nby: Ana\n---\nTop', [top], ['Ana{>, Bo}'], writes(', Bo', ''), `---\nby: Ana\n---\n\n${quote('Bo', 'by: Ana, Bo')}\nTrip`],
+    ['harms a line whose tag is removed, which stays away', '- idea #work', ['{ #work>}'], ['{>good }idea'], writes('good ', ''), `- idea\n${quote('Bo', '- good idea work')}`],
+  ])('%s', (_name, base, ana, bo, damage, text) => {
+    const { note, findings, isMended } = mergeBadly(base, ana, bo, damage);
+    expect([note.text.toString(), findings[0]?.kind, isMended]).toEqual([text, 'two-versions', true]);
+  });
+});
+
+it('a word that a rule invents does not appear', () => {
+  const { note, isMended } = mergeBadly('Top\nDo go', ['{Top>Trip}'], ['go{> now}'], writes('Do', 'Do not'));
+  expect([note.text.toString(), isMended]).toEqual(['Trip\nDo go now', true]);
+});
+
+it.each<[string, Change[], Change[], string]>([
+  ['Take bus. Bring a tea.', ['{>a }bus'], ['{>a }bus', '{a >}tea'], 'Take a bus. Bring tea.'],
+  ['我书\n好的天\n新的车', ['我{>的}', '好{的>}'], ['我{>的}', '新{的>}'], '我的书\n好天\n新车'],
+])('a word that both sides add to %j stands once, also if they delete it elsewhere', (base, ana, bo, text) => {
+  const start = byEva(base);
+  expect(mergeAs('Bo', edited(start, 'Ana', ana, log), edited(start, 'Bo', bo)).note.text.toString()).toBe(text);
+});
+
+describe('if each side lacks another copy of some words', () => {
+  it.each<[string, string, Change, Change, string]>([
+    ['an item stays', '- milk\n- tea\n- milk', '{- milk\n>}', '{\n- milk>}', 'milk'],
+    ['a sentence stays', 'Pack up. Pay Bo.\n\nGo on. Pay Bo.', 'up.{ Pay Bo.>}', 'on.{ Pay Bo.>}', 'Pay Bo.'],
+  ])('%s', (_name, base, ana, bo, kept) => {
+    const start = byEva(base);
+    const { note, findings } = mergeAs('Bo', edited(start, 'Ana', [ana], log), edited(start, 'Bo', [bo]));
+    expect([note.text.toString().split(kept).length - 1, findings[0]?.kind]).toEqual([1, 'two-versions']);
+  });
+
+  // prettier-ignore
+  it.each<[string, string, Change, Change, string]>([
+    ['a common word goes', 'A very long way\nA very big hut', '{very >}long', '{very >}big', 'A long way\nA big hut'],
+    ['the items of two days go', '# Mon\n- run\n# Tue\n- run', 'Mon{\n- run>}', 'Tue{\n- run>}', '# Mon\n# Tue'],
+    ['the values of two rows go', '| bus | open |\n| hut | open |', 'bus | {open>}', 'hut | {open>}', '| bus |  |\n| hut |  |'],
+  ])('%s', (_name, base, ana, bo, text) => {
+    const start = byEva(base);
+    expect(mergeAs('Bo', edited(start, 'Ana', [ana], log), edited(start, 'Bo', [bo])).note.text.toString()).toBe(text);
+  });
+
+  it('words that no person has deleted stay', () => {
+    const start = byEva('# A\n- tea\n# B\n- tea');
+    const bo = edited(start, 'Bo', ['B{\n- tea>}']);
+    const droppedByMerge = { ...bo, earlier: bo.earlier.map((line) => ({ ...line, replacedBy: null })) };
+    expect(mergeAs('Bo', edited(start, 'Ana', ['A{\n- tea>}'], log), droppedByMerge).note.text.toString()).toContain(
+      'tea',
+    );
+  });
+});

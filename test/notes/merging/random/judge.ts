@@ -1,0 +1,66 @@
+/** Keeps account of the words that people type and delete, and reads the last text. It knows no stamps, and no code of the merge. */
+import { countedWord, smallWords } from './phrases.ts';
+
+export interface Judgement {
+  readonly lost: readonly string[];
+  readonly invented: readonly string[];
+  /** Words that stand too often, outside of versions and doubts. */
+  readonly repeated: readonly string[];
+}
+
+const heading = /^> \*\*\w+ · .*?(?:↑(\d+)\))?$/;
+const anyWord = new RegExp(`${countedWord.source}|[a-z]+|\\p{sc=Han}`, 'gu');
+const uncounted = new Set([...smallWords, 'x']);
+
+export class Judge {
+  readonly #typed = new Map<string, number>();
+  readonly #deleted = new Map<string, number>();
+  /** The tags that left the note, and the new names of tags. Both also change the lines of others, and a rename may lose. */
+  readonly #retagged = new Set<string>();
+
+  sawDeed(before: string, after: string, isMechanical: boolean): void {
+    const [old, present] = [countWords(before), countWords(after)];
+    for (const word of new Set([...old.keys(), ...present.keys()])) {
+      const growth = (present.get(word) ?? 0) - (old.get(word) ?? 0);
+      if (growth === 0) continue;
+      const account = growth > 0 ? this.#typed : this.#deleted;
+      account.set(word, (account.get(word) ?? 0) + Math.abs(growth));
+    }
+    const [oldTags, tags] = [tagsIn(before), tagsIn(after)];
+    for (const tag of oldTags) if (!tags.includes(tag)) this.#retagged.add(tag);
+    for (const tag of tags) if (isMechanical && !oldTags.includes(tag)) this.#retagged.add(tag);
+  }
+
+  read(text: string, doubts: readonly string[]): Judgement {
+    const lines = text.split('\n');
+    const all = countWords(lines.filter((line) => !heading.test(line)).join('\n'));
+    const marked = countWords([...linesOfVersions(lines), ...doubts].join('\n'));
+    const words = [...this.#typed.keys()].filter((word) => !this.#retagged.has(word));
+    const surplusOf = (word: string): number =>
+      (all.get(word) ?? 0) - (this.#typed.get(word)! - (this.#deleted.get(word) ?? 0));
+    return {
+      lost: words.filter((word) => surplusOf(word) < 0),
+      invented: [...all.keys()].filter((word) => !this.#typed.has(word)),
+      // A change wins over a deletion, so a deleted word may stay.
+      repeated: words.filter((word) => surplusOf(word) > 0 && !this.#deleted.has(word) && !marked.has(word)),
+    };
+  }
+}
+
+function tagsIn(text: string): string[] {
+  return text.match(/(?<=#)\p{L}+/gu) ?? [];
+}
+
+function linesOfVersions(lines: readonly string[]): string[] {
+  return lines.flatMap((line, i) => {
+    const match = heading.exec(line);
+    if (match === null) return line.startsWith('>') ? [line] : [];
+    return lines.slice(Math.max(0, i - Number(match[1] ?? 1)), i);
+  });
+}
+
+function countWords(text: string): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const word of text.match(anyWord) ?? []) if (!uncounted.has(word)) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return counts;
+}
