@@ -97,6 +97,7 @@ const level2: LevelRules = {
 /** Released with 1aaf3fc. */
 const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true, returnsEditsOfDeletedText: true };
 
+/** Released with bb58c43. */
 const level4: LevelRules = {
   ...level3,
   snapshotFormat: 4,

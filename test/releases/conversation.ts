@@ -24,6 +24,7 @@ export async function recordConversation(checkout: string, folder: string): Prom
     await useRegisters(talk);
     if (talk.has('history.list')) await organize(talk);
     if (talk.has('tasks.list')) await useTasksAndTags(talk);
+    if (talk.has('doubts.list')) await useDoubtsAndUnsentWords(talk);
     await useFiles(talk, files, backup);
     const bo = await admit(talk, ana);
     if (talk.has('presence.show')) await writeTogether(talk);
@@ -156,7 +157,24 @@ async function shareTag(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'visits.list', {});
   await talk.call('Ana', 'visits.previewRename', { tag: 'home', to: 'travel' });
   await talk.fails('Ana', 'tags.rename', { tag: 'home', to: 'travel' }, 'shares-more');
+  if (talk.has('visits.extend')) {
+    await talk.call('Ana', 'visits.extend', { visit });
+    await talk.call('Ana', 'visits.preview', { step: { type: 'add-tag', tag: 'travel', notes: [chores] } });
+    await talk.call('Ana', 'visits.shareNow', { notes: [chores] });
+    await talk.fails('Ana', 'tags.move', { tag: 'home', to: 'travel', notes: [chores] }, 'shares-more');
+    await talk.call('Ana', 'tags.move', { tag: 'home/garden', to: 'home/shed', notes: [chores] });
+  }
   await talk.call('Ana', 'visits.end', { visit });
+}
+
+/** The stored files of the group have a real doubt. */
+async function useDoubtsAndUnsentWords(talk: Recorder): Promise<void> {
+  await talk.call('Ana', 'doubts.list', { note: plan, mine: true, limit: 5 });
+  await talk.fails('Ana', 'doubts.settle', { note: plan, doubt: 1, take: 0 }, 'unknown-doubt');
+  const { clusterId } = await talk.call('Ana', 'unsent.read', {});
+  const notes = [{ note: plan, knownTitle: 'Plan', typedTitle: 'Plan for', comments: [] }];
+  await talk.call('Ana', 'unsent.write', { clusterId: clusterId!, notes });
+  await talk.call('Ana', 'unsent.read', {});
 }
 
 async function useFiles(talk: Recorder, files: string, backup: string): Promise<void> {
@@ -185,6 +203,12 @@ async function useFiles(talk: Recorder, files: string, backup: string): Promise<
   await talk.event('Ana', 'images');
   await talk.call('Ana', 'images.list', {});
   await talk.call('Ana', 'images.check', { name });
+  if (talk.has('images.addPiece'))
+    await talk.call('Ana', 'images.addPiece', {
+      content: content.toString('base64'),
+      offset: 0,
+      bytes: content.length,
+    });
   if (!talk.has('files.add')) return;
 
   await talk.file(path.join(files, 'Offer.pdf'), Buffer.from('%PDF-1.7\n'));

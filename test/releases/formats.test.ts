@@ -35,10 +35,15 @@ const directories = currentFormats.flatMap((release) =>
   (['alone', ...groupNames] as const).map((name) => ({ release, name })),
 );
 
+/** Leaves out withdrawn commands, whose payload is empty. */
+function payloadsOf(entries: Awaited<ReturnType<typeof salvageLog>>['entries']): Uint8Array[] {
+  return entries.flatMap((entry) => (entry.kind === 'command' && entry.payload.length > 0 ? [entry.payload] : []));
+}
+
 describe.each(directories)('The data directory $name of $release', ({ release, name }) => {
   it('has commands that are encoded as today', async () => {
     const { entries } = await salvageLog(fixturePath(release, name, 'log'));
-    const payloads = entries.flatMap((entry) => (entry.kind === 'command' ? [entry.payload] : []));
+    const payloads = payloadsOf(entries);
     expect(payloads.length).toBeGreaterThan(30);
     expect(payloads.map((payload) => hex(encodeCommand(decodeCommand(payload))))).toEqual(payloads.map(hex));
   });
@@ -88,7 +93,7 @@ describe.each(directories)('The data directory $name of $release', ({ release, n
 
 it.each(currentFormats)('The log of a group of %s leads to the digest that its members reported', async (release) => {
   const log = await salvageLog(fixturePath(release, 'bo', 'log'));
-  const commands = log.entries.flatMap((entry) => (entry.kind === 'command' ? [decodeCommand(entry.payload)] : []));
+  const commands = payloadsOf(log.entries).map((payload) => decodeCommand(payload));
   const report = commands.filter((command) => command.type === 'digest-report').at(-1)!;
   const { notes } = await readNotes(await laptops.folder(), log, report.mark);
   expect(notes.digest()).toBe(report.digest);

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { SettingsStore } from '../../electron/settings.ts';
 import { decodeRecording } from '../../renderer/screens/live/replay/recording-file.ts';
 import { addressOf, everyoneVotes, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { expectSameNotes, notesOf as titlesAndTexts, writeNote } from '../member/support/notes.ts';
+import { expectSameNotes, notesOf as titlesAndTexts, readText, writeNote } from '../member/support/notes.ts';
 import { contentOf, foundTextsOf, notesOf, registersOf } from './support/content.ts';
 import { copyOf, expectedOf, fixturePath, groupNames, releases, startFrom } from './support/fixtures.ts';
 
@@ -108,6 +108,14 @@ describe('A group of three', () => {
       Untouched: 'The same everywhere. Ana waits.',
       ...(release === 'f61add3' ? {} : withDrafts),
     });
+  });
+
+  it('of 0.5 can settle a doubt that the release has stored', async () => {
+    const [ana, bo] = await startGroup('0.5');
+    const { note, doubt, sides } = expectedOf('0.5').bo.doubts!.doubts.find(({ title }) => title === 'Hut')!;
+    await bo.call('doubts.settle', { note, doubt, take: sides[0].by?.name === 'Chen' ? 0 : 1 });
+    await expect.poll(() => readText(ana, note)).toBe('The hut costs 95.');
+    await expect.poll(() => ana.call('doubts.list', { note })).toMatchObject({ total: 0 });
   });
 
   it('of 3ccad12 goes on with one laptop, and the others keep exactly the texts that it lacks', async () => {

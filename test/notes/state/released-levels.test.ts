@@ -31,6 +31,7 @@ it('feature level 1 has the commands, results, digests and snapshots of f61add3'
 describe.each([
   { level: 2, release: '38f6b2b' },
   { level: 3, release: '1aaf3fc' },
+  { level: 4, release: 'bb58c43' },
 ])('feature level $level', ({ level, release }) => {
   const logs = readdirSync(fixturePath(release, 'logs')).filter((name) => name.endsWith(logExtension));
 

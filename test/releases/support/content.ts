@@ -13,6 +13,7 @@ export async function contentOf(member: MemberProcess) {
   const bin = await ifSupported(member, 'bin.list', {});
   const images = await ifSupported(member, 'images.list', {});
   const files = await ifSupported(member, 'files.list', {});
+  const doubts = await ifSupported(member, 'doubts.list', {});
   return {
     self: { member: self.member, name: self.name },
     cluster: { id: cluster?.id, name: cluster?.name },
@@ -25,6 +26,13 @@ export async function contentOf(member: MemberProcess) {
     lineAuthors: await lineAuthorsOf(member),
     // 3ccad12 forgot ended invites by its clock, so only those of later releases are compared.
     invites: bin && invites.map(({ invite, inviter, state, by }) => ({ invite, inviter, state, by })),
+    // Epoch and version end with the process.
+    doubts: doubts && {
+      ...doubts,
+      doubts: doubts.doubts.map((each) => ({ ...each, epoch: undefined, version: undefined })),
+    },
+    doneMentions: (await ifSupported(member, 'inbox.list', {}))?.done.lines.map(({ note, text }) => ({ note, text })),
+    unsent: await ifSupported(member, 'unsent.read', {}),
     leftClusters: await leftClustersOf(member),
     foundTexts: await foundTextsOf(member),
   };

@@ -1,9 +1,10 @@
-/** The name and the commit of each release. These four all call themselves 0.1.0. */
+/** The name and the commit of each release. The first four all call themselves 0.1.0. */
 const commits: ReadonlyMap<string, string> = new Map([
   ['0.1', '3ccad12'],
   ['0.2', 'f61add3'],
   ['0.3', '38f6b2b'],
   ['0.4', '1aaf3fc'],
+  ['0.5', 'bb58c43'],
 ]);
 
 /** Examples: `0.3` gives `38f6b2b`. Anything that is not the name of a release, such as `38f6b2b` or `main`, stays as it is. */

@@ -89,6 +89,7 @@ export async function useTogether(
     await writeNote(c, 'Untouched', 'The same everywhere.'),
   ];
   const meeting = (await hasDrafts(a)) ? await writeNote(a, 'Meeting', meetingText) : null;
+  const hut = (await hasDoubts(a)) ? await writeNote(a, 'Hut', 'The hut costs 80.') : null;
   await watch(a);
 
   // Chen corrects a typo that Ana has corrected before the snapshot. Releases merge this differently.
@@ -97,6 +98,7 @@ export async function useTogether(
   await crash('chen', c);
   await a.call('notes.edit', { ...correction, committed: true });
   await replace(a, meeting, { Ana: 'Ana and Bo', north: 'south' });
+  await replace(a, hut, { hut: 'inn' });
   await untilCommitted(a);
   await takeSnapshot([a, b]);
   await Promise.all([a.end('SIGKILL'), b.end('SIGKILL')]);
@@ -105,6 +107,9 @@ export async function useTogether(
   // One line merges by word, and the other gets two versions.
   await replace(chen, meeting, { Monday: 'Friday', north: 'west' });
   await untilDraft(chen, meeting);
+  // Two changes of one sentence leave a doubt.
+  await replace(chen, hut, { '80': '95' });
+  await untilDraft(chen, hut);
   const [ana, bo] = await Promise.all([withoutSnapshots(laptops, a), withoutSnapshots(laptops, b)]);
   await everyoneVotes([ana, bo, chen]);
   await untilCommitted(chen);
@@ -176,6 +181,28 @@ async function useEverything(member: MemberProcess, when: string): Promise<void>
   const linked = await writeNote(member, `Offer ${when}`, `At ${comment}. ${await attachFile(member, when)}`);
   await writeNote(member, `Links ${when}`, `See [[Offer ${when}]].`);
   await member.call('notes.rename', { note: linked, title: `Price ${when}` });
+
+  if (await hasDoubts(member)) await useLevel4(member, when);
+}
+
+/** Leaves a moved note, a renamed tag, a former name, a mention that is done, and a title that is not sent. */
+async function useLevel4(member: MemberProcess, when: string): Promise<void> {
+  const { self, cluster } = await member.now();
+  await member.call('notes.delete', { note: await writeNote(member, `Moved ${when}`, 'Elsewhere.'), moved: true });
+  await member.call('setName', { name: `Kim${when}` });
+  const title = `Chores ${when}`;
+  const note = await writeNote(member, title, `#home\nAsk @Kim${when} for gas.`);
+  await member.call('setName', { name: self.name });
+  await member.call('tags.rename', { tag: 'home', to: 'house' });
+  await untilCommitted(member);
+  const { mentions } = await member.call('inbox.list', {});
+  await member.call('inbox.setDone', { note, mention: mentions.lines[0]!.mention });
+  const notes = [{ note, knownTitle: title, typedTitle: 'Chores for', comments: [] }];
+  await member.call('unsent.write', { clusterId: cluster!.id, notes });
+}
+
+async function hasDoubts(member: MemberProcess): Promise<boolean> {
+  return (await ifSupported(member, 'doubts.list', {})) !== undefined;
 }
 
 /** Drafts came in one release with comments, attached files and the update of links. */
@@ -192,7 +219,7 @@ async function attachFile(member: MemberProcess, content: string): Promise<strin
   return attachmentMarkdown(name, 'Offer.pdf');
 }
 
-/** Replaces words of the local text, without waiting for a majority. `note`: null in a release without drafts. */
+/** Replaces words of the local text, without waiting for a majority. `note`: null if the release has no use for it. */
 async function replace(member: MemberProcess, note: string | null, words: Record<string, string>): Promise<void> {
   if (note === null) return;
   for (const [word, insert] of Object.entries(words)) {

@@ -60,6 +60,10 @@ export class LogAuthor {
     this.run('ana', { type: 'raise-feature-level', level: featureLevel });
   }
 
+  setObservers(observers: readonly string[]): void {
+    this.#add({ type: 'members', members, observers });
+  }
+
   /** Acts like the recovery of a cluster. */
   beginEpoch(): void {
     this.#add({ type: 'epoch', index: ++this.index, member: 'ana', term: this.steps.length });

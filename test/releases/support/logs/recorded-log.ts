@@ -12,7 +12,7 @@ import type { Command } from '../../../../src/notes/types.ts';
 import { snapshotOf } from '../../../notes/support/snapshots.ts';
 
 export type LogStep =
-  | { readonly type: 'members'; readonly members: readonly string[] }
+  | { readonly type: 'members'; readonly members: readonly string[]; readonly observers?: readonly string[] }
   | { readonly type: 'epoch'; readonly index: number; readonly member: string; readonly term: number }
   /** `bytes`: one character for each byte, which compresses better than Base64. */
   | { readonly type: 'command'; readonly index: number; readonly member: string; readonly bytes: string }
@@ -30,13 +30,15 @@ export interface Fingerprints {
 export class Replay {
   state = new NotesState();
   #members: readonly string[] = [];
+  #observers: readonly string[] = [];
   #results = createHash('sha256');
 
   apply(step: Exclude<LogStep, { type: 'check' }>): void {
     switch (step.type) {
       case 'members':
         this.#members = step.members;
-        return this.state.configured(step.members);
+        this.#observers = step.observers ?? [];
+        return this.state.configured(this.#members, this.#observers);
       case 'epoch':
         return this.state.beginEpoch(step, step.term);
       case 'command': {
@@ -57,7 +59,7 @@ export class Replay {
   /** Goes on from a snapshot. */
   restart(): void {
     this.state = restoreState([snapshotOf(this.state)]);
-    this.state.configured(this.#members);
+    this.state.configured(this.#members, this.#observers);
   }
 }
 

@@ -1,6 +1,7 @@
 /** The logs that are recorded for each release. Apart from the random days, each story goes to both sides of some limits. */
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { Random } from '../../../notes/support/random.ts';
+import { level4Stories } from './level-4-stories.ts';
 import { noteId, type LogAuthor } from './log-author.ts';
 import { randomDays } from './random-days.ts';
 
@@ -18,6 +19,7 @@ export const stories: Readonly<Record<string, (log: LogAuthor) => void>> = {
   corrections,
   'late-edits': lateEdits,
   'long-histories': longHistories,
+  ...level4Stories,
 };
 
 const note = noteId(1);
