@@ -13,19 +13,6 @@ it.each(daySeeds)('no word is lost or torn, and the way back changes no line (se
   expect(words).toBeGreaterThan(0);
 });
 
-it('marks a line that stands twice, because both sides moved it and one changed it', async () => {
-  const { repeated, unmarked } = await playSeed(446);
-  expect([repeated.length > 0, unmarked]).toEqual([true, []]);
-});
-
-it('keeps a line that two sides have joined to different neighbours, and that two merges have placed differently', async () => {
-  expect((await playSeed(1307)).problems).toEqual([]);
-});
-
-it('keeps a deleted note if a merge brings the words of a colleague into a line of the deleter', async () => {
-  expect((await playSeed(3767)).problems).toEqual([]);
-});
-
 it.each(seeds(2))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {
   const first = await playGroupDay(seed);
   const other = await playGroupDay(seed + 1);

@@ -1,0 +1,90 @@
+/** Merges that need several steps to go wrong. Each step ends before the next one begins, so no story depends on its seed. */
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { seeds } from '../seeded-random.ts';
+import { Office } from './support/office.ts';
+
+/** Long enough for streams to end or open, for an election, and for drafts to begin or merge. */
+const stepMs = 10_000;
+
+async function begin(laptops: number, seed: number, lines: readonly string[]) {
+  const office = await Office.open({ laptops, seed });
+  onTestFinished(() => office.close());
+  const { time } = office;
+  const note = await office.createNote(lines.join('\n'));
+  const laptopOf = (name: string) => office.laptops.find((laptop) => laptop.name === name)!;
+  return {
+    office,
+    note,
+    meet: async (...rooms: string[]): Promise<void> => {
+      office.arrange(...rooms);
+      await time.pass(stepMs);
+    },
+    /** Replaces `old` behind the text `after`. */
+    edit: async (name: string, after: string, old: string, insert: string): Promise<void> => {
+      const window = await time.finish(laptopOf(name).open(note));
+      expect(window.text).toContain(after + old);
+      const from = window.text.indexOf(after + old) + after.length;
+      window.replace({ from, to: from + old.length, insert });
+      await time.pass(stepMs);
+    },
+    deleteNote: (name: string) => time.finish(laptopOf(name).call('notes.delete', { note })),
+  };
+}
+
+describe.each(seeds(2))('with any timing (seed %i)', (seed) => {
+  it('a line that both sides moved and one of them changed never stands twice without a mark', async () => {
+    const line = 'Call the ferry office today';
+    const lines = ['Trip', 'Pack two tents', line, 'Buy gas and bread', 'Print our map', 'Water all plants', 'Lock up'];
+    const { office, note, meet, edit } = await begin(3, seed, lines);
+    await meet('AC');
+    // Bo moves the line up.
+    await edit('Bo', 'tents', `\n${line}`, '');
+    await edit('Bo', 'Trip', '', `\n${line}`);
+    // Ana shortens it, and moves it down.
+    await edit('Ana', 'office', ' today', '');
+    await edit('Ana', 'tents', '\nCall the ferry office', '');
+    await edit('Ana', 'plants', '', '\nCall the ferry office');
+
+    const { text } = (await office.gather())[0]!;
+    const copies = text.split('\n').filter((each) => each.startsWith('Call the ferry office'));
+    const hasDoubt = office.doubtsIn(note).some((doubt) => doubt.text.includes('ferry'));
+    expect(copies.length, text).toBeOneOf(hasDoubt ? [1, 2] : [1]);
+  });
+
+  it('a line stays if two sides have joined it to different neighbours, and a third laptop has missed their merge', async () => {
+    // A joined line goes on as its longer part, so the call is shorter than the line above, and longer than the line below.
+    const lines = ['Trip', 'Pack two warm green hiking tents', 'Call the ferry office', 'Buy gas and bread'];
+    const { office, meet, edit } = await begin(5, seed, lines);
+    await meet('ACE', 'BD');
+    // Ana joins the call to the line below, and Bo joins it to the line above.
+    await edit('Ana', 'office', '\n', ' ');
+    await edit('Bo', 'tents', '\n', ' ');
+    await edit('Ana', 'tents', '', '\nPrint maps');
+    // Bo returns. Dee still has his version, and splits its last line.
+    await meet('ABCE');
+    await edit('Dee', 'gas', ' ', '\n');
+    await edit('Dee', 'bread', '', '\nLock up');
+
+    const { text } = (await office.gather())[0]!;
+    for (const part of [
+      'Pack two warm green hiking tents',
+      'Call the ferry office',
+      'Print maps',
+      'Buy gas',
+      'and bread',
+      'Lock up',
+    ])
+      expect(text).toContain(part);
+  });
+
+  it('a deleted note stays if a merge brings the words of a colleague into a line of the deleter', async () => {
+    const { office, meet, edit, deleteNote } = await begin(3, seed, ['Trip', 'Pack two tents', 'Lock up']);
+    await meet('BC');
+    // Both add words to one line. Ana deletes the note without having seen those of Bo.
+    await edit('Bo', 'tents', '', ' and insulin');
+    await edit('Ana', 'two', '', ' warm');
+    await deleteNote('Ana');
+
+    expect(await office.gather()).toMatchObject([{ text: 'Trip\nPack two warm tents and insulin\nLock up' }]);
+  });
+});
