@@ -7,6 +7,9 @@ const commits: ReadonlyMap<string, string> = new Map([
   ['0.5', 'bb58c43'],
 ]);
 
+/** Oldest first. */
+export const releaseNames = [...commits.keys()];
+
 /** Examples: `0.3` gives `38f6b2b`. Anything that is not the name of a release, such as `38f6b2b` or `main`, stays as it is. */
 export function commitOf(release: string): string {
   return commits.get(release) ?? release;

@@ -7,16 +7,17 @@ import type * as UpdatesModule from '../../../electron/updates/updates.ts';
 import type { AvailableUpdate } from '../../../src/api/shell/shell.ts';
 import { Laptops } from '../../member/support/harness.ts';
 import { buildRelease } from '../support/build-release.ts';
+import { describeReleases, updatableReleases } from './chosen-releases.ts';
 import { buildTimeoutMs, memberOfRelease } from './updating-group.ts';
 
 const laptops = new Laptops();
 afterAll(() => laptops.close());
 
-// Release 0.1 cannot be in a group with later ones.
-it.each(['0.2', '0.3', '0.4'])(
-  'release %s announces this version once',
-  { timeout: buildTimeoutMs },
-  async (release) => {
+// A release has nothing to announce while this version still has its number.
+const olderReleases = updatableReleases.filter((release) => appVersion !== `${release}.0`);
+
+describeReleases(olderReleases, 'The notice of an update in %s', (release) => {
+  it('announces this version once', { timeout: buildTimeoutMs }, async () => {
     const [ana, bo] = await laptops.clusterOf([
       { name: 'Ana', bundle: await memberOfRelease(release) },
       { name: 'Bo' },
@@ -35,5 +36,5 @@ it.each(['0.2', '0.3', '0.4'])(
 
     expect(announced).toEqual([{ version: appVersion, laptop: 'Bo', isNew: true }]);
     await Promise.all([ana!.end('SIGKILL'), bo!.end('SIGKILL')]);
-  },
-);
+  });
+});

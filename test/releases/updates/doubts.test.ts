@@ -4,38 +4,42 @@ import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { Laptops } from '../../member/support/harness.ts';
 import { readText, writeNote } from '../../member/support/notes.ts';
 import { untilDraft } from '../../member/support/until-draft.ts';
+import { describeReleases } from './chosen-releases.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup } from './updating-group.ts';
 
 const laptops = new Laptops();
 let group: UpdatingGroup<'Ana' | 'Bo' | 'Chen'>;
 
-beforeAll(async () => void (group = new UpdatingGroup(laptops, await memberOfRelease('1aaf3fc'))), buildTimeoutMs);
 afterAll(() => laptops.close());
 
-it('a mixed group keeps both changes and its notice, and the release stays out after the rise', async () => {
-  await group.create(['Ana', 'Bo', 'Chen']);
-  await group.on('Ana').call('setVotes', { votes: 'keep' });
-  const note = await writeNote(group.on('Ana'), 'Rules', 'The gate may be opened.');
-  await readText(group.on('Bo'), note);
+describeReleases(['0.4'], 'Doubts in a group with a laptop of %s', (release) => {
+  beforeAll(async () => void (group = new UpdatingGroup(laptops, await memberOfRelease(release))), buildTimeoutMs);
 
-  await group.stop('Ana', 'Chen');
-  await group.on('Bo').call('notes.edit', { note, splices: [{ from: 13, to: 13, insert: 'not ' }] });
-  await untilDraft(group.on('Bo'), note);
-  await group.stop('Bo');
-  await group.start('Ana', 'present');
-  await group.on('Ana').call('notes.edit', { note, splices: [{ from: 16, to: 22, insert: 'kept shut' }] });
-  await untilDraft(group.on('Ana'), note);
-  await group.start('Bo', 'released');
-  for (const member of group.running) {
-    await expect.poll(() => readText(member, note)).toBe('The gate may not be kept shut.');
-    await expect.poll(() => member.notices).toContainEqual(expect.objectContaining({ type: 'check-merge', note }));
-  }
-  expect(await group.on('Ana').call('doubts.list', {})).toEqual({ doubts: [], total: 0 });
-  await group.expectSameDigests();
+  it('a mixed group keeps both changes and its notice, and the release stays out after the rise', async () => {
+    await group.create(['Ana', 'Bo', 'Chen']);
+    await group.on('Ana').call('setVotes', { votes: 'keep' });
+    const note = await writeNote(group.on('Ana'), 'Rules', 'The gate may be opened.');
+    await readText(group.on('Bo'), note);
 
-  await group.stop('Bo');
-  for (const name of ['Bo', 'Chen'] as const) await group.start(name, 'present');
-  await group.expectLevel('Bo', supportedFeatureLevel, []);
-  await group.stop('Bo');
-  await expect(group.start('Bo', 'released')).rejects.toThrow('Update Raftpad');
+    await group.stop('Ana', 'Chen');
+    await group.on('Bo').call('notes.edit', { note, splices: [{ from: 13, to: 13, insert: 'not ' }] });
+    await untilDraft(group.on('Bo'), note);
+    await group.stop('Bo');
+    await group.start('Ana', 'present');
+    await group.on('Ana').call('notes.edit', { note, splices: [{ from: 16, to: 22, insert: 'kept shut' }] });
+    await untilDraft(group.on('Ana'), note);
+    await group.start('Bo', 'released');
+    for (const member of group.running) {
+      await expect.poll(() => readText(member, note)).toBe('The gate may not be kept shut.');
+      await expect.poll(() => member.notices).toContainEqual(expect.objectContaining({ type: 'check-merge', note }));
+    }
+    expect(await group.on('Ana').call('doubts.list', {})).toEqual({ doubts: [], total: 0 });
+    await group.expectSameDigests();
+
+    await group.stop('Bo');
+    for (const name of ['Bo', 'Chen'] as const) await group.start(name, 'present');
+    await group.expectLevel('Bo', supportedFeatureLevel, []);
+    await group.stop('Bo');
+    await expect(group.start('Bo', 'released')).rejects.toThrow('Update Raftpad');
+  });
 });

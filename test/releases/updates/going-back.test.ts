@@ -1,47 +1,54 @@
-/** A person starts release 38f6b2b on a folder that the present version has used. */
+/** A person starts a release on a folder that the present version has used. */
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterEach, beforeAll, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { Laptops } from '../../member/support/harness.ts';
 import { notesOf, writeNote } from '../../member/support/notes.ts';
+import { describeReleases, levelOf, updatableReleases } from './chosen-releases.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup } from './updating-group.ts';
 
 const laptops = new Laptops();
-let release: string;
+let bundle: string;
 
-beforeAll(async () => void (release = await memberOfRelease('38f6b2b')), buildTimeoutMs);
-afterAll(() => laptops.close());
+afterEach(() => laptops.close());
 
-it('the release asks for an update on a later feature level, and changes no file', async () => {
-  const group = new UpdatingGroup<'Ana'>(laptops, release);
-  await group.create(['Ana']);
-  await writeNote(group.on('Ana'), 'Plan', 'Tent');
-  await group.stop('Ana');
-  await group.start('Ana', 'present');
-  await group.expectLevel('Ana', supportedFeatureLevel, []);
-  await group.stop('Ana');
+describeReleases(updatableReleases, 'Going back to %s', (release) => {
+  const isOutdated = levelOf(release) < supportedFeatureLevel;
+  beforeAll(async () => void (bundle = await memberOfRelease(release)), buildTimeoutMs);
 
-  const { dataDirectory } = group.on('Ana');
-  const before = await filesIn(dataDirectory);
-  await expect(group.start('Ana', 'released')).rejects.toThrow('Update Raftpad');
-  expect(await filesIn(dataDirectory)).toEqual(before);
+  if (isOutdated) {
+    it('the release asks for an update on a later feature level, and changes no file', async () => {
+      const group = new UpdatingGroup<'Ana'>(laptops, bundle);
+      await group.create(['Ana']);
+      await writeNote(group.on('Ana'), 'Plan', 'Tent');
+      await group.stop('Ana');
+      await group.start('Ana', 'present');
+      await group.expectLevel('Ana', supportedFeatureLevel, []);
+      await group.stop('Ana');
 
-  await group.start('Ana', 'present');
-  expect(await notesOf(group.on('Ana'))).toEqual([['Plan', 'Tent']]);
-});
+      const { dataDirectory } = group.on('Ana');
+      const before = await filesIn(dataDirectory);
+      await expect(group.start('Ana', 'released')).rejects.toThrow('Update Raftpad');
+      expect(await filesIn(dataDirectory)).toEqual(before);
 
-it('the release opens a group that another laptop has held at its level', async () => {
-  const group = new UpdatingGroup<'Ana' | 'Bo'>(laptops, release);
-  await group.create(['Ana', 'Bo']);
-  await group.stop('Ana');
-  await group.start('Ana', 'present');
-  await group.expectLevel('Ana', 2, ['Bo']);
-  await writeNote(group.on('Ana'), 'Plan', 'Tent');
-  await group.stop('Ana');
+      await group.start('Ana', 'present');
+      expect(await notesOf(group.on('Ana'))).toEqual([['Plan', 'Tent']]);
+    });
+  }
 
-  await group.start('Ana', 'released');
-  await expect.poll(() => notesOf(group.on('Ana'))).toEqual([['Plan', 'Tent']]);
+  it('the release opens a group that still has its level', async () => {
+    const group = new UpdatingGroup<'Ana' | 'Bo'>(laptops, bundle);
+    await group.create(['Ana', 'Bo']);
+    await group.stop('Ana');
+    await group.start('Ana', 'present');
+    await group.expectLevel('Ana', levelOf(release), isOutdated ? ['Bo'] : []);
+    await writeNote(group.on('Ana'), 'Plan', 'Tent');
+    await group.stop('Ana');
+
+    await group.start('Ana', 'released');
+    await expect.poll(() => notesOf(group.on('Ana'))).toEqual([['Plan', 'Tent']]);
+  });
 });
 
 /** Returns the contents in Base64, by path. */

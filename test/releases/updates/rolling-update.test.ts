@@ -1,10 +1,11 @@
 /** A group of a release is updated laptop by laptop, while people write on every running laptop. */
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { addressOf, everyoneVotes, idOf, joinAt, Laptops, leaderOf } from '../../member/support/harness.ts';
 import type { MemberProcess } from '../../member/support/harness.ts';
 import { appendText, expectSameNotes, readText, writeNote } from '../../member/support/notes.ts';
 import { missingOrDoubled, Writer } from '../../member/support/writer.ts';
+import { describeReleases, levelOf, updatableReleases } from './chosen-releases.ts';
 import { buildTimeoutMs, clusterOn, memberOfRelease, UpdatingGroup, type Version } from './updating-group.ts';
 
 type Name = 'Ana' | 'Bo' | 'Chen';
@@ -18,11 +19,8 @@ afterEach(async () => {
   laptops = new Laptops();
 });
 
-describe.each([
-  { release: 'f61add3', level: 1 },
-  { release: '38f6b2b', level: 2 },
-  { release: '1aaf3fc', level: 3 },
-])('a group of $release', ({ release, level }) => {
+describeReleases(updatableReleases, 'A rolling update from %s', (release) => {
+  const level = levelOf(release);
   const isOutdated = level < supportedFeatureLevel;
   const heldBackBy = (...outdated: Name[]): Name[] => (isOutdated ? outdated : []);
   let bundle: string;
@@ -60,7 +58,7 @@ describe.each([
       await group.on('Ana').until('the rule for votes is chosen', ({ cluster }) => cluster?.votes === 'keep');
     expect(await survivesWipe(group.on('Ana'))).toBe(true);
     // A snapshot of the new level is the same after any release, so one group sends it.
-    if (level === supportedFeatureLevel - 1) await writing.restart('Bo', 'present');
+    if (level === 1) await writing.restart('Bo', 'present');
     await group.expectSameDigests();
     await writing.expectEveryWordOnce();
 
