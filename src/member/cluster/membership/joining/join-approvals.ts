@@ -94,10 +94,16 @@ export class JoinApprovals {
     if (requests.length === 0) throw noRequestError();
     for (const request of requests) requireCode(request, codes[request.peer]);
     const { former = [] } = this.#options.recovery.facts() ?? {};
-    const refused = await this.#refusedDuring(() => this.#admit(requests, { room: null, former }, timeoutMs));
+    const { clock, consensus } = this.#options;
+    const deadlineMs = clock.awakeMs() + timeoutMs;
+    const refused = await this.#refusedDuring(async () => {
+      await this.#admit(requests, { room: null, former }, timeoutMs);
+      // The leader's answer can arrive before this member has applied an earlier refusal.
+      await consensus.read(Math.max(1, deadlineMs - clock.awakeMs()));
+    });
     // The refusal is earlier in the log, and the laptop got it as its answer.
     const removals = requests.filter(({ peer }) => refused.has(peer)).map(({ peer }) => removalOf(peer));
-    if (removals.length > 0) await this.#options.consensus.change(removals, timeoutMs);
+    if (removals.length > 0) await consensus.change(removals, timeoutMs);
     if (removals.length === requests.length)
       throw new ApiError('refused', 'Another person refused this request first.');
     return requests.map(({ peer }) => peer).filter((peer) => !refused.has(peer));
