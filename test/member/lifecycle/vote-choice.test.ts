@@ -1,8 +1,10 @@
 import { afterEach, expect, it } from 'vitest';
 import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../support/harness.ts';
+import { VirtualLaptops } from '../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const ruleOn = async (member: MemberProcess): Promise<unknown> => (await member.now()).cluster?.votes;
 
@@ -22,8 +24,11 @@ it('under the rule `keep`, the three of five that quit first commit when they re
 });
 
 it('a member with `--votes` chooses the rule only for a cluster in which nobody has chosen one', async () => {
-  const [ana, bo] = await Promise.all([laptops.start({ name: 'Ana' }), laptops.start({ name: 'Bo', votes: 'keep' })]);
-  const path = `${await laptops.folder()}/notes.raftpad`;
+  const [ana, bo] = await Promise.all([
+    realLaptops.start({ name: 'Ana' }),
+    realLaptops.start({ name: 'Bo', votes: 'keep' }),
+  ]);
+  const path = `${await realLaptops.folder()}/notes.raftpad`;
   await ana.call('create', { clusterName: 'By a script' });
   expect(await ruleOn(ana)).toBe('shrink');
   await ana.call('backup.save', { path });

@@ -7,6 +7,7 @@ import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
 import { readLog } from '../../../src/storage/log/log-reader.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { CallError, everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
+import { VirtualLaptops } from '../support/virtual-laptops.ts';
 import { missingOrDoubled, Writer } from '../support/writer.ts';
 
 type Reason = Extract<TransferOutcome, { type: 'refused' }>['reason'];
@@ -81,15 +82,13 @@ describe('LeadershipTransfer', () => {
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
 
-describe('with real members', () => {
-  let laptops: Laptops;
-  beforeEach(() => {
-    laptops = new Laptops();
-  });
-  afterEach(() => laptops.close());
+describe('with whole members', () => {
+  const laptops = new VirtualLaptops();
+  const realLaptops = new Laptops();
+  afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
   it('any member can transfer leadership to any other while all continue to write', async () => {
-    const members = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
+    const members = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
     const [ana, bo, chen] = members;
     const note = await createNote(members);
     const writers = members.map((member) => new Writer(member.client, note, member.options.name));
@@ -117,9 +116,9 @@ describe('with real members', () => {
   });
 
   it('an impossible transfer fails with the reason', { tags: 'posix' }, async () => {
-    const members = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
+    const members = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
     const [ana] = members;
-    const stranger = await laptops.start({ name: 'Dana' });
+    const stranger = await realLaptops.start({ name: 'Dana' });
     await expect(ana.call('handOver', { to: idOf(stranger) })).rejects.toMatchObject({ code: 'unknown-member' });
     await expect(stranger.call('handOver', {})).rejects.toMatchObject({ code: 'not-a-member' });
 
@@ -147,7 +146,7 @@ describe('with real members', () => {
   });
 
   it('a leader that is removed transfers leadership first, and the others go on writing', async () => {
-    const members = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
+    const members = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
     const leader = await leaderOf(members);
     const others = members.filter((member) => member !== leader) as [MemberProcess, MemberProcess];
     const note = await createNote(members);
@@ -171,7 +170,7 @@ describe('with real members', () => {
   });
 
   it('a leader that leaves transfers leadership first, and the others go on writing', async () => {
-    const members = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
+    const members = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
     const leader = await leaderOf(members);
     const others = members.filter((member) => member !== leader);
     const note = await createNote(members);

@@ -5,6 +5,7 @@ import { MembershipChanges } from '../../../src/member/raft/membership-changes.t
 import { asLogIndex, asMemberId, type ChangeOutcome, type ConfigurationChange } from '../../../src/raft/types.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { askAt, everyoneVotes, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
+import { VirtualLaptops } from '../support/virtual-laptops.ts';
 
 const add = (member: string): ConfigurationChange => ({ type: 'add-learner', member: asMemberId(member) });
 const remove = (member: string): ConfigurationChange => ({ type: 'remove', member: asMemberId(member) });
@@ -183,12 +184,10 @@ describe('MembershipChanges', () => {
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
 
-describe('with real members', () => {
-  let laptops: Laptops;
-  beforeEach(() => {
-    laptops = new Laptops();
-  });
-  afterEach(() => laptops.close());
+describe('with whole members', () => {
+  const laptops = new VirtualLaptops();
+  const realLaptops = new Laptops();
+  afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
   it('several laptops are admitted by one change, and all get a vote', async () => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
@@ -226,8 +225,8 @@ describe('with real members', () => {
   });
 
   it('several members are removed by one joint configuration, and the others continue to write', async () => {
-    const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
-    const dana = await laptops.start({ name: 'Dana' });
+    const [ana, bo, chen] = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
+    const dana = await realLaptops.start({ name: 'Dana' });
     await joinAt(bo, dana);
     await everyoneVotes([ana, bo, chen, dana]);
     const leader = await leaderOf([ana, bo, chen, dana]);

@@ -65,6 +65,7 @@ export class Endpoint implements Network, NetworkHost {
 
   setUnplugged(isUnplugged: boolean): void {
     this.#isUnplugged = isUnplugged;
+    if (isUnplugged) for (const end of this.streams.values()) end.close();
   }
 
   reconnect(): void {
@@ -164,9 +165,9 @@ export class Endpoint implements Network, NetworkHost {
 
   readonly watch = unreachable;
   readonly requestImages = unreachable;
-  readonly hello = unreachable;
-  readonly join = unreachable;
-  readonly askForRepair = unreachable;
+  readonly hello: Network['hello'] = unreachable;
+  readonly join: Network['join'] = unreachable;
+  readonly askForRepair: Network['askForRepair'] = unreachable;
 }
 
 function unreachable(): Promise<never> {

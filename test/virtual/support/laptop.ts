@@ -1,4 +1,4 @@
-import type { Method, Notice, Params, Results } from '../../../src/api/contract.ts';
+import type { Events, EventTopic, Method, Notice, Params, Results } from '../../../src/api/contract.ts';
 import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import type { Member } from '../../../src/member/member.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
@@ -131,12 +131,17 @@ export class Laptop implements ProcessListener {
     return [...this.#windows.values()].every((window) => !window.takesKeys || window.session.isSettled);
   }
 
-  onDocument(event: Parameters<ProcessListener['onDocument']>[0]): void {
+  onEvent(topic: EventTopic, event: unknown): void {
+    if (topic === 'document') this.#onDocument(event as Events['document']);
+    if (topic === 'notice') this.#onNotice(event as Notice);
+  }
+
+  #onDocument(event: Events['document']): void {
     const window = this.#windows.get(event.note);
     window?.session.receive(event);
   }
 
-  onNotice(notice: Notice): void {
+  #onNotice(notice: Notice): void {
     this.#log(`is told: ${notice.type}`);
     this.notices.push(notice);
   }

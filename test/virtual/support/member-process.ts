@@ -1,6 +1,6 @@
 import { generateKeyPairFromSeed, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { MemberError } from '../../../renderer/client/rpc.ts';
-import type { Events, EventTopic, Method, Params, Results } from '../../../src/api/contract.ts';
+import type { EventTopic, Method, Params, Results } from '../../../src/api/contract.ts';
 import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import { eventsTo, handlersFor } from '../../../src/member/handlers.ts';
@@ -29,11 +29,13 @@ export interface ProcessOptions {
   readonly snapshots: SnapshotPolicy;
   readonly awayMs: number;
   readonly listener: ProcessListener;
+  readonly votes?: MemberOptions['votes'];
+  /** By default, the network has no hellos and no requests to join. */
+  readonly endpoint?: typeof Endpoint;
 }
 
 export interface ProcessListener {
-  onDocument(event: Events['document']): void;
-  onNotice(notice: Events['notice']): void;
+  onEvent(topic: EventTopic, event: unknown): void;
   onHalt(error: Error): void;
 }
 
@@ -55,15 +57,11 @@ export class MemberProcess {
     this.member = member;
     this.#clock = clock;
     this.#handlers = handlersFor(member);
-    const take = (topic: EventTopic, event: unknown): void => {
-      if (topic === 'document') listener.onDocument(event as Events['document']);
-      if (topic === 'notice') listener.onNotice(event as Events['notice']);
-    };
     this.#client = {
       topics: new Set(),
       openNotes: new Set(),
       pathOf: (given) => given,
-      notify: (topic, event) => clock.afterTurn(() => take(topic, event)),
+      notify: (topic, event) => clock.afterTurn(() => listener.onEvent(topic, event)),
       isBehind: () => false,
     };
     eventsTo(member, this.#client);
@@ -99,19 +97,27 @@ export function disconnectedError(): MemberError {
 /** Small, so that a short run also starts new segments. */
 const logSizes = { segmentBytes: 16_384, spareBytes: 2_048 };
 
-function memberOptions({ name, snapshots, awayMs }: ProcessOptions): MemberOptions {
+function memberOptions({ name, snapshots, awayMs, votes }: ProcessOptions): MemberOptions {
   const place = { dataDirectory: dataPath, stateDirectory: null, listen: null, mdns: false };
-  return { ...place, defaultName: name, logSizes, snapshots, awayMs, digests: defaultDigestPolicy };
+  return {
+    ...place,
+    defaultName: name,
+    logSizes,
+    snapshots,
+    awayMs,
+    digests: defaultDigestPolicy,
+    ...(votes && { votes }),
+  };
 }
 
-function portsInMemory({ name, clock, random, disk, network }: ProcessOptions): MemberPorts {
+function portsInMemory({ name, clock, random, disk, network, endpoint }: ProcessOptions): MemberPorts {
   return {
     clock,
     random: {
       fraction: random.next,
       bytes: (count) => Buffer.from(Array.from({ length: count }, () => random.below(256))),
     },
-    createNetwork: async (options) => new Endpoint(network, name, clock, options),
+    createNetwork: async (options) => new (endpoint ?? Endpoint)(network, name, clock, options),
     createVisitPort: async (options) => new MemoryVisitPort(options),
     openMember: async () => {
       // Some operations take time, so that a crash can come between two of them, or between one and its result.

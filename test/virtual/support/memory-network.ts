@@ -54,6 +54,11 @@ export class MemoryNetwork {
     return host !== undefined && this.#canTalk(from, host) ? host : null;
   }
 
+  /** Returns all other processes that `from` can reach now. */
+  around(from: Host): NetworkHost[] {
+    return [...this.#hosts.values()].filter((host) => host !== from && this.#canTalk(from, host));
+  }
+
   send(from: StreamEnd, frame: PeerFrame): void {
     const bytes = encodePeerFrame(frame);
     this.#trace.addFrame(bytes);

@@ -2,9 +2,11 @@ import { afterEach, expect, it } from 'vitest';
 import { writeComment } from '../../../../src/notes/text/critic-marks.ts';
 import { everyoneVotes, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { writeNote } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const tasksOf = async (member: MemberProcess, mine = false): Promise<string[]> =>
   (await member.call('tasks.list', { mine })).tasks.map(({ text }) => text);
@@ -14,7 +16,7 @@ const comment = (name: string, text: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
 
 it('my tasks come first and by date, templates have none, and a tick finds a task that has moved', async () => {
-  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   await writeNote(ana, 'Form', '#template\n\n- [ ] @Ana fills this in');
   const lines = [
     '- [ ] soon 2026-01-01',
@@ -49,15 +51,15 @@ it('mentions and replies are still mine after a new name and a restart', async (
   await ana.call('setName', { name: 'Nita' });
   await ana.end('SIGTERM');
   ana = await laptops.restart(ana);
-  await expect.poll(() => mentionsOf(ana)).toEqual(expected);
+  await laptops.poll(() => mentionsOf(ana)).toEqual(expected);
 });
 
 it('a mention is still new if the laptop shuts down the moment it arrives', async () => {
-  const [bo, ana] = (await laptops.cluster('Bo', 'Ana')) as [MemberProcess, MemberProcess];
+  const [bo, ana] = (await realLaptops.cluster('Bo', 'Ana')) as [MemberProcess, MemberProcess];
   await writeNote(bo, 'Plan', 'Ask @Ana');
   await expect.poll(() => mentionsOf(ana)).toHaveLength(1);
   await ana.end('SIGTERM');
-  const { mentions } = await (await laptops.restart(ana)).call('inbox.list', {});
+  const { mentions } = await (await realLaptops.restart(ana)).call('inbox.list', {});
   expect(mentions.lines).toMatchObject([{ isNew: true, origin: { by: 'Bo' } }]);
 });
 
@@ -66,7 +68,7 @@ it('a note that was read before a new name is read again for that name', async (
   await writeNote(ana, 'Plan', 'Ask @Nita\n\n- [ ] @Nita books');
   expect([await mentionsOf(ana), await tasksOf(ana, true)]).toEqual([[], []]);
   await ana.call('setName', { name: 'Nita' });
-  await expect.poll(() => mentionsOf(ana)).toEqual(['text: Ask @Nita']);
+  await laptops.poll(() => mentionsOf(ana)).toEqual(['text: Ask @Nita']);
   expect(await tasksOf(ana, true)).toEqual(['@Nita books']);
 });
 
@@ -75,16 +77,16 @@ it('Bo gives Ana a task without a majority, she ticks it, and he sees the tick',
   const [ana, bo, ...away] = members as [MemberProcess, MemberProcess, ...MemberProcess[]];
   await everyoneVotes(members);
   const note = await writeNote(bo, 'Minutes', 'Monday\n\n');
-  await expect.poll(async () => (await ana.call('notes.read', { note })).text).toBe('Monday\n\n');
+  await laptops.poll(async () => (await ana.call('notes.read', { note })).text).toBe('Monday\n\n');
   await Promise.all(away.map((member) => member.end('SIGKILL')));
   await bo.until('the majority is lost', ({ cluster }) => cluster !== null && cluster.lostMajority !== null);
 
   await bo.call('notes.edit', { note, splices: [{ from: 8, to: 8, insert: '- [ ] @Ana books the room' }] });
-  await expect.poll(() => tasksOf(ana, true)).toEqual(['@Ana books the room']);
+  await laptops.poll(() => tasksOf(ana, true)).toEqual(['@Ana books the room']);
   expect(await tasksOf(bo, true)).toEqual([]);
   const { tasks } = await ana.call('tasks.list', {});
   await ana.call('tasks.tick', { note, task: tasks[0]!.task });
-  await expect
+  await laptops
     .poll(async () => (await bo.call('notes.read', { note, local: true })).text)
     .toBe('Monday\n\n- [x] @Ana books the room');
   expect((await bo.call('notes.read', { note })).text).toBe('Monday\n\n');

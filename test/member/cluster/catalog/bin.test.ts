@@ -1,11 +1,9 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import { idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
+import { afterEach, expect, it } from 'vitest';
+import { idOf, type MemberProcess } from '../../support/harness.ts';
 import { appendText, readText } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
-let laptops: Laptops;
-beforeEach(() => {
-  laptops = new Laptops();
-});
+const laptops = new VirtualLaptops();
 afterEach(() => laptops.close());
 
 const titles = async (member: MemberProcess): Promise<string[]> =>
@@ -63,7 +61,7 @@ it('what a window sends before it knows of the deletion brings the note back', a
   });
   const binChanged = new Promise<unknown>((resolve) => bo.client.on('bin', resolve));
   await ana.call('notes.delete', { note });
-  await Promise.all([deleted, binChanged]);
+  await laptops.during(Promise.all([deleted, binChanged]));
   expect(await binOf(bo)).toEqual(['Plan']);
   const updates = [{ clientId: 'window', changes: [[0, 'typed'] as [number, string]], continues: false }];
   await bo.call('notes.push', { note, epoch, version, updates });
@@ -77,7 +75,7 @@ it('what a window sends before it knows of the deletion brings the note back', a
 
 it('notes are deleted and restored without a majority, and everyone sees the result later', async () => {
   const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
-  const beforeMs = Date.now();
+  const beforeMs = laptops.dateMs;
   const { note: plan } = await ana.call('notes.create', { title: 'Plan' });
   const { note: list } = await ana.call('notes.create', { title: 'List' });
   await ana.call('notes.delete', { note: plan });
@@ -103,13 +101,13 @@ it('notes are deleted and restored without a majority, and everyone sees the res
 
 it('every window shows the same colours, times and authors', async () => {
   const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
-  const beforeMs = Date.now();
+  const beforeMs = laptops.dateMs;
   const { note } = await bo.call('notes.create', { title: 'Plan' });
   await readText(ana, note);
   const [line] = (await ana.call('notes.list', {})).notes;
   expect(line).toMatchObject({ changedBy: 'Bo', changedByMember: idOf(bo) });
   expect(line?.changedAtMs).toBeGreaterThanOrEqual(beforeMs);
-  expect(line?.changedAtMs).toBeLessThanOrEqual(Date.now());
+  expect(line?.changedAtMs).toBeLessThanOrEqual(laptops.dateMs);
   for (const member of [ana, bo]) {
     const { cluster } = await member.now();
     const colors = cluster?.members.map(({ name, color }) => [name, color]).sort();

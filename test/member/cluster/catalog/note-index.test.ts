@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Laptops, type MemberProcess } from '../../support/harness.ts';
+import type { MemberProcess } from '../../support/harness.ts';
 import { appendText, notesOf, writeNote } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
+const laptops = new VirtualLaptops();
 let ana: MemberProcess;
 beforeAll(async () => {
   [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
@@ -112,8 +113,8 @@ it('a rename while apart brings no note back, and meets other changes of the lin
   await eva.call('bin.empty', {});
   await eva.call('notes.delete', { note: old });
   await laptops.restart(bo);
-  await expect
-    .poll(() => notesOf(eva), { timeout: 60_000 })
+  await laptops
+    .poll(() => notesOf(eva))
     .toEqual([
       ['Minutes', 'ten, see [[Route]]'],
       ['Own', 'Top [[Route]]'],

@@ -5,9 +5,11 @@ import { NoteSearch } from '../../../../src/member/cluster/catalog/note-search.t
 import { systemClock } from '../../../../src/system/clock.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
 import { writeNote } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 it('a new search cancels the previous one of the same client, but not those of others', async () => {
   const text = Text.of(Array.from({ length: 10_000 }, () => 'Check the tents for holes'));
@@ -61,7 +63,7 @@ it('finds committed and waiting text, and its place in the local text', async ()
 });
 
 it('reads operators only on request, and can return all hits', async () => {
-  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   await writeNote(ana, 'Open', '- [ ] Boat #trip/spain');
   await writeNote(ana, 'Done', '- [x] Boat #trip');
   await writeNote(ana, 'Form', '- [ ] Boat #template');

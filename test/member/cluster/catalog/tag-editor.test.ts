@@ -4,14 +4,16 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { writeFolder } from '../../support/folders.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
 import { appendText, notesOf, patiently, readText, writeNote } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 import { Writer } from '../../support/writer.ts';
 
-const laptops = new Laptops();
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
 let eva: MemberProcess;
 beforeAll(async () => {
-  [eva] = (await laptops.cluster('Eva')) as [MemberProcess];
+  [eva] = (await realLaptops.cluster('Eva')) as [MemberProcess];
 });
-afterAll(() => laptops.close());
+afterAll(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const textsOf = (notes: readonly string[]): Promise<string[]> => Promise.all(notes.map((note) => readText(eva, note)));
 
@@ -72,7 +74,7 @@ it('a removal comes back with undo, and a deleted note holds up no other', async
 });
 
 it('an imported note keeps its date through a rename and its undo', async () => {
-  const path = await writeFolder(await laptops.folder(), { 'Diary/Spring.md': 'Rain' });
+  const path = await writeFolder(await realLaptops.folder(), { 'Diary/Spring.md': 'Rain' });
   await utimes(join(path, 'Diary/Spring.md'), new Date(), new Date('2020-03-14'));
   await eva.call('notes.import', { path, folderTags: true });
   const { change } = await eva.call('tags.rename', { tag: 'diary', to: 'past' });
@@ -100,9 +102,9 @@ it('a rename needs no majority, reaches the others later, and the list still nam
   expect(await dee.call('tags.notes', { tag: 'travel' })).toEqual({ notes: [note] });
   expect((await dee.call('notes.list', {})).notes).toMatchObject([{ beforeRetag, waiting: true }]);
   const back = await laptops.restart(eli);
-  await expect.poll(() => readText(back, note), { timeout: 60_000 }).toBe('Seats #travel');
-  await expect
-    .poll(async () => (await back.call('notes.list', {})).notes, { timeout: 60_000 })
+  await laptops.poll(() => readText(back, note)).toBe('Seats #travel');
+  await laptops
+    .poll(async () => (await back.call('notes.list', {})).notes)
     .toMatchObject([{ beforeRetag, waiting: false }]);
   const renamed = (await back.call('notes.list', {})).notes[0]!;
   expect(renamed.changedIndex).toBeGreaterThan(changedIndex);
@@ -133,8 +135,8 @@ it('a rename in 500 notes loses no word of a colleague who types, nor of one who
   await laptops.restart(chen);
 
   const words = [...writer.acknowledged].reverse().join('\n');
-  await expect
-    .poll(async () => (await notesOf(bo)).filter(([, text]) => text !== 'Tents #travel/gear'), { timeout: 60_000 })
+  await laptops
+    .poll(async () => (await notesOf(bo)).filter(([, text]) => text !== 'Tents #travel/gear'))
     .toEqual([
       ['Day', 'Three Tents #travel/gear'],
       ['Day', `${words}\nTents #travel/gear`],

@@ -1,18 +1,20 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import type { PersonLine } from '../../../../src/api/contract.ts';
 import { idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { notesHere, notesOf, readText, writeNote } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
+import { VirtualMember } from '../../support/virtual-member.ts';
 
 type Five = [MemberProcess, MemberProcess, MemberProcess, MemberProcess, MemberProcess];
-const patience = { timeout: 30_000 };
 
-let laptops: Laptops;
-beforeEach(() => {
-  laptops = new Laptops();
-});
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
+
+const pollOn = <T>(laptop: MemberProcess, read: () => Promise<T>) =>
+  laptop instanceof VirtualMember ? laptops.poll(read) : expect.poll(read);
 
 const shown = (laptop: MemberProcess, note: string): Promise<string | null> =>
   laptop.call('notes.read', { note, local: true }).then(
@@ -21,7 +23,7 @@ const shown = (laptop: MemberProcess, note: string): Promise<string | null> =>
   );
 
 const untilShown = (laptop: MemberProcess, note: string, text: string): Promise<void> =>
-  expect.poll(() => shown(laptop, note), patience).toBe(text);
+  pollOn(laptop, () => shown(laptop, note)).toBe(text);
 
 /** Replaces the first `old` in the local text. */
 async function replace(laptop: MemberProcess, note: string, old: string, insert: string): Promise<void> {
@@ -38,20 +40,20 @@ async function crash(victims: readonly MemberProcess[], ...left: readonly Member
 async function untilCommitted(...all: readonly MemberProcess[]): Promise<void> {
   const waits = async (laptop: MemberProcess): Promise<boolean> =>
     (await laptop.call('notes.list', {})).notes.some(({ waiting }) => waiting);
-  for (const laptop of all) await expect.poll(() => waits(laptop), patience).toBe(false);
+  for (const laptop of all) await pollOn(laptop, () => waits(laptop)).toBe(false);
 }
 
 async function untilHeld(laptop: MemberProcess, note: string, count: number): Promise<void> {
   const holders = async () =>
     (await laptop.call('notes.list', {})).notes.find((line) => line.note === note)?.draftHolders;
-  await expect.poll(holders, patience).toHaveLength(count);
+  await pollOn(laptop, holders).toHaveLength(count);
 }
 
 it('two of five write together, and one of them brings the drafts to the log without their author', async () => {
-  const [ana, bo, ...others] = (await laptops.cluster('Ana', 'Bo', 'Chen', 'Dee', 'Eli')) as Five;
+  const [ana, bo, ...others] = (await realLaptops.cluster('Ana', 'Bo', 'Chen', 'Dee', 'Eli')) as Five;
   const plan = await writeNote(ana, 'Plan', 'Monday\n');
   await readText(bo, plan);
-  const mirror = await laptops.folder();
+  const mirror = await realLaptops.folder();
   await bo.call('mirror.start', { path: mirror });
   await crash(others, ana, bo);
 
@@ -75,7 +77,7 @@ it('two of five write together, and one of them brings the drafts to the log wit
   expect((await bo.call('search', { text: 'soup' })).hits).toMatchObject([{ line: { note: food } }]);
   expect(await bo.call('tags.notes', { tag: 'trip' })).toEqual({ notes: [plan] });
   expect((await bo.call('notes.backlinks', { note: plan })).links).toMatchObject([{ note: food }]);
-  const { folder } = await bo.call('notes.export', { path: await laptops.folder() });
+  const { folder } = await bo.call('notes.export', { path: await realLaptops.folder() });
   expect(await readFile(join(folder, 'Week.md'), 'utf8')).toBe('Monday #trip\nTuesday\n');
   await bo.call('mirror.check', {});
   expect(await readFile(join(mirror, 'Food.md'), 'utf8')).toBe('Soup for the [[Week]]');
@@ -92,11 +94,11 @@ it('two of five write together, and one of them brings the drafts to the log wit
   await untilHeld(ana, plan, 2);
 
   await crash([ana, bo]);
-  const boAgain = await laptops.restart(bo);
+  const boAgain = await realLaptops.restart(bo);
   expect(await shown(boAgain, plan)).toBe('On Monday #trip\nTuesday\n');
   const end = [{ from: 24, to: 24, insert: 'Friday\n' }];
   const waiting = boAgain.call('notes.edit', { note: plan, splices: end, committed: true, timeoutMs: 60_000 });
-  const [chen] = await Promise.all(others.slice(0, 2).map((other) => laptops.restart(other)));
+  const [chen] = await Promise.all(others.slice(0, 2).map((other) => realLaptops.restart(other)));
   expect((await waiting).index).toBeGreaterThan(0);
   await untilCommitted(boAgain);
   const notes = [
@@ -106,22 +108,22 @@ it('two of five write together, and one of them brings the drafts to the log wit
   expect(await notesOf(chen!)).toEqual(notes);
   expect((await chen!.call('history.list', { note: food })).versions[0]?.authors).toMatchObject([{ name: 'Ana' }]);
 
-  const anaAgain = await laptops.restart(ana);
+  const anaAgain = await realLaptops.restart(ana);
   await untilCommitted(anaAgain);
   expect(await notesOf(anaAgain)).toEqual(notes);
   expect([anaAgain, boAgain].flatMap(({ notices }) => notices)).toEqual([]);
 });
 
 it('a returning laptop gets notes and cursors from its only neighbour, and keeps the drafts when it leaves', async () => {
-  const [ana, bo, away] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Five;
+  const [ana, bo, away] = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Five;
   await away.end('SIGTERM');
   await ana.until('two vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
   const long = Array.from({ length: 20_000 }, (_, i) => `第 ${i} 行 of a long note\n`).join('');
   const [plan, book] = [await writeNote(ana, 'Plan', 'Monday\n'), await writeNote(ana, 'Book', long)];
   await crash([bo], ana);
-  const chen = await laptops.restart(away);
+  const chen = await realLaptops.restart(away);
   await untilShown(chen, plan, 'Monday\n');
-  await expect.poll(async () => (await shown(chen, book)) === long, patience).toBe(true);
+  await expect.poll(async () => (await shown(chen, book)) === long).toBe(true);
 
   let people: readonly PersonLine[] = [];
   ana.client.on('presence', (presence) => (people = presence.people));
@@ -131,9 +133,9 @@ it('a returning laptop gets notes and cursors from its only neighbour, and keeps
   await untilShown(ana, plan, 'On Monday\n');
   const { epoch, version } = await chen.call('notes.open', { note: plan });
   await chen.call('presence.show', { selection: { note: plan, epoch, version, anchor: 3, head: 9 } });
-  await expect.poll(() => people, patience).toMatchObject([{ member: idOf(chen), selection: { anchor: 3, head: 9 } }]);
+  await expect.poll(() => people).toMatchObject([{ member: idOf(chen), selection: { anchor: 3, head: 9 } }]);
   await replace(ana, plan, '', 'Rain\n');
-  await expect.poll(() => people, patience).toMatchObject([{ selection: { anchor: 8, head: 14 } }]);
+  await expect.poll(() => people).toMatchObject([{ selection: { anchor: 8, head: 14 } }]);
   await untilHeld(ana, plan, 2);
 
   await chen.call('leave', { force: true, timeoutMs: 1 });
@@ -187,5 +189,5 @@ it('two laptops that never met while they wrote merge by word, and tell their pe
     'Redesign the carousel',
   ]);
   const notices = () => [anaAgain, boAgain].flatMap((laptop) => laptop.notices);
-  await expect.poll(notices, patience).toContainEqual(expect.objectContaining({ type: 'two-versions', note: word }));
+  await laptops.poll(notices).toContainEqual(expect.objectContaining({ type: 'two-versions', note: word }));
 });

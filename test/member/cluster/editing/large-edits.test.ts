@@ -1,13 +1,12 @@
 import { ChangeSet } from '@codemirror/state';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import type { Change } from '../../../../src/api/contract.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
-let laptops: Laptops;
-beforeEach(() => {
-  laptops = new Laptops();
-});
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 /** A window with an open note that receives no changes of others. */
 class Window {
@@ -53,7 +52,7 @@ it.each([
   ['many lines', `${'y'.repeat(99)}\n`.repeat(11_000)],
   ['one line', 'x'.repeat(1_100_000)],
 ])('a paste of %s that makes the note too long is rejected, and typing continues', async (_, paste) => {
-  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'Minutes' });
   const tooLong = ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: paste }] });
   await expect(tooLong).rejects.toMatchObject({
@@ -73,7 +72,7 @@ it.each([
 });
 
 it('a change that is too large for one command is sent as several', async () => {
-  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'Minutes' });
   const window = await Window.open(ana, note);
   const length = 300_000;
@@ -81,12 +80,12 @@ it('a change that is too large for one command is sent as several', async () => 
   const places = Array.from({ length: 12_000 }, (_, n) => ({ from: n * 2, to: n * 2 + 1, insert: 'A' }));
   expect(await window.push(ChangeSet.of(places, length))).toBeNull();
   await ana.end('SIGKILL');
-  const again = await laptops.restart(ana);
+  const again = await realLaptops.restart(ana);
   expect((await committed(again, note)) === 'Ab'.repeat(12_000) + 'ab'.repeat(length / 2 - 12_000)).toBe(true);
 });
 
 it('a paste of any script may be larger than a log entry', async () => {
-  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'A long one' });
   for (const insert of ['备'.repeat(300_000), '\n'.repeat(150_000)]) {
     await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true });

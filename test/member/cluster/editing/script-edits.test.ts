@@ -1,10 +1,11 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { afterEach, expect, it } from 'vitest';
 import { appendingSplice } from '../../../../src/member/cluster/editing/script-edits.ts';
-import { Laptops, type MemberProcess } from '../../support/harness.ts';
+import type { MemberProcess } from '../../support/harness.ts';
 import { patiently, readText, writeNote } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
+const laptops = new VirtualLaptops();
 afterEach(() => laptops.close());
 
 it.each([

@@ -1,22 +1,23 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import type { MembershipStatus } from '../../../../src/network/types.ts';
 import { asLogIndex } from '../../../../src/raft/types.ts';
 import { addressOf, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
 import { helloIntervalMs, HostileMember } from '../../support/hostile-member.ts';
 import { appendText, notesOf, readText, writeNote } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
 
-let laptops: Laptops;
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
 let hostile: HostileMember | null = null;
-beforeEach(() => void (laptops = new Laptops()));
 afterEach(async () => {
   await hostile?.stop();
   hostile = null;
-  await laptops.close();
+  await Promise.all([laptops.close(), realLaptops.close()]);
 });
 
 it('a removed member is told who removed it, and the others continue', async () => {
@@ -54,7 +55,7 @@ it('a returning member learns of its removal even if the others no longer have t
 });
 
 it('a member that was just admitted learns of its removal', async () => {
-  const members = await laptops.cluster('Ana', 'Bo', 'Chen');
+  const members = await realLaptops.cluster('Ana', 'Bo', 'Chen');
   const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
   for (let round = 0; round < 5; round += 1) {
     const via = [ana, bo][round % 2]!;
@@ -76,17 +77,17 @@ it('a member can remove the leader', async () => {
 });
 
 it('a removed laptop keeps the text of its waiting edits', async () => {
-  const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
+  const [ana, bo, chen] = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
   const note = await writeNote(ana, 'Camp', 'shared; ');
   await notesOf(chen);
   await ana.end('SIGKILL');
   await bo.end('SIGKILL');
   await chen.call('notes.edit', { note, splices: [{ from: 8, to: 8, insert: 'never sent' }] });
   await chen.end('SIGKILL');
-  const others = [await laptops.restart(ana), await laptops.restart(bo)];
+  const others = [await realLaptops.restart(ana), await realLaptops.restart(bo)];
   await leaderOf(others);
   await others[0]!.call('remove', { members: [idOf(chen)] });
-  const removed = await laptops.restart(chen);
+  const removed = await realLaptops.restart(chen);
   await removed.until(
     'it is removed and shows the text',
     ({ phase, foundTexts }) => phase.type === 'removed' && foundTexts === 1,
@@ -139,7 +140,7 @@ it('a single member cannot convince others that they were removed', async () => 
 });
 
 it('a member that leaves keeps its files, and can join again', async () => {
-  const members = await laptops.cluster('Ana', 'Bo', 'Chen');
+  const members = await realLaptops.cluster('Ana', 'Bo', 'Chen');
   const [ana, bo] = members as [MemberProcess, MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'Field trip' });
   const { keptIn } = await ana.call('leave', {});
@@ -186,7 +187,7 @@ async function everyoneCommits(members: readonly MemberProcess[]): Promise<void>
 
 /** Creates a cluster of four and replaces the last member with a hostile one. */
 async function withHostileMember(): Promise<{ honest: MemberProcess[]; mallory: HostileMember }> {
-  const members = await laptops.cluster('Ana', 'Bo', 'Chen', 'Mallory');
+  const members = await realLaptops.cluster('Ana', 'Bo', 'Chen', 'Mallory');
   const honest = members.slice(0, 3);
   hostile = await HostileMember.takeOver(members[3]!, honest);
   await leaderOf(honest);

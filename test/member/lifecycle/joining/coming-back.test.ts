@@ -1,8 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
-import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
+import { everyoneVotes, idOf, leaderOf, type MemberProcess } from '../../support/harness.ts';
 import { notesOf, patiently, writeNote } from '../../support/notes.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
+const laptops = new VirtualLaptops();
 afterEach(() => laptops.close());
 
 it('a laptop that left while its cluster was away learns why old invites fail, and returns with a fresh one', async () => {
@@ -71,7 +72,7 @@ it('a laptop that returns gets the whole log again, and repeats neither its noti
     await bo.call('notes.edit', { note, splices: [{ from: 0, to: 6, insert: 'Friday' }] });
   ana = await laptops.restart(ana);
   const told = (): string[] => ana.notices.map(({ type }) => type).sort();
-  await expect.poll(told, { timeout: patiently.timeoutMs }).toEqual(['check-merge', 'note-returned']);
+  await laptops.poll(told).toEqual(['check-merge', 'note-returned']);
 
   await everyoneVotes([ana, bo]);
   await ana.call('leave', patiently);

@@ -1,18 +1,17 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import type { InviteLine, MemberStatus } from '../../../../src/api/contract.ts';
 import { encodeInviteLink, parseInviteLink } from '../../../../src/network/invite/invite-link.ts';
 import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
 import type { Invitation } from '../../../../src/network/types.ts';
 import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
+import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
-let laptops: Laptops;
-beforeEach(() => {
-  laptops = new Laptops();
-});
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
-const cluster = async <N extends string[]>(...names: N): Promise<{ [K in keyof N]: MemberProcess }> =>
-  (await laptops.cluster(...names)) as { [K in keyof N]: MemberProcess };
+const cluster = async <N extends string[]>(room: Laptops, ...names: N): Promise<{ [K in keyof N]: MemberProcess }> =>
+  (await room.cluster(...names)) as { [K in keyof N]: MemberProcess };
 
 const codeOf = (call: Promise<unknown>): Promise<string> =>
   call.then(
@@ -42,12 +41,12 @@ describe('An invite', () => {
     const { link } = await ana.call('createInvite', {});
     await bo.call('joinByInvite', { link, name: 'Bo Lin' });
     await everyoneVotes([ana, bo]);
-    await expect.poll(() => ana.status.cluster?.members.map(({ name }) => name)).toContain('Bo Lin');
+    await laptops.poll(() => ana.status.cluster?.members.map(({ name }) => name)).toContain('Bo Lin');
   });
 
   it('admits one laptop without a decision by a person, and no second one', async () => {
-    const [ana, bo] = await cluster('Ana', 'Bo');
-    const [chen, dana] = [await laptops.start({ name: 'Chen' }), await laptops.start({ name: 'Dana' })];
+    const [ana, bo] = await cluster(realLaptops, 'Ana', 'Bo');
+    const [chen, dana] = [await realLaptops.start({ name: 'Chen' }), await realLaptops.start({ name: 'Dana' })];
     const { note } = await ana.call('notes.create', { title: 'Field trip' });
     const { invite, link } = await ana.call('createInvite', {});
 
@@ -76,8 +75,8 @@ describe('An invite', () => {
       return ['env', `NODE_OPTIONS=--import=data:text/javascript,${encodeURIComponent(script)}`];
     };
     const [ana, bo] = await Promise.all([
-      laptops.start({ name: 'Ana', within: clock(-2) }),
-      laptops.start({ name: 'Bo', within: clock(2) }),
+      realLaptops.start({ name: 'Ana', within: clock(-2) }),
+      realLaptops.start({ name: 'Bo', within: clock(2) }),
     ]);
     await ana.call('create', { clusterName: 'Field team' });
     const { link } = await ana.call('createInvite', { expiresInMs: 3_600_000 });
@@ -85,8 +84,8 @@ describe('An invite', () => {
   });
 
   it('admits no laptop if it is revoked, expired or wrong, and the reason is shown', async () => {
-    const [ana] = await cluster('Ana');
-    const bo = await laptops.start({ name: 'Bo' });
+    const [ana] = await cluster(realLaptops, 'Ana');
+    const bo = await realLaptops.start({ name: 'Bo' });
     const revoked = await ana.call('createInvite', { expiresInMs: 60_000 });
     const expired = await ana.call('createInvite', { expiresInMs: 1_000 });
     const open = await ana.call('createInvite', {});
@@ -122,8 +121,8 @@ describe('An invite', () => {
   });
 
   it('admits only one of two laptops with the same link, whichever members they ask', async () => {
-    const [ana, bo] = await cluster('Ana', 'Bo');
-    const racers = [await laptops.start({ name: 'Chen' }), await laptops.start({ name: 'Dana' })] as const;
+    const [ana, bo] = await cluster(realLaptops, 'Ana', 'Bo');
+    const racers = [await realLaptops.start({ name: 'Chen' }), await realLaptops.start({ name: 'Dana' })] as const;
     const { link } = await ana.call('createInvite', {});
     const inviter = (at: MemberProcess, { inviter: { member, name } }: Invitation): Partial<Invitation> => ({
       inviter: { member, name, addresses: [] },
@@ -144,12 +143,12 @@ describe('An invite', () => {
   });
 
   it('works while the inviter is away, and after a restart of all members', async () => {
-    const [ana, bo, chen] = await cluster('Ana', 'Bo', 'Chen');
+    const [ana, bo, chen] = await cluster(realLaptops, 'Ana', 'Bo', 'Chen');
     const { link } = await ana.call('createInvite', {});
     await Promise.all([bo, chen].map((each) => each.until('it heard of it', ({ invites }) => invites.length === 1)));
     for (const member of [ana, bo, chen]) await member.end('SIGKILL');
-    const awake = [await laptops.restart(bo), await laptops.restart(chen)];
-    const dana = await laptops.start({ name: 'Dana' });
+    const awake = [await realLaptops.restart(bo), await realLaptops.restart(chen)];
+    const dana = await realLaptops.start({ name: 'Dana' });
     expect(await join(dana, link)).toBe('done');
     await Promise.all(
       [dana, ...awake].map((each) => each.until('Dana is in', ({ cluster: joined }) => joined?.members.length === 4)),
@@ -157,7 +156,7 @@ describe('An invite', () => {
   });
 
   it('admits no laptop without a majority, and the same laptop later', async () => {
-    const [ana, bo] = await cluster('Ana', 'Bo');
+    const [ana, bo] = await cluster(laptops, 'Ana', 'Bo');
     const { link } = await ana.call('createInvite', {});
     await bo.end('SIGKILL');
     const chen = await laptops.start({ name: 'Chen' });
@@ -168,7 +167,7 @@ describe('An invite', () => {
   });
 
   it('does not admit the same laptop again after its removal', async () => {
-    const [ana] = await cluster('Ana');
+    const [ana] = await cluster(laptops, 'Ana');
     const bo = await laptops.start({ name: 'Bo' });
     const { link } = await ana.call('createInvite', {});
     expect(await join(bo, link)).toBe('done');
@@ -180,9 +179,9 @@ describe('An invite', () => {
   });
 
   it('can be cancelled by the joining laptop, and no call can overwrite the list of invites', async () => {
-    const [ana] = await cluster('Ana');
+    const [ana] = await cluster(realLaptops, 'Ana');
     const { link } = await ana.call('createInvite', {});
-    const bo = await laptops.start({ name: 'Bo' });
+    const bo = await realLaptops.start({ name: 'Bo' });
     await ana.end('SIGKILL');
     const joining = join(bo, link);
     await bo.until('it is at it', ({ phase }) => phase.type === 'joining');
@@ -190,7 +189,7 @@ describe('An invite', () => {
     await bo.call('cancelJoin', {});
     expect(await joining).toBe('refused');
     expect(bo.status.phase.type).not.toBe('invite-failed');
-    const back = await laptops.restart(ana);
+    const back = await realLaptops.restart(ana);
     expect(await codeOf(back.call('registers.set', { name: 'raftpad/invites', value: '' }))).toBe('invalid-request');
     expect(await codeOf(back.call('createInvite', { expiresInMs: 1 }))).toBe('invalid-request');
   });

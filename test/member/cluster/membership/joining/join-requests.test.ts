@@ -1,18 +1,17 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { addressOf, askAt, everyoneVotes, idOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
 import { appendText, readText } from '../../../support/notes.ts';
+import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
 
-let laptops: Laptops;
-beforeEach(() => {
-  laptops = new Laptops();
-});
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 it('every member shows a join request, and the laptop learns which member refused it', async () => {
-  const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
-  const dana = await laptops.start({ name: 'Dana' });
+  const [ana, bo] = (await realLaptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+  const dana = await realLaptops.start({ name: 'Dana' });
   await dana.call('requestJoin', { address: addressOf(ana) });
   const asking = await dana.until('it asks', ({ phase }) => phase.type === 'asking');
   expect(asking.phase).toMatchObject({ clusterName: 'Field team' });
@@ -114,8 +113,8 @@ it('a simultaneous approval and refusal end with one decision for all', async ()
 });
 
 it('a withdrawn request disappears from the cluster', async () => {
-  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
-  const dana = await laptops.start({ name: 'Dana' });
+  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
+  const dana = await realLaptops.start({ name: 'Dana' });
   await dana.call('requestJoin', { address: addressOf(ana) });
   await ana.until('the request shows', ({ joinRequests }) => joinRequests.length === 1);
   await dana.call('cancelJoin', {});
@@ -175,26 +174,25 @@ it('a member that left without a majority can only be admitted again by a majori
 });
 
 it('members show the name in a request without invisible characters', async () => {
-  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
-  const dana = await laptops.start({ name: 'Da\u202Ena\u0007' });
+  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
+  const dana = await realLaptops.start({ name: 'Da\u202Ena\u0007' });
   await dana.call('requestJoin', { address: addressOf(ana) });
   const { joinRequests } = await ana.until('the request shows', (status) => status.joinRequests.length === 1);
   expect(joinRequests[0]?.name).toBe('Dana');
   await expect(ana.call('setName', { name: 'two\nlines' })).rejects.toMatchObject({ code: 'invalid-request' });
 });
 
-it.each(['not an address', 'host:99999', '/ip4/1.2.3', '', '/ip4/127.0.0.1/udp/5'])(
-  'a request to the invalid address “%s” is rejected',
-  async (address) => {
-    const ana = await laptops.start({ name: 'Ana' });
-    await expect(ana.call('requestJoin', { address })).rejects.toMatchObject({
+it('a request to an invalid address is rejected', async () => {
+  const ana = await realLaptops.start({ name: 'Ana' });
+  for (const address of ['not an address', 'host:99999', '/ip4/1.2.3', '', '/ip4/127.0.0.1/udp/5']) {
+    await expect(ana.call('requestJoin', { address }), address).rejects.toMatchObject({
       code: address === '' ? 'invalid-request' : 'bad-address',
     });
-  },
-);
+  }
+});
 
 it('a request to an address where nothing listens fails with `unreachable`', async () => {
-  const ana = await laptops.start({ name: 'Ana' });
+  const ana = await realLaptops.start({ name: 'Ana' });
   await expect(ana.call('requestJoin', { address: '127.0.0.1:9' })).rejects.toMatchObject({ code: 'unreachable' });
 });
 

@@ -4,17 +4,19 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { MemberStatus } from '../../../../../src/api/contract.ts';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
 import { notesHere, notesOf, patiently, writeNote } from '../../../support/notes.ts';
+import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const ownLine = ({ cluster }: MemberStatus) => cluster?.members.find(({ self }) => self);
 const isObserving = (status: MemberStatus): boolean =>
   status.phase.type === 'member' && ownLine(status)?.observer === true && status.cluster?.writable === true;
 
 /** Returns a lecturer and her guest without a vote, which both have one note. */
-async function lecture(): Promise<{ lecturer: MemberProcess; guest: MemberProcess; note: string }> {
-  const [[lecturer], guest] = await Promise.all([laptops.cluster('Lecturer'), laptops.start({ name: 'Guest' })]);
+async function lecture(room: Laptops): Promise<{ lecturer: MemberProcess; guest: MemberProcess; note: string }> {
+  const [[lecturer], guest] = await Promise.all([room.cluster('Lecturer'), room.start({ name: 'Guest' })]);
   const note = await writeNote(lecturer!, 'Questions', 'Why?');
   const { link } = await lecturer!.call('createInvite', { room: true, guestsVote: false, ...patiently });
   await guest.call('joinByInvite', { link });
@@ -26,31 +28,31 @@ async function lecture(): Promise<{ lecturer: MemberProcess; guest: MemberProces
 async function restartWithDamagedSeal(member: MemberProcess): Promise<MemberProcess> {
   await member.end('SIGTERM');
   await writeFile(join(member.dataDirectory, 'log', 'seal'), 'damaged');
-  return await laptops.restart(member);
+  return await realLaptops.restart(member);
 }
 
 /** Stops a member and copies its directory. Returns a function that starts a later run of it again from that copy. */
 async function backUp(member: MemberProcess): Promise<(later: MemberProcess) => Promise<MemberProcess>> {
-  const copy = await laptops.folder();
+  const copy = await realLaptops.folder();
   await member.end('SIGTERM');
   await cp(member.dataDirectory, copy, { recursive: true });
   return async (later) => {
     await later.end('SIGTERM');
     await rm(later.dataDirectory, { recursive: true });
     await cp(copy, later.dataDirectory, { recursive: true });
-    return await laptops.restart(later);
+    return await realLaptops.restart(later);
   };
 }
 
 describe('A guest without a vote', () => {
   it('is repaired as such a guest, and admits nobody', async () => {
-    const { lecturer, guest } = await lecture();
+    const { lecturer, guest } = await lecture(realLaptops);
     const repaired = await restartWithDamagedSeal(guest);
     await repaired.until('it observes again', isObserving);
     await expect.poll(() => repaired.notices.map(({ type }) => type)).toContain('repaired');
     expect(await notesOf(repaired)).toEqual([['Questions', 'Why?']]);
 
-    const stranger = await laptops.start({ name: 'Stranger' });
+    const stranger = await realLaptops.start({ name: 'Stranger' });
     await stranger.call('requestJoin', { address: addressOf(repaired) });
     await stranger.until('its request fails', ({ phase }) => phase.type === 'join-failed');
     const { cluster } = await lecturer.now();
@@ -58,7 +60,7 @@ describe('A guest without a vote', () => {
   });
 
   it('leaves without the lecturer, and gets a vote with an invite for one laptop', async () => {
-    const { lecturer, guest } = await lecture();
+    const { lecturer, guest } = await lecture(laptops);
     await lecturer.end('SIGTERM');
     await guest.until('it misses the lecturer', ({ cluster }) => cluster?.lostMajority !== null);
     await guest.call('leave', {});
@@ -69,7 +71,7 @@ describe('A guest without a vote', () => {
   });
 
   it('starts a new cluster with its notes and drafts, which the lecturer is not asked to follow', async () => {
-    const { lecturer, guest, note } = await lecture();
+    const { lecturer, guest, note } = await lecture(realLaptops);
     await lecturer.end('SIGTERM');
     await guest.until('it misses the lecturer', ({ cluster }) => cluster?.lostMajority !== null);
     await guest.call('notes.edit', { note, splices: [{ from: 4, to: 4, insert: ' And how?' }] });
@@ -79,7 +81,7 @@ describe('A guest without a vote', () => {
     expect(await notesOf(guest)).toEqual([['Questions', 'Why? And how?']]);
     const own = await guest.now();
     expect(own).toMatchObject({ foundTexts: 0, cluster: { name: 'Study group', members: [{ vote: true }] } });
-    const back = await laptops.restart(lecturer);
+    const back = await realLaptops.restart(lecturer);
     await expect
       .poll(async () => (await back.call('nearby', {})).clusters.map(({ id }) => id))
       .toContain(own.cluster?.id);
@@ -90,14 +92,14 @@ describe('A guest without a vote', () => {
 
 describe('A sole voter with a guest', () => {
   it('removes the guest when she leaves', async () => {
-    const { lecturer, guest } = await lecture();
+    const { lecturer, guest } = await lecture(laptops);
     await lecturer.call('leave', patiently);
     const { phase } = await guest.until('it is removed', (status) => status.phase.type === 'removed');
     expect(phase).toMatchObject({ by: 'Lecturer' });
   });
 
   it('opens her notes from damaged files, and goes on in a new cluster', async () => {
-    const { lecturer, guest } = await lecture();
+    const { lecturer, guest } = await lecture(realLaptops);
     const damaged = await restartWithDamagedSeal(lecturer);
     expect(damaged.status.phase.type).toBe('read-only');
     expect(await notesHere(damaged)).toEqual([['Questions', 'Why?']]);
@@ -107,9 +109,12 @@ describe('A sole voter with a guest', () => {
   });
 
   it('leaves the old epoch also with a copy from before the guest came', async () => {
-    const [[lecturer], guest] = await Promise.all([laptops.cluster('Lecturer'), laptops.start({ name: 'Guest' })]);
+    const [[lecturer], guest] = await Promise.all([
+      realLaptops.cluster('Lecturer'),
+      realLaptops.start({ name: 'Guest' }),
+    ]);
     const restore = await backUp(lecturer!);
-    const later = await laptops.restart(lecturer!);
+    const later = await realLaptops.restart(lecturer!);
     const { link } = await later.call('createInvite', { room: true, guestsVote: false, ...patiently });
     await guest.call('joinByInvite', { link });
     const record = (): Promise<string> => readFile(join(later.dataDirectory, 'member.json'), 'utf8');
@@ -119,9 +124,9 @@ describe('A sole voter with a guest', () => {
   });
 
   it('goes on in a new epoch with a restored directory, and the guest brings back what the copy lacks', async () => {
-    const { lecturer, guest } = await lecture();
+    const { lecturer, guest } = await lecture(realLaptops);
     const restore = await backUp(lecturer);
-    const later = await laptops.restart(lecturer);
+    const later = await realLaptops.restart(lecturer);
     await writeNote(later, 'Answers', 'Because.');
     await notesOf(guest);
 

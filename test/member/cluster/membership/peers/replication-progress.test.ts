@@ -2,10 +2,11 @@ import { afterAll, expect, it } from 'vitest';
 import { ReplicationProgress } from '../../../../../src/member/cluster/membership/peers/replication-progress.ts';
 import { asLogIndex, asMemberId, asTerm, type RaftStatus } from '../../../../../src/raft/types.ts';
 import { systemClock } from '../../../../../src/system/clock.ts';
-import { idOf, Laptops, leaderOf, type MemberProcess } from '../../../support/harness.ts';
+import { idOf, leaderOf, type MemberProcess } from '../../../support/harness.ts';
 import { writeNote } from '../../../support/notes.ts';
+import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
+const laptops = new VirtualLaptops();
 afterAll(() => laptops.close());
 
 it('leader and follower know what a member has while it is away, and when it has caught up', async () => {

@@ -2,13 +2,18 @@ import { afterEach, expect, it } from 'vitest';
 import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
 import { notesHere, notesOf, writeNote } from '../../../support/notes.ts';
 import { untilCommitsAreStored } from '../../../support/stored-commits.ts';
+import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 /** Ends the others, lets Ana go on alone, and starts the others again. */
-async function goOnWithout(ana: MemberProcess, others: readonly MemberProcess[]): Promise<MemberProcess[]> {
-  await Promise.all(others.map(untilCommitsAreStored));
+async function goOnWithout(
+  room: Laptops,
+  ana: MemberProcess,
+  others: readonly MemberProcess[],
+): Promise<MemberProcess[]> {
   await Promise.all(others.map((other) => other.end('SIGKILL')));
   const { cluster } = await ana.until(
     'the majority is lost',
@@ -17,7 +22,7 @@ async function goOnWithout(ana: MemberProcess, others: readonly MemberProcess[])
   await ana.call('recover', { clusterName: cluster!.name });
   await ana.until('the recovery is in the log', (status) => (status.cluster?.recovery ?? null) !== null);
   await writeNote(ana, 'Exam', 'answers');
-  return await Promise.all(others.map((other) => laptops.restart(other)));
+  return await Promise.all(others.map((other) => room.restart(other)));
 }
 
 async function rejoin(member: MemberProcess): Promise<void> {
@@ -38,12 +43,13 @@ const untilBack = (member: MemberProcess) =>
   member.until('it is back', ({ phase, cluster }) => phase.type === 'member' && (cluster?.recovery ?? null) !== null);
 
 it('after a recovery, a guest returns only with an approval or a new invite, and all see who came back', async () => {
-  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
-  const guests = await Promise.all(['Bo', 'Chen'].map((name) => laptops.start({ name })));
+  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
+  const guests = await Promise.all(['Bo', 'Chen'].map((name) => realLaptops.start({ name })));
   const old = await ana.call('createInvite', { room: true });
   await Promise.all(guests.map((guest) => guest.call('joinByInvite', { link: old.link })));
   await everyoneVotes([ana, ...guests]);
-  const [bo, chen] = (await goOnWithout(ana, guests)) as [MemberProcess, MemberProcess];
+  await Promise.all(guests.map(untilCommitsAreStored));
+  const [bo, chen] = (await goOnWithout(realLaptops, ana, guests)) as [MemberProcess, MemberProcess];
   expect((await ana.now()).cluster?.recovery?.former).toMatchObject([{ needsApproval: true }, { needsApproval: true }]);
 
   await rejoin(bo);
@@ -74,7 +80,8 @@ it('barred laptops must ask like strangers, and keep their old notes after a ref
   const [ana, ...others] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, ...MemberProcess[]];
   await writeNote(ana, 'Camp', 'tent');
   for (const other of others) await notesOf(other);
-  const [bo] = (await goOnWithout(ana, others.slice(0, 2))) as [MemberProcess];
+  await laptops.pass(3_000); // a member stores its commit index a moment after the commit
+  const [bo] = (await goOnWithout(laptops, ana, others.slice(0, 2))) as [MemberProcess];
   await Promise.all(others.map((other) => ana.call('remove', { members: [idOf(other)] })));
   expect((await ana.now()).cluster?.recovery?.former).toEqual([]);
 

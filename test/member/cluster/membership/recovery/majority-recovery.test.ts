@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../../support/harness.ts';
 import { notesHere, notesOf, writeNote } from '../../../support/notes.ts';
+import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const clusterName = 'Field team';
 type Three = [MemberProcess, MemberProcess, MemberProcess];
@@ -33,7 +35,7 @@ it('a laptop without a majority names the missing members, and continues alone i
   const note = await writeNote(ana, 'Camp', 'shared; ');
   expect(ana.status.cluster).toMatchObject({ lostMajority: null, recovery: null, elsewhere: [] });
   await expect(ana.call('recover', { clusterName })).rejects.toMatchObject({ code: 'refused' });
-  const before = Date.now();
+  const before = laptops.dateMs;
   await bo.end('SIGKILL');
   await chen.end('SIGKILL');
   const { cluster } = await untilMajorityLost(ana);
@@ -79,13 +81,13 @@ async function writeWithoutAna([ana, bo, chen]: Three): Promise<{ camp: string; 
 }
 
 it('a laptop that rejoins a recovered cluster offers every text that only it has, acknowledged or waiting', async () => {
-  const three = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
+  const three = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
   const { camp, list } = await writeWithoutAna(three);
-  const ana = await laptops.restart(three[0]);
+  const ana = await realLaptops.restart(three[0]);
   await recoverOn(ana);
   await ana.call('notes.edit', { note: camp, splices: insert('after the recovery; ', 8), committed: true });
 
-  const bo = await laptops.restart(three[1]);
+  const bo = await realLaptops.restart(three[1]);
   const { cluster } = await bo.until('it hears of the recovery', (status) => status.cluster?.elsewhere.length === 1);
   expect(cluster).toMatchObject({
     leader: null,
@@ -122,7 +124,7 @@ it('a laptop that rejoins a recovered cluster offers every text that only it has
 
   // The texts survive restarts until a person has decided about them.
   await bo.end('SIGKILL');
-  const again = await laptops.restart(bo);
+  const again = await realLaptops.restart(bo);
   expect(again.status.foundTexts).toBe(3);
   expect(await textOf(again)).toEqual(kept);
   const { texts } = await again.call('found.list', {});
@@ -141,7 +143,7 @@ it('a laptop that rejoins a recovered cluster offers every text that only it has
   await ana.until('only Chen is missing', ({ cluster: now }) => now?.recovery?.former.length === 1);
 
   // Chen rejoins later, through Ana or Bo. Of its texts, only one is not in the cluster yet.
-  const chen = await laptops.restart(three[2]);
+  const chen = await realLaptops.restart(three[2]);
   const seen = await chen.until(
     'it hears of the recovery',
     (status) => status.cluster?.elsewhere[0]?.laptops.length === 2,
@@ -191,7 +193,7 @@ it('a laptop can cancel its rejoin, and continue with the others of the old clus
 });
 
 it('a damaged laptop of two can rejoin after the other one has recovered the cluster', async () => {
-  const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+  const [ana, bo] = (await realLaptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
   const note = await writeNote(ana, 'Camp', 'shared');
   await notesOf(bo);
   await ana.end('SIGKILL');
@@ -201,8 +203,8 @@ it('a damaged laptop of two can rejoin after the other one has recovered the clu
   const bytes = readFileSync(path);
   bytes[20]! ^= 4;
   writeFileSync(path, bytes);
-  const healthy = await laptops.restart(ana);
-  const damaged = await laptops.restart(bo);
+  const healthy = await realLaptops.restart(ana);
+  const damaged = await realLaptops.restart(bo);
   await damaged.until(
     'two are not enough',
     ({ phase }) => phase.type === 'repairing' && phase.step.type === 'no-majority',

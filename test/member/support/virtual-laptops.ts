@@ -1,0 +1,83 @@
+import { setImmediate as nextRealTurn } from 'node:timers/promises';
+import { expect } from 'vitest';
+import { Random } from '../../../src/simulation/shared/random.ts';
+import { fixedSeed } from '../../seeded-random.ts';
+import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
+import { diskFrom } from '../../virtual/support/disk-image.ts';
+import { MemoryNetwork } from '../../virtual/support/memory-network.ts';
+import { ProcessClock } from '../../virtual/support/process-clock.ts';
+import { RunningTime } from '../../virtual/support/running-time.ts';
+import { Trace } from '../../virtual/support/trace.ts';
+import { Laptops, type MemberOptions, type MemberProcess } from './harness.ts';
+import { VirtualMember } from './virtual-member.ts';
+
+const firstDateMs = Date.UTC(2026, 2, 14, 9);
+const pollEveryMs = 100;
+const pollLimitMs = 60_000;
+
+/**
+ * Like `Laptops`, but in virtual time, with disks and a network in memory. The time runs only while the test waits for a member, or
+ * with `pass`, `poll` and `during`. The key of a laptop follows from its name, so names must differ until `close`.
+ */
+export class VirtualLaptops extends Laptops {
+  #room = emptyRoom();
+
+  get dateMs(): number {
+    return firstDateMs + this.#room.time.nowMs;
+  }
+
+  override start(options: MemberOptions): Promise<MemberProcess> {
+    if (this.#room.disks.has(options.name)) throw new Error(`Two laptops are called ${options.name}.`);
+    return this.startIn(options.name, options);
+  }
+
+  /** @param folder the name of a disk in memory */
+  override async startIn(folder: string, options: MemberOptions): Promise<MemberProcess> {
+    const { time, random, network, disks, members } = this.#room;
+    const disk = disks.get(folder) ?? (await diskFrom(new Map(), random.fork().next));
+    disks.set(folder, disk);
+    const clock = new ProcessClock(time, firstDateMs);
+    const member = new VirtualMember(folder, options, { time, network, disk, clock, random: random.fork() });
+    members.push(member);
+    return await member.start();
+  }
+
+  /** Lets the time run until `work` is done, such as the wait for an event. */
+  during<T>(work: Promise<T>): Promise<T> {
+    return this.#room.time.during(work);
+  }
+
+  pass(durationMs: number): Promise<void> {
+    return this.during(this.#room.time.delay(durationMs));
+  }
+
+  /** Like `expect.poll`, but the pauses are virtual. */
+  poll<T>(read: () => T): ReturnType<typeof expect.poll<Promise<T>>> {
+    const endMs = this.dateMs + pollLimitMs;
+    let isFirst = true;
+    const readAgain = async (): Promise<T> => {
+      if (!isFirst && this.dateMs < endMs) await this.pass(pollEveryMs);
+      isFirst = false;
+      return read();
+    };
+    return expect.poll(readAgain, { interval: 0 });
+  }
+
+  /** Ends all members, and throws if one has halted. The next test begins with the same seed and date. */
+  override async close(): Promise<void> {
+    const { members } = this.#room;
+    this.#room = emptyRoom();
+    await Promise.all(members.map((member) => member.end('SIGKILL')));
+    await super.close();
+    // Node reports unhandled rejections only when the real event loop gets a turn.
+    await nextRealTurn();
+    const [halt] = members.flatMap(({ halts }) => halts);
+    if (halt !== undefined) throw new Error(`A member has halted: ${halt.message}`, { cause: halt });
+  }
+}
+
+function emptyRoom() {
+  const [time, random] = [new RunningTime(), new Random(fixedSeed(1))];
+  const network = new MemoryNetwork(time, random.fork(), new Trace(time));
+  return { time, random, network, disks: new Map<string, SimulatedDisk>(), members: [] as VirtualMember[] };
+}

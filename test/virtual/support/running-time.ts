@@ -1,0 +1,31 @@
+import { VirtualTime } from './virtual-time.ts';
+
+const limitMs = 600_000;
+
+/** A virtual time that runs while any work waits for it. Unlike `finish`, several calls of `during` may overlap. */
+export class RunningTime extends VirtualTime {
+  /** Rejects each open work. */
+  readonly #open = new Set<(error: unknown) => void>();
+  #isRunning = false;
+
+  during<T>(work: Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      this.#open.add(reject);
+      void work.then(resolve, reject).finally(() => this.#open.delete(reject));
+      if (!this.#isRunning) void this.#run();
+    });
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    try {
+      if (!(await this.until(() => this.#open.size === 0, limitMs)))
+        throw new Error(`No answer in ${limitMs} virtual milliseconds.`);
+    } catch (error) {
+      for (const reject of this.#open) reject(error);
+      this.#open.clear();
+    } finally {
+      this.#isRunning = false;
+    }
+  }
+}
