@@ -1,16 +1,21 @@
-import axe, { type AxeResults } from 'axe-core';
+import { hash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type { AxeResults } from 'axe-core';
 import { expect } from 'vitest';
 import type { Language } from '../../../src/api/shell/languages.ts';
+import { isThorough } from '../../thorough.ts';
 import type { DesktopApp } from './desktop.ts';
 
-/** Checks every combination of size, language and colour scheme. Too slow for each change. */
-const isThorough = process.env['RAFTPAD_SCREENS'] === 'all';
+/** Photographs and checks every combination of size, language and colour scheme, for a review of the design. */
+const isReview = process.env['RAFTPAD_SCREENS'] === 'all';
+const axeFile = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
 /** Besides the present size of the window: a small one with the sidebar, a large screen, the smallest one, and the size of the design. */
 const otherSizes: readonly (readonly [number, number])[] = [
   [900, 600],
   [1920, 1080],
-  ...(isThorough
+  ...(isReview
     ? ([
         [480, 600],
         [1280, 800],
@@ -20,27 +25,31 @@ const otherSizes: readonly (readonly [number, number])[] = [
 
 type Appearance = readonly [Language, 'light' | 'dark'];
 
-/** Cover each language and each colour scheme once. */
-const usualAppearances: readonly Appearance[] = [
-  ['zh-CN', 'dark'],
-  ['en', 'light'],
-];
-const allAppearances: readonly Appearance[] = [['zh-CN', 'light'], ['en', 'dark'], ...usualAppearances];
+const startAppearance: Appearance = ['en', 'light'];
+const oppositeAppearance: Appearance = ['zh-CN', 'dark'];
 
 /**
- * Saves screenshots of the current screen in both languages and colour schemes, and expects that axe finds no
- * accessibility problem, and that nothing is cut off in windows of other sizes. The window is in English and light
- * afterwards.
+ * Returns all appearances in a thorough run, and otherwise one of two opposite ones. The name of the screen decides, so that a test
+ * checks the same alone as after others.
+ */
+export function appearancesOf(screen: string): readonly Appearance[] {
+  if (isThorough || isReview) return [['zh-CN', 'light'], ['en', 'dark'], oppositeAppearance, startAppearance];
+  return [hash('sha1', screen, 'buffer').readUInt8() % 2 === 0 ? startAppearance : oppositeAppearance];
+}
+
+/**
+ * Saves a screenshot of the current screen in each of its appearances, and expects that axe finds no accessibility problem, and that
+ * nothing is cut off in windows of other sizes. The window is in English and light afterwards.
  */
 export async function checkScreen(app: DesktopApp, screen: string): Promise<void> {
   const [widthBefore, heightBefore] = await app.page.evaluate<[number, number]>('[innerWidth, innerHeight]');
-  await takeScreenshots(app, screen, isThorough ? allAppearances : usualAppearances, async (name) => {
+  await takeScreenshots(app, screen, async (name) => {
     await expectAccessible(app, name);
     for (const [width, height] of otherSizes) {
       const sizedName = `${name}-${width}x${height}`;
       await app.resize(width, height);
       await expectToFit(app, sizedName);
-      if (!isThorough) continue;
+      if (!isReview) continue;
       await app.screenshot(sizedName);
       await expectAccessible(app, sizedName);
     }
@@ -50,21 +59,21 @@ export async function checkScreen(app: DesktopApp, screen: string): Promise<void
 
 /** Saves only screenshots. Enough for a screen that consists of the same elements as a checked one. */
 export async function captureScreen(app: DesktopApp, screen: string): Promise<void> {
-  await takeScreenshots(app, screen, usualAppearances);
+  await takeScreenshots(app, screen);
 }
 
 async function takeScreenshots(
   app: DesktopApp,
   screen: string,
-  appearances: readonly Appearance[],
   check: (name: string) => Promise<void> = () => Promise.resolve(),
 ): Promise<void> {
-  for (const appearance of appearances) {
+  for (const appearance of appearancesOf(screen)) {
     await setAppearance(app, appearance);
     const name = `${screen}-${appearance.join('-')}`;
     await app.screenshot(name);
     await check(name);
   }
+  await setAppearance(app, startAppearance);
 }
 
 async function setAppearance(app: DesktopApp, [language, colorScheme]: Appearance): Promise<void> {
@@ -75,11 +84,16 @@ async function setAppearance(app: DesktopApp, [language, colorScheme]: Appearanc
     () => app.page.evaluate<boolean>(`matchMedia('(prefers-color-scheme: ${colorScheme})').matches`),
     () => Promise.resolve('another colour scheme'),
   );
+  // Axe would measure the contrast of a colour that is still changing.
+  await app.page.evaluate(`Promise.allSettled(
+    document.getAnimations().filter((each) => each instanceof CSSTransition).map(({ finished }) => finished),
+  ).then(() => null)`);
 }
 
 export async function expectAccessible(app: Pick<DesktopApp, 'page'>, name: string): Promise<void> {
   // A page that was reloaded has no axe yet.
-  await app.page.evaluate(`if (window.axe === undefined) (() => {${axe.source}})()`);
+  if (await app.page.evaluate<boolean>('window.axe === undefined'))
+    await app.page.evaluate(`(() => {${readFileSync(axeFile, 'utf8')}})()`);
   const run = `axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations)`;
   const violations = await app.page.evaluate<AxeResults['violations']>(run);
   expect(violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([]);

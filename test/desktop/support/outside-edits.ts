@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { firstFolder } from '../../../src/api/shell/groups.ts';
 import { ControlClient } from '../../member/support/harness.ts';
+import { isThorough } from '../../thorough.ts';
 
 interface BusyApp {
   readonly isRunning: boolean;
@@ -17,9 +18,12 @@ interface BusyApp {
 /** The title of the other note. No test looks for these letters. */
 export const otherNoteTitle = 'Hubbub';
 
-/** The pace of a fast typist. The apps of a test take turns. */
-const pauseMs = 150;
-const turnsPerRealEdit = 6;
+/**
+ * The pace of a fast typist takes a fifth of a core, so in CI only the tests of the editor in a browser have it. The apps of a test take
+ * turns.
+ */
+const pauseMs = isThorough || process.env['RAFTPAD_IN_BROWSER'] === 'true' ? 150 : 450;
+const turnsPerRealEdit = 900 / pauseMs;
 
 /** Evaluates to the folder of the shown group and the ID of its open note. */
 const openNote = `raftpad.groups().then(({ shown }) => [

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, onTestFailed, onTestFinished } from 'vites
 import type { Params } from '../../../src/api/contract.ts';
 import type { SavedVisits } from '../../../src/member/visitors/links/links-file.ts';
 import type { MemberProcess } from '../../member/support/harness.ts';
-import { expectAccessible } from './appearance.ts';
+import { appearancesOf, expectAccessible } from './appearance.ts';
 import { addLanAddress, lanAddress, Phone } from './phone.ts';
 
 /** Returns a function that starts a phone for the running test. */
@@ -67,13 +67,14 @@ export async function whileOffline(phone: Phone, text: string, meanwhile: () => 
   await phone.page.evaluate('WebSocket.prototype.send = window.send; window.fetch = window.request; window.cut()');
 }
 
-/** Saves screenshots in light and dark, and expects an accessible screen that fits, with targets for fingers. */
+/** Saves a screenshot in each colour scheme of the screen, and expects an accessible screen that fits, with targets for fingers. */
 export async function checkPhone(phone: Phone, screen: string): Promise<void> {
-  for (const colorScheme of ['dark', 'light'] as const) {
+  for (const colorScheme of new Set(appearancesOf(screen).map(([, scheme]) => scheme))) {
     await phone.page.emulateMedia({ colorScheme });
     await screenshot(phone, `${screen}-${colorScheme}`);
     await expectAccessible(phone, `${screen}-${colorScheme}`);
   }
+  await phone.page.emulateMedia({ colorScheme: 'light' });
   expect(await phone.smallTargets(), screen).toEqual([]);
   const width = await phone.page.evaluate('document.querySelector("main").scrollWidth');
   expect(width, screen).toBe(phone.page.viewportSize()!.width);
