@@ -20,13 +20,13 @@ import { prepareLaunch } from './runtime/launch.ts';
 import { output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
-import { editorFiles, testFiles } from './test-runs/steps.ts';
+import { editorFiles, otherBrowsersFile, testFiles } from './test-runs/files.ts';
 import { ensureSystemPackages } from './runtime/system-packages.ts';
 
 type Command = readonly [program: string, ...args: string[]];
 
-/** More files at once starve the apps on two cores. Only Linux gives each its own focus and clipboard. */
-const filesAtOnce = process.platform === 'linux' ? 2 : 1;
+/** Three files fill two cores, because each often waits. Only Linux gives each its own focus and clipboard. */
+const filesAtOnce = process.platform === 'linux' ? 3 : 1;
 
 const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
 
@@ -40,7 +40,8 @@ await runScript(async () => {
   const needsPages =
     !packaged && !inBrowser && (passedOn.length === 0 || passedOn.some((each) => /lab-page|visit/.test(each)));
   const browser = inBrowser || needsPages ? await findBrowser() : null;
-  if (needsPages) await installOtherBrowsers();
+  if (needsPages && (passedOn.length === 0 || passedOn.some((each) => otherBrowsersFile.includes(each))))
+    await installOtherBrowsers();
   const app = inBrowser ? await browserApp(browser) : await electronApp(packaged);
   if (app === null) {
     reportSkipped('The editor in a current Chromium', 'this machine has neither Chromium nor Chrome');

@@ -1,4 +1,4 @@
-/** `npm test` and `npm run test:slow`: run their steps, stop at the first failed one, and end with a summary. */
+/** `npm test`, `npm run test:slow` and `npm run test:thorough`: run their steps, stop at the first failed one, and end with a summary. */
 import { randomInt } from 'node:crypto';
 import path from 'node:path';
 import { projectDirectory, run, runScript, ScriptError } from './project.ts';
@@ -9,36 +9,44 @@ import { powerShell, provideProgram } from './runtime/test-programs.ts';
 import { outcomeLine, runSideBySide } from './side-by-side.ts';
 import { beginReport, readReport } from './test-runs/report.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
-import { stagesOf, type RunName, type Step } from './test-runs/steps.ts';
-import { hasFailed, summaryOf, type StepOutcome } from './test-runs/summary.ts';
+import { planOf, type RunName, type Step } from './test-runs/steps.ts';
+import { hasFailed, summaryOf, type FinishedRun, type StepOutcome } from './test-runs/summary.ts';
 
 await runScript(async () => {
   const [name, ...rest] = process.argv.slice(2);
-  if ((name !== 'quick' && name !== 'slow') || rest.length > 0)
+  if ((name !== 'quick' && name !== 'slow' && name !== 'thorough') || rest.length > 0)
     throw new ScriptError('This script takes no arguments. To run some tests: npm run test:unit -- FILE');
   // Check this first, so that a missing package is reported now and not after ten minutes.
   await ensureSystemPackages((await findElectronRuntime()).executable, 'tests');
-  if (name === 'slow') {
+  if (name === 'slow' && process.platform === 'linux') await provideProgram(powerShell);
+  if (name !== 'quick') {
     await findBrowser();
-    if (process.platform === 'linux') await provideProgram(powerShell);
     process.env['RAFTPAD_SEED'] ??= `${randomInt(1_000_000, 2 ** 30)}..`;
     console.log(`RAFTPAD_SEED=${process.env['RAFTPAD_SEED']}`);
   }
   const reportFile = path.join(projectDirectory, 'test-results', `${name}-run.jsonl`);
   beginReport(reportFile);
 
-  const steps = await runStages(name);
-  const leftOut = name === 'quick' ? titlesOf('slow').filter((title) => !titlesOf('quick').includes(title)) : [];
+  const steps = await runSteps(name);
+  const leftOut = leftOutBy(name);
   const seed = process.env['RAFTPAD_SEED'];
   console.log(summaryOf({ steps, report: readReport(reportFile), seconds: process.uptime(), leftOut, seed }));
   return steps.some(hasFailed) ? 1 : 0;
 });
 
-function titlesOf(name: RunName): string[] {
-  return stagesOf(name).flatMap(({ steps, beside }) => [...steps, beside ?? []].flat().map(({ title }) => title));
+function leftOutBy(name: RunName): FinishedRun['leftOut'] {
+  if (name === 'thorough') return null;
+  const run = name === 'quick' ? 'slow' : 'thorough';
+  const done = titlesOf(name);
+  return { run, titles: titlesOf(run).filter((title) => !done.includes(title)) };
 }
 
-async function runStages(name: RunName): Promise<StepOutcome[]> {
+function titlesOf(name: RunName): string[] {
+  const { steps, beside } = planOf(name);
+  return [...steps, beside ?? []].flat().map(({ title }) => title);
+}
+
+async function runSteps(name: RunName): Promise<StepOutcome[]> {
   const outcomes: StepOutcome[] = [];
   const runInOrder = async (steps: readonly Step[], isLive: boolean): Promise<void> => {
     for (const step of steps) {
@@ -47,8 +55,8 @@ async function runStages(name: RunName): Promise<StepOutcome[]> {
       outcomes.push({ title: step.title, status, seconds: (Date.now() - startedMs) / 1000 });
     }
   };
-  for (const { steps, beside } of stagesOf(name))
-    await Promise.all([runInOrder(steps, true), runInOrder(beside === undefined ? [] : [beside], false)]);
+  const { steps, beside } = planOf(name);
+  await Promise.all([runInOrder(steps, true), runInOrder(beside === undefined ? [] : [beside], false)]);
   return outcomes;
 }
 
@@ -65,9 +73,10 @@ async function runStep(step: Step, earlierFailure: string | null, isLive: boolea
   const npm = process.env['npm_execpath'];
   const [program = '', ...start] = npm === undefined ? ['npm'] : [process.execPath, npm];
   const args = [...start, 'run', '--silent', step.script, '--', ...(step.args ?? [])];
-  if (!isLive) return runSideBySide([{ title, program, args }], { atOnce: 1, stopAtFirst: true });
+  const environment = { ...process.env, ...step.variables };
+  if (!isLive) return runSideBySide([{ title, program, args, environment }], { atOnce: 1, stopAtFirst: true });
   const startedMs = Date.now();
-  const status = await run(program, args);
+  const status = await run(program, args, { env: environment });
   if (status !== skippedStatus) console.log(`\n${outcomeLine(title, status, startedMs)}`);
   return status;
 }

@@ -79,6 +79,7 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring
       - run: sudo env "PATH=$PATH" CI=true npm test
       - run: sudo env "PATH=$PATH" CI=true npm run test:slow
+      - run: sudo env "PATH=$PATH" CI=true npm run test:thorough
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')

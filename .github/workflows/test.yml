@@ -39,7 +39,7 @@ jobs:
       # Root can create the virtual networks, and installs the missing system packages.
       - if: runner.os == 'Linux'
         run: |
-          sudo apt-get update && sudo apt-get install --yes debian-archive-keyring
+          sudo apt-get update
           sudo env "PATH=$PATH" CI=true npm test
           sudo env "PATH=$PATH" CI=true npm run test:slow
       - if: failure()

@@ -16,7 +16,7 @@ export function beginReport(file: string): void {
   process.env[reportVariable] = file;
 }
 
-/** Does nothing outside of `npm test` and `npm run test:slow`. */
+/** Does nothing outside of the runs of `build/test.ts`. */
 export function addToReport(entry: ReportEntry): void {
   const file = process.env[reportVariable];
   if (file !== undefined) appendFileSync(file, `${JSON.stringify(entry)}\n`);

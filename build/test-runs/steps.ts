@@ -1,153 +1,119 @@
-/** The steps of the quick run and of the slow run. Together they contain every test, which `test/build/steps.test.ts` checks. */
-import { globSync, readFileSync } from 'node:fs';
-import path from 'node:path';
-import { projectDirectory } from '../project.ts';
+/**
+ * The steps of the three runs. CI has the quick and the slow one, and the thorough one precedes a release. Together they contain every
+ * test, which `test/build/steps.test.ts` checks.
+ */
+import {
+  editorFiles,
+  filesWith,
+  otherBrowsersFile,
+  quickDesktopFiles,
+  quickLanFiles,
+  seededUnitFiles,
+  slowUnitPaths,
+  testFiles,
+  thoroughUnitPaths,
+  updatesFolder,
+} from './files.ts';
 
-export type RunName = 'quick' | 'slow';
+export type RunName = 'quick' | 'slow' | 'thorough';
 
 export interface Step {
   readonly title: string;
   /** A script of `package.json`. */
   readonly script: string;
   readonly args?: readonly string[];
+  readonly variables?: Readonly<Record<string, string>>;
   /** Returns the reason why this machine cannot run the step, or null. */
   readonly obstacle?: () => string | null;
 }
 
-export interface Stage {
+export interface Plan {
   /** These steps run one after another. */
   readonly steps: readonly Step[];
-  /** Runs at the same time as the others. Its output appears in one piece at its end. */
+  /** Uses the processor time that the steps leave while they wait. Its output appears in one piece at its end. */
   readonly beside?: Step;
 }
 
-/** The beginnings of the paths of unit tests that start many members, or play many seeds. A new test belongs to the quick run. */
-const slowUnitPaths = [
-  'test/bench/',
-  'test/command/group',
-  'test/command/notes',
-  'test/command/share',
-  'test/check/command',
-  'test/check/failures',
-  'test/crash/',
-  'test/docs/api-examples',
-  'test/member/cluster/catalog/',
-  'test/member/cluster/disk-failures',
-  'test/member/cluster/divergence/',
-  'test/member/cluster/drafts/',
-  'test/member/cluster/editing/script-edits',
-  'test/member/cluster/hostile-member',
-  'test/member/cluster/images/',
-  'test/member/cluster/membership/',
-  'test/member/disk/',
-  'test/member/files/backup',
-  'test/member/files/mirror/',
-  'test/member/lifecycle/',
-  'test/member/monitoring/',
-  'test/member/visitors/links',
-  'test/member/visitors/port',
-  'test/network/peers/',
-  'test/notes/laptop/years',
-  'test/renderer/lab/lessons/',
-  'test/simulation/simulation',
-  'test/virtual/',
-];
-const updatesFolder = 'test/releases/updates/';
-const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/writing-together.test.ts'];
-/** These run in a current Chromium as a Mac. In the slow run, Electron gets only their tests that need it. */
-export const editorFiles = [
-  'disturbances',
-  'editor',
-  'formatting',
-  'hidden-text',
-  'hostile-markdown',
-  'images',
-  'ordinary-text',
-  'shared-editing',
-  'undisturbed-writing',
-  'writing-aids',
-].map((name) => `test/desktop/${name}.test.ts`);
-const quickLanFiles = ['test/lan/joining.test.ts'];
-
-export function stagesOf(run: RunName): readonly Stage[] {
-  return run === 'quick' ? quickStages() : slowStages();
+export function planOf(run: RunName): Plan {
+  return { quick: quickPlan, slow: slowPlan, thorough: thoroughPlan }[run]();
 }
 
-const build: Step = { title: 'Build', script: 'build' };
+const build: Step = { title: 'Build', script: 'build', args: ['--if-needed'] };
 
-// The unit, LAN and release tests often wait for timers or downloads, and the checks beside them use only the processor time that
-// is left. Nothing runs beside the desktop tests, whose apps need both cores.
+function quickPlan(): Plan {
+  const unitFilters = [...slowUnitPaths, ...thoroughUnitPaths, updatesFolder].map(excluding);
+  return {
+    steps: [
+      build,
+      { title: 'Quick unit tests, with the files of earlier releases', script: 'test:unit', args: unitFilters },
+      { title: 'LAN test of joining', script: 'test:lan', args: quickLanFiles, obstacle: lanObstacle },
+      { title: 'Desktop tests of the editor', script: 'test:desktop', args: quickDesktopFiles },
+    ],
+    beside: { title: 'Types, format and imports', script: 'typecheck', args: ['quick', '--low-priority'] },
+  };
+}
 
-function quickStages(): Stage[] {
-  const excluded = [...slowUnitPaths, updatesFolder].map(
-    (start) => `--exclude=${start}${start.endsWith('/') ? '**' : '*'}`,
-  );
-  return [
-    { steps: [build] },
-    {
-      steps: [
-        { title: 'Quick unit tests, with the files of earlier releases', script: 'test:unit', args: excluded },
-        { title: 'LAN test of joining', script: 'test:lan', args: quickLanFiles, obstacle: lanObstacle },
-      ],
-      beside: { title: 'Types, format and imports', script: 'typecheck', args: ['quick', '--low-priority'] },
-    },
-    { steps: [{ title: 'Desktop tests of the editor', script: 'test:desktop', args: quickDesktopFiles }] },
+function slowPlan(): Plan {
+  const unitFilters = [...slowUnitPaths, ...seededUnitFiles(), ...thoroughUnitPaths.map(excluding)];
+  const lanFiles = without(testFiles('test/lan/**'), quickLanFiles);
+  const desktopFiles = without(testFiles('test/desktop'), [...quickDesktopFiles, ...editorFiles, otherBrowsersFile]);
+  const needingElectron = filesWith(/tags: \[?'electron'/, without(editorFiles, quickDesktopFiles));
+  return {
+    steps: [
+      build,
+      { title: 'Slow unit tests, and all seeded ones with fresh seeds', script: 'test:unit', args: unitFilters },
+      { title: 'Rolling updates from the previous release and from 0.2', script: 'test:unit', args: [updatesFolder] },
+      { title: 'All other LAN tests', script: 'test:lan', args: lanFiles, obstacle: lanObstacle },
+      {
+        title: 'The tests of the editor that need Electron',
+        script: 'test:desktop',
+        args: ['--tags-filter=electron', ...needingElectron],
+      },
+      { title: 'The other desktop tests', script: 'test:desktop', args: desktopFiles },
+      { title: 'The editor in a current Chromium, as a Mac', script: 'test:desktop', args: ['--mac', ...editorFiles] },
+      { title: 'Package', script: 'package' },
+      { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
+    ],
+    beside: { title: 'ESLint, dead code and the other checks', script: 'lint', args: ['slow', '--low-priority'] },
+  };
+}
+
+function thoroughPlan(): Plan {
+  const variables = { RAFTPAD_THOROUGH: 'true', RAFTPAD_RELEASES: 'all' };
+  const desktopFiles = [
+    ...without(testFiles('test/desktop'), editorFiles),
+    ...filesWith(/\bcheckScreen\(/, editorFiles),
   ];
+  return {
+    steps: [
+      build,
+      { title: 'Long unit tests', script: 'test:unit', args: thoroughUnitPaths },
+      { title: 'Rolling updates from every release', script: 'test:unit', args: [updatesFolder], variables },
+      { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
+      {
+        title: 'Every appearance on a busier desktop, and Firefox and WebKit',
+        script: 'test:desktop',
+        args: desktopFiles,
+        variables,
+      },
+      { title: 'Simulated clusters', script: 'simulate' },
+      { title: 'Every mutation of the core', script: 'mutate' },
+      { title: 'Every story in every order', script: 'stories' },
+      { title: 'Stalls of the network', script: 'stalls' },
+      { title: 'Random days', script: 'days', args: ['1', '500'] },
+      { title: 'Kills of real members', script: 'crash', args: ['--kills', '200'], obstacle: lanObstacle },
+      { title: 'Random faults of a LAN', script: 'torture', args: ['--minutes', '5'], obstacle: lanObstacle },
+    ],
+  };
 }
 
-function slowStages(): Stage[] {
-  const otherLanFiles = testFiles('test/lan/**').filter((file) => !quickLanFiles.includes(file));
-  const slowDesktopFiles = testFiles('test/desktop').filter((file) => !quickDesktopFiles.includes(file));
-  const otherDesktopFiles = slowDesktopFiles.filter((file) => !editorFiles.includes(file));
-  const needingElectron = slowDesktopFiles.filter(
-    (file) => editorFiles.includes(file) && /tags: \[?'electron'/.test(sourceOf(file)),
-  );
-  const unitFilters = [...slowUnitPaths, ...seededUnitFiles()];
-  return [
-    { steps: [build] },
-    {
-      steps: [
-        { title: 'Slow unit tests, and all seeded ones with fresh seeds', script: 'test:unit', args: unitFilters },
-        { title: 'Rolling updates from earlier releases', script: 'test:unit', args: [updatesFolder] },
-        { title: 'All other LAN tests', script: 'test:lan', args: otherLanFiles, obstacle: lanObstacle },
-        { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
-      ],
-      beside: { title: 'ESLint, dead code and the other checks', script: 'lint', args: ['slow', '--low-priority'] },
-    },
-    { steps: [{ title: 'All other desktop tests', script: 'test:desktop', args: otherDesktopFiles }] },
-    {
-      steps: [
-        {
-          title: 'The editor in a current Chromium, as a Mac',
-          script: 'test:desktop',
-          args: ['--mac', ...editorFiles],
-        },
-        {
-          title: 'The tests of the editor that need Electron',
-          script: 'test:desktop',
-          args: ['--tags-filter=electron', ...needingElectron],
-        },
-        { title: 'Package', script: 'package' },
-        { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
-      ],
-    },
-  ];
+/** Returns the option with which Vitest leaves out all paths that begin with `start`. */
+function excluding(start: string): string {
+  return `--exclude=${start}${start.endsWith('/') ? '**' : '*'}`;
 }
 
-/** Returns the test files in the folders of a pattern, with `/` on every system. */
-export function testFiles(folders: string): string[] {
-  const files = globSync(`${folders}/*.test.ts`, { cwd: projectDirectory });
-  return files.map((file) => file.replaceAll(path.sep, '/')).sort();
-}
-
-/** Returns the unit tests that take seeds from `test/seeded-random.ts`, directly or through fast-check. */
-function seededUnitFiles(): string[] {
-  const isSeeded = (file: string): boolean => /\b(seeds|oneSeed)\(|'fast-check'/.test(sourceOf(file));
-  return testFiles('test/**').filter((file) => !/^test\/(desktop|lan|release)\//.test(file) && isSeeded(file));
-}
-
-function sourceOf(file: string): string {
-  return readFileSync(path.join(projectDirectory, file), 'utf8');
+function without(files: readonly string[], others: readonly string[]): string[] {
+  return files.filter((file) => !others.includes(file));
 }
 
 function lanObstacle(): string | null {

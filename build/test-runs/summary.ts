@@ -1,5 +1,6 @@
 import type { ReportEntry } from './report.ts';
 import { skippedStatus } from './skipped.ts';
+import type { RunName } from './steps.ts';
 
 export interface StepOutcome {
   readonly title: string;
@@ -11,8 +12,8 @@ export interface FinishedRun {
   readonly steps: readonly StepOutcome[];
   readonly report: readonly ReportEntry[];
   readonly seconds: number;
-  /** The titles of the steps that belong to the slow run, after a quick one. */
-  readonly leftOut: readonly string[];
+  /** The next run and its steps. Null after the last run. */
+  readonly leftOut: { readonly run: RunName; readonly titles: readonly string[] } | null;
   /** The value of RAFTPAD_SEED, if it has one. */
   readonly seed: string | undefined;
 }
@@ -36,7 +37,7 @@ export function summaryOf({ steps, report, seconds, leftOut, seed }: FinishedRun
     section('The slowest files', slowest),
     section('Durations', durations),
     section('Steps, checks and tests that did not run', skipped),
-    section('Left to "npm run test:slow"', leftOut),
+    leftOut === null ? '' : section(`Left to "npm run test:${leftOut.run}"`, leftOut.titles),
     section('What failed', [...failedSteps, ...linesOf('failed'), ...repeat]),
     `\n${ran.length - failedSteps.length} passed, ${failedSteps.length} failed, ${skipped.length} skipped`,
   ].join('');

@@ -3,7 +3,8 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { projectDirectory } from '../../build/project.ts';
-import { stagesOf, testFiles, type Step } from '../../build/test-runs/steps.ts';
+import { testFiles } from '../../build/test-runs/files.ts';
+import { planOf, type Step } from '../../build/test-runs/steps.ts';
 
 const configurations: Readonly<Record<string, string>> = {
   'test:unit': 'vitest.config.ts',
@@ -12,8 +13,8 @@ const configurations: Readonly<Record<string, string>> = {
   'test:release': 'test/release/vitest.config.ts',
 };
 
-it('the quick run and the slow run together contain every test file', async () => {
-  const steps = [...stagesOf('quick'), ...stagesOf('slow')].flatMap((stage) => stage.steps);
+it('the three runs together contain every test file', async () => {
+  const steps = (['quick', 'slow', 'thorough'] as const).flatMap((run) => planOf(run).steps);
   const contained = new Set<string>();
   for (const step of steps) for (const file of await filesOf(step)) contained.add(file);
   expect([...contained].sort()).toEqual(testFiles('test/**'));

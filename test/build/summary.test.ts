@@ -16,7 +16,13 @@ it('a run ends with what it left out, the failed tests, and the count', async ()
     { title: 'Build', status: 0, seconds: 20 },
     { title: 'Unit tests', status: 1, seconds: 100 },
   ];
-  const summary = summaryOf({ steps, report, seconds: 120, leftOut: ['Package'], seed: '5000..' });
+  const summary = summaryOf({
+    steps,
+    report,
+    seconds: 120,
+    leftOut: { run: 'slow', titles: ['Package'] },
+    seed: '5000..',
+  });
   const lines = summary.split('\n').filter((line) => line !== '');
 
   expect(summary).toMatch(/\d s {2}sums\.test\.ts\n/);

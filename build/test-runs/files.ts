@@ -1,0 +1,82 @@
+/** Sorts the test files for the steps of the runs. */
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { projectDirectory } from '../project.ts';
+
+/** The beginnings of the paths of unit tests that start many members, or play many seeds. A new test belongs to the quick run. */
+export const slowUnitPaths = [
+  'test/bench/',
+  'test/check/causes',
+  'test/check/command',
+  'test/check/failures',
+  'test/check/verdicts',
+  'test/command/group',
+  'test/command/notes',
+  'test/command/share',
+  'test/crash/',
+  'test/docs/api-examples',
+  'test/member/cluster/catalog/',
+  'test/member/cluster/disk-failures',
+  'test/member/cluster/divergence/',
+  'test/member/cluster/drafts/',
+  'test/member/cluster/editing/deletions',
+  'test/member/cluster/editing/script-edits',
+  'test/member/cluster/hostile-member',
+  'test/member/cluster/images/',
+  'test/member/cluster/membership/',
+  'test/member/disk/',
+  'test/member/files/backup',
+  'test/member/files/mirror/',
+  'test/member/lifecycle/',
+  'test/member/monitoring/',
+  'test/member/visitors/links',
+  'test/member/visitors/port',
+  'test/network/peers/',
+  'test/notes/laptop/office-days',
+  'test/notes/merging/merge-finely',
+  'test/notes/revisions/deletions',
+  'test/notes/revisions/replicas',
+  'test/notes/session/writing-together',
+  'test/notes/stamps/weeks',
+  'test/renderer/lab/lessons/',
+  'test/renderer/lab/narration',
+  'test/simulation/mutations',
+  'test/simulation/simulation',
+  'test/virtual/',
+];
+/** These test a benchmark, and 750 days of one note, which take three minutes of a core. */
+export const thoroughUnitPaths = ['test/bench/bench', 'test/notes/laptop/years'];
+/** Needs Firefox and WebKit, whose installation takes longer than the test. */
+export const otherBrowsersFile = 'test/desktop/visitor-browsers.test.ts';
+export const updatesFolder = 'test/releases/updates/';
+export const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/writing-together.test.ts'];
+/** These run in a current Chromium as a Mac. Electron gets only their tests that need it. */
+export const editorFiles = [
+  'disturbances',
+  'editor',
+  'formatting',
+  'hidden-text',
+  'hostile-markdown',
+  'images',
+  'ordinary-text',
+  'shared-editing',
+  'undisturbed-writing',
+  'writing-aids',
+].map((name) => `test/desktop/${name}.test.ts`);
+export const quickLanFiles = ['test/lan/joining.test.ts'];
+
+/** Returns the test files in the folders of a pattern, with `/` on every system. */
+export function testFiles(folders: string): string[] {
+  const files = globSync(`${folders}/*.test.ts`, { cwd: projectDirectory });
+  return files.map((file) => file.replaceAll(path.sep, '/')).sort();
+}
+
+/** Returns the unit tests that take seeds from `test/seeded-random.ts`, directly or through fast-check. */
+export function seededUnitFiles(): string[] {
+  const unitFiles = testFiles('test/**').filter((file) => !/^test\/(desktop|lan|release)\//.test(file));
+  return filesWith(/\b(seeds|oneSeed)\(|'fast-check'/, unitFiles);
+}
+
+export function filesWith(pattern: RegExp, files: readonly string[]): string[] {
+  return files.filter((file) => pattern.test(readFileSync(path.join(projectDirectory, file), 'utf8')));
+}
