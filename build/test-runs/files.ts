@@ -41,6 +41,7 @@ export const slowUnitPaths = [
   'test/renderer/lab/lessons/',
   'test/renderer/lab/narration',
   'test/simulation/mutations',
+  'test/simulation/replay',
   'test/simulation/simulation',
   'test/virtual/',
 ];
