@@ -98,6 +98,7 @@ function thoroughPlan(): Plan {
       },
       { title: 'Simulated clusters', script: 'simulate' },
       { title: 'Every mutation of the core', script: 'mutate' },
+      { title: 'Random merges', script: 'merges', args: ['1', '30000'] },
       { title: 'Every story in every order', script: 'stories' },
       { title: 'Stalls of the network', script: 'stalls' },
       { title: 'Random days', script: 'days', args: ['1', '500'] },

@@ -37,9 +37,10 @@ export function equalWords({ places, result, words }: TouchedLines, { histories,
   return asLeft.raiseTo(asRight).within(words.base);
 }
 
+/** A pair ends with its clause, so a join of two sentences or items writes none. */
 function pairsIn(lines: readonly string[]): WordCounts {
   const pairs = new WordCounts();
-  for (const words of lines.map(countedWords))
+  for (const words of lines.flatMap((line) => line.split(/[.,!?] |[。，！？]/)).map(countedWords))
     for (const [i, word] of words.slice(1).entries()) pairs.count(`${words[i]} ${word}`);
   return pairs;
 }

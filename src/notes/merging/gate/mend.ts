@@ -14,7 +14,7 @@ import { quoteVersion } from '../../text/second-version.ts';
 import { tagKey, withParentTags } from '../../text/tags-and-links.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { quotesIn, siblingQuotes, unquoted } from '../passages/quotes.ts';
-import { firstAddedId, type Signer } from '../passages/settle-passage.ts';
+import { firstAddedId, lastChanged, type Signer } from '../passages/settle-passage.ts';
 import { groupBy } from '../places/group-by.ts';
 import { lineCountOfProperties } from '../structure/property-pairs.ts';
 import { forBoth, sides, type Side } from '../words/sides.ts';
@@ -118,10 +118,12 @@ function withSecondVersions(
   sign: Signer,
 ): MendedLines {
   const positionOf = positionsIn(lines, plain);
+  // Lines from before feature level 2 have no author.
+  const unknownAuthor = { editor: '?', sequence: 0, atMs: lastChanged(lines)?.edit?.atMs ?? 0 };
   const versions = harmed.map((each) => {
     const { text, edit } = each.line;
     const { at, isBelowHeir } = positionOf(each);
-    const texts = edit === null ? [text] : [...(isBelowHeir ? [] : ['']), ...quoteVersion([text], sign(edit), 1)];
+    const texts = [...(isBelowHeir ? [] : ['']), ...quoteVersion([text], sign(edit ?? unknownAuthor), 1)];
     const id = derivedId('mended', firstAddedId(each.line));
     const added = texts.map((version, i) => ({ id: id + i, text: version, stamp: plain.stamp, edit }));
     return { at, isBelowHeir, added, finding: { kind: 'two-versions' as const, line: id, editors: each.editors } };
