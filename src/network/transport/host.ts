@@ -26,6 +26,7 @@ import { ConnectionLimiter, connectionLimits } from './connection-limiter.ts';
 import type { InterfaceChange } from './interface-watch.ts';
 import { interfaceAddresses, isInSubnet } from './interface-watch.ts';
 import type { NetworkOptions } from '../types.ts';
+import { dropLateFrames } from './late-frames.ts';
 import { patchNoise } from './libp2p-patches.ts';
 
 /** The components of libp2p that mDNS, dialing and carried connections need. */
@@ -124,6 +125,16 @@ async function startAt(options: HostOptions, hosts: readonly string[], port: num
     clock: () => performance.now(),
     isAnnounced: announce !== undefined,
   });
+  const muxer = yamux({
+    // The pings only keep TCP from closing a silent connection after two minutes. Each one wakes two laptops.
+    keepAliveInterval: 100_000,
+    streamOptions: {
+      // Yamux extends the window when data arrives, and an unread stream fails at 4 MiB.
+      maxStreamWindowSize: 1024 * 1024,
+      // Unlimited by default. FramedStream stops long before this limit.
+      maxWriteBufferLength: 16 * 1024 * 1024,
+    },
+  });
   const libp2p: Libp2p<{ internals: object }> = await createLibp2p({
     privateKey: privateKeyFromProtobuf(privateKey),
     start: false,
@@ -133,18 +144,7 @@ async function startAt(options: HostOptions, hosts: readonly string[], port: num
     },
     transports: [tcp()],
     connectionEncrypters: [(components) => patchNoise(noise()(components))],
-    streamMuxers: [
-      yamux({
-        // The pings only keep TCP from closing a silent connection after two minutes. Each one wakes two laptops.
-        keepAliveInterval: 100_000,
-        streamOptions: {
-          // Yamux extends the window when data arrives, and an unread stream fails at 4 MiB.
-          maxStreamWindowSize: 1024 * 1024,
-          // Unlimited by default. FramedStream stops long before this limit.
-          maxWriteBufferLength: 16 * 1024 * 1024,
-        },
-      }),
-    ],
+    streamMuxers: [() => dropLateFrames(muxer())],
     connectionGater: limiter,
     connectionManager: {
       // `ConnectionLimiter` has stricter limits. Those of libp2p would turn members away too.

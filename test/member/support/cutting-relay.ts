@@ -1,0 +1,49 @@
+import { once } from 'node:events';
+import { connect, createServer, type AddressInfo, type NetConnectOpts, type Socket } from 'node:net';
+
+export interface RelayCut {
+  /** The number of the packet, counted over both directions of all connections. */
+  readonly at: number;
+  /** The share of that packet that still arrives. */
+  readonly share: number;
+  readonly how: 'close' | 'reset';
+}
+
+/**
+ * Lets `talk` reach `target` through a port on loopback, and cuts all its connections at one packet. Returns false if `talk` has
+ * succeeded with fewer packets.
+ */
+export async function talkUntilCut(
+  target: NetConnectOpts,
+  { at, share, how }: RelayCut,
+  talk: (port: number) => Promise<unknown>,
+): Promise<boolean> {
+  const sockets: Socket[] = [];
+  let packets = 0;
+  const cut = Promise.withResolvers<undefined>();
+  const pass = (from: Socket, to: Socket): void => {
+    sockets.push(from);
+    from.on('error', () => to.destroy()).on('end', () => to.end());
+    from.on('data', (packet: Buffer) => {
+      if (packets++ < at) return void to.write(packet);
+      to.write(packet.subarray(0, Math.round(share * packet.length)), () => cut.resolve(undefined));
+    });
+  };
+  const relay = createServer({ noDelay: true }, (client) => {
+    const server = connect(target).setNoDelay();
+    pass(client, server);
+    pass(server, client);
+  });
+  await once(relay.listen(0, '127.0.0.1'), 'listening');
+  try {
+    await Promise.race([cut.promise, talk((relay.address() as AddressInfo).port)]);
+    return packets > at;
+  } finally {
+    relay.close();
+    for (const socket of sockets) {
+      // Only an open TCP connection can be reset.
+      if (how === 'reset' && socket.writable && socket.remotePort !== undefined) socket.resetAndDestroy();
+      else socket.destroySoon();
+    }
+  }
+}

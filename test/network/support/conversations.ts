@@ -1,0 +1,100 @@
+/** One ordinary use of each protocol. */
+import { inviteKey } from '../../../src/network/invite/invite-proof.ts';
+import type { protocols, RequestStream } from '../../../src/network/types.ts';
+import { asLogIndex, asTerm } from '../../../src/raft/types.ts';
+import { raftpad } from '../../../src/wire/generated/raftpad.js';
+import { makeMembers, someFrame, untilConnected, type App, type AppOptions } from './apps.ts';
+
+/** Prepares apps, and returns the function that lets them talk. */
+type Conversation = (start: StartApp) => Promise<() => Promise<unknown>>;
+type StartApp = (options?: AppOptions & { readonly isBehindRouter?: true }) => Promise<App>;
+
+const never = new AbortController().signal;
+const clusterId = 'aa'.repeat(16);
+
+export const conversations: Readonly<Record<keyof typeof protocols, Conversation>> = {
+  async hello(start) {
+    const [ana, bo] = [await start(), await start()];
+    return () => ana.network.hello(bo.network.addresses()[0]!, never);
+  },
+  async join(start) {
+    const [ana, bo] = [await start(), await start()];
+    bo.onJoin = () => Promise.resolve({ type: 'refused', by: 'Bo' });
+    const found = {
+      ...bo.info,
+      peer: bo.self,
+      membership: { type: 'stranger' },
+      addresses: bo.network.addresses(),
+    } as const;
+    return () => ana.network.join(found, clusterId, () => undefined, never);
+  },
+  async invite(start) {
+    const admit = () => Promise.resolve({ type: 'refused', reason: 'busy' } as const);
+    const ana = await start();
+    const bo: App = await start({ invites: { find: () => ({ clusterId, publicKey: publicKey.raw }), admit } });
+    const secret = new Uint8Array(16);
+    const { publicKey } = await inviteKey(secret, clusterId, bo.self);
+    const addresses = bo.network.addresses();
+    const inviter = { member: bo.self, name: 'Bo', addresses };
+    const invitation = { clusterId, clusterName: 'Camp', secret, inviter, others: [] };
+    return () => ana.network.joinByInvite({ peer: bo.self, addresses }, invitation, never);
+  },
+  async raft(start) {
+    const [ana, bo] = [await start(), await start()];
+    return () => connectAndSend(ana, bo);
+  },
+  async snapshot(start) {
+    const [ana, bo] = await members(start);
+    const done = (): Promise<void> => Promise.resolve();
+    const sink = { startOffset: 0, write: done, finish: done, abort: done };
+    bo.onSnapshot = () => Promise.resolve({ type: 'accepted', sink });
+    const offer = { session: 1, index: asLogIndex(7), term: asTerm(1), totalBytes: 2_000, check: 0 };
+    const reader = { read: () => Promise.resolve(new Uint8Array(1_000)) };
+    return () => ana.network.sendSnapshot(bo.self, offer, reader, { signal: never, onProgress: () => undefined });
+  },
+  async reach(start) {
+    const [ana, bo] = await members(start);
+    return () => ana.network.diagnosis.test({ peer: bo.self }, { signal: never, onSteps: () => undefined });
+  },
+  async trace(start) {
+    const [ana, bo] = await members(start);
+    bo.onWatched = () => ({ answer: (request) => Promise.resolve(request), close: () => undefined });
+    return async () => askOnce(await ana.network.watch(bo.self), Uint8Array.of(1));
+  },
+  async image(start) {
+    const [ana, bo] = await members(start);
+    const request = raftpad.ImageRequest.encode({ name: `${'a'.repeat(64)}.png`, offset: 0, size: 10 });
+    return async () => askOnce(await ana.network.requestImages(bo.self), request);
+  },
+  neighbours: throughCarrier,
+  carry: throughCarrier,
+};
+
+async function throughCarrier(start: StartApp): ReturnType<Conversation> {
+  const [ana, bo] = [await start({ isBehindRouter: true }), await start({ isBehindRouter: true })];
+  const shelf = await start();
+  return () => connectAndSend(ana, bo, shelf);
+}
+
+async function members(start: StartApp): Promise<readonly [App, App]> {
+  const pair = [await start(), await start()] as const;
+  makeMembers(pair);
+  await untilConnected(pair);
+  return pair;
+}
+
+async function connectAndSend(ana: App, bo: App, ...others: App[]): Promise<void> {
+  makeMembers([ana, bo, ...others]);
+  await untilConnected([ana, bo, ...others]);
+  const losses = ana.disconnected.length;
+  if (!ana.network.send(bo.self, someFrame(1))) return;
+  await Promise.race([
+    bo.until(() => bo.frames.length > 0, 'the frame arrived'),
+    ana.until(() => ana.disconnected.length > losses, 'the frame was lost'),
+  ]);
+}
+
+async function askOnce(stream: RequestStream, request: Uint8Array): Promise<void> {
+  await stream.ask(request, (answer) => answer);
+  stream.close();
+}
