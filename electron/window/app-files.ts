@@ -75,9 +75,12 @@ function contentSecurityPolicy(nonce: string): string {
   ].join('; ');
 }
 
+/**
+ * Has no Cross-Origin-Opener-Policy, because no page can open a window (`restrictions.ts`). That header makes Chromium discard the
+ * first process of each window, which can crash meanwhile in Electron 25.
+ */
 const fixedHeaders = {
   'X-Content-Type-Options': 'nosniff',
-  'Cross-Origin-Opener-Policy': 'same-origin',
   'Cache-Control': 'no-store',
 };
 
