@@ -1,4 +1,4 @@
-import { app, type Details } from 'electron';
+import { app, crashReporter, type Details } from 'electron';
 
 const endings: Readonly<Record<Details['reason'], string | null>> = {
   'clean-exit': null,
@@ -12,8 +12,13 @@ const endings: Readonly<Record<Details['reason'], string | null>> = {
   'integrity-failure': 'failed the integrity check of Windows',
 };
 
+/** The names of the processes whose end is no crash: the app kills them itself, or they need an update. */
+export const expectedEndings = new Set<string>();
+
 /** Logs each process of the app that ends unexpectedly, with its name and the reason. */
 export function logCrashes(): void {
+  // Off by default, because a dump can contain the text of notes.
+  if (process.env['RAFTPAD_CRASH_DUMPS'] === '1') crashReporter.start({ uploadToServer: false });
   app.on('render-process-gone', (_event, _page, details) => logEnding('Raftpad window', details));
   app.on('child-process-gone', (_event, details) => logEnding(details.name ?? details.type, details));
   process.on('uncaughtExceptionMonitor', (error) => console.error('The main process had an error:', error));
@@ -21,5 +26,6 @@ export function logCrashes(): void {
 
 export function logEnding(name: string, { reason, exitCode }: Pick<Details, 'reason' | 'exitCode'>): void {
   const ending = endings[reason];
-  if (ending !== null) console.error(`The process ${name} ${ending} (exit code ${exitCode}).`);
+  if (ending !== null && !expectedEndings.has(name))
+    console.error(`The process ${name} ${ending} (exit code ${exitCode}).`);
 }

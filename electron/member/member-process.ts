@@ -12,7 +12,7 @@ import { memberSummarySchema, type MemberSummary, type Siblings } from '../../sr
 import { newerVersionSchema } from '../../src/api/shell/newer-version.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
 import { channels } from '../channels.ts';
-import { logEnding } from '../diagnostics/crashes.ts';
+import { expectedEndings, logEnding } from '../diagnostics/crashes.ts';
 import type { LogFile } from '../diagnostics/log-file.ts';
 import type { Messages } from '../messages.ts';
 import { RestartPolicy } from './restart-policy.ts';
@@ -91,6 +91,7 @@ export class MemberProcess {
       stdio: 'pipe',
     });
     this.#child = child;
+    child.once('spawn', () => expectedEndings.delete(this.#serviceName));
     let errorOutput = '';
     let isOutOfMemory = false;
     const readError = (line: string): void => {
@@ -141,6 +142,9 @@ export class MemberProcess {
       if (isOutOfMemory) {
         logEnding(this.#serviceName, { reason: 'oom', exitCode: code });
         fatal = this.#options.messages().outOfMemory;
+      } else if (fatal !== null) {
+        // Electron 25 reports no crash for a process that calls `process.exit`.
+        logEnding(this.#serviceName, { reason: 'abnormal-exit', exitCode: code });
       }
       if (this.#stopping === null && this.#state.type !== 'outdated')
         this.#crashed(code, fatal ?? crashReason(errorOutput));
@@ -249,6 +253,7 @@ export class MemberProcess {
     return new Promise((resolve) => {
       const kill = (): void => {
         clearTimeout(timeout);
+        expectedEndings.add(this.#serviceName);
         // A process that hangs ignores SIGTERM.
         if (child.pid !== undefined) process.kill(child.pid, 'SIGKILL');
         resolve();
@@ -293,6 +298,7 @@ export class MemberProcess {
 
   #setState(state: MemberProcessState): void {
     this.#state = state;
+    if (state.type === 'outdated') expectedEndings.add(this.#serviceName);
     this.#options.log.write('shell', 'info', `State of the process ${this.#serviceName}: ${state.type}`);
     this.#options.onState(state);
     if (state.type !== 'starting') for (const resume of this.#startWaiters.splice(0)) resume();

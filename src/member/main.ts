@@ -9,7 +9,7 @@ import { eventsTo, handlersFor } from './handlers.ts';
 import { Member } from './member.ts';
 import { ChosenFiles } from './server/chosen-files.ts';
 import { ControlSocketError, serveControlSocket, type ControlSocket } from './server/control-socket.ts';
-import { parentPort, servePort } from './server/message-port.ts';
+import { closePorts, parentPort, servePort } from './server/message-port.ts';
 import { serveMetrics } from './server/metrics-server.ts';
 import { withoutNetwork } from './server/without-network.ts';
 import { logCondition } from './service-log.ts';
@@ -49,9 +49,11 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
   limitHeapGrowth();
   collectGarbageAtRest();
   const parent = parentPort();
+  process.once('exit', closePorts);
   const chosen = new ChosenFiles();
   let member: Member | undefined;
   let socket: ControlSocket | undefined;
+  let isRunning = false;
   let stopping: Promise<void> | undefined;
   const stop = (exitCode: number): Promise<void> =>
     (stopping ??= (async () => {
@@ -59,6 +61,8 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
       try {
         await socket?.close();
         await member?.stop();
+      } catch (error) {
+        crash(error);
       } finally {
         clearTimeout(late);
         process.exit(exitCode);
@@ -68,7 +72,10 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
     console.error(`raftpad: ${messageOf(error)}`);
     const newer = error instanceof UpdateNeededError ? error.newer : undefined;
     parent?.postMessage({ type: 'fatal', message: messageOf(error), newer });
-    await stop(newer !== undefined ? exitUpdate : error instanceof GroupOptionError ? exitUsage : 1);
+    const exitCode = newer !== undefined ? exitUpdate : error instanceof GroupOptionError ? exitUsage : 1;
+    // Other errors in the log of a running member are not fatal.
+    if (isRunning && exitCode === 1) console.error('raftpad: the member stops because of this error');
+    await stop(exitCode);
   };
   // After an unexpected error the state may be inconsistent, so the process ends. The supervisor restarts it.
   const crash = (error: unknown): void => {
@@ -107,6 +114,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
     if (parent !== null) reportChanges(started, (summary) => parent.postMessage({ type: 'summary', summary }));
     process.on('SIGTERM', () => void stop(0));
     process.on('SIGINT', () => void stop(0));
+    isRunning = true;
     parent?.postMessage({ type: 'ready' });
     console.log(`raftpad: member ${member.self} is running; control socket: ${socket?.path ?? 'none'}`);
     if (group !== null) console.log(`raftpad: ${await applyGroupOption(member, group)}`);

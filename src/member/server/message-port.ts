@@ -8,6 +8,7 @@ interface ElectronPort {
   on(event: 'message', listener: (event: { readonly data: unknown }) => void): unknown;
   on(event: 'close', listener: () => void): unknown;
   start(): void;
+  close(): void;
 }
 interface ParentPort {
   postMessage(message: unknown): void;
@@ -15,11 +16,23 @@ interface ParentPort {
     event: 'message',
     listener: (event: { readonly data: unknown; readonly ports: readonly ElectronPort[] }) => void,
   ): unknown;
+  removeAllListeners(event: 'message'): unknown;
 }
 
 /** Returns the port to the shell that started this process. Null without Electron. */
 export function parentPort(): ParentPort | null {
   return (process as { parentPort?: ParentPort }).parentPort ?? null;
+}
+
+const openPorts = new Set<ElectronPort>();
+
+/**
+ * Must run before the process exits. Electron 25 still delivers messages after it has destroyed the JavaScript engine, and
+ * crashes. The port to the shell cannot be closed, but pauses without a listener.
+ */
+export function closePorts(): void {
+  parentPort()?.removeAllListeners('message');
+  for (const port of openPorts) port.close();
 }
 
 /** A window with this number of unconfirmed `trace` events gets no more. */
@@ -53,7 +66,11 @@ export function servePort(
       if (response !== null) port.postMessage(response);
     });
   });
-  port.on('close', detach);
+  openPorts.add(port);
+  port.on('close', () => {
+    openPorts.delete(port);
+    detach();
+  });
   port.start();
 }
 

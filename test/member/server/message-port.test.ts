@@ -10,6 +10,7 @@ it('a window that does not confirm `trace` events counts as slow until it does',
     postMessage: () => undefined,
     on: (event: string, listener: typeof send) => void (event === 'message' && (send = listener)),
     start: () => undefined,
+    close: () => undefined,
   };
   servePort(port, {} as never, new ChosenFiles(), (client) => {
     clients.push(client);
