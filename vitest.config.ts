@@ -7,7 +7,7 @@ export default defineConfig({
   test: {
     ...sharedOptions,
     globalSetup: ['test/build-member.ts'],
-    setupFiles: ['test/restore-process.ts', 'test/seed-properties.ts'],
+    setupFiles: [...sharedOptions.setupFiles, 'test/restore-process.ts', 'test/seed-properties.ts'],
     include: ['test/**/*.test.ts'],
     exclude: ['test/desktop/**', 'test/lan/**', 'test/release/**'],
     testTimeout: 180_000,

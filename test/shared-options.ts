@@ -84,10 +84,13 @@ export const sharedOptions = {
     { name: 'electron', description: 'Needs the main process, so a run in Chromium leaves the test out.' },
   ],
   reporters: ['default', skippedTests, durationsAndFailures],
+  setupFiles: [path.join(import.meta.dirname, 'fail-on-crashes.ts')],
   pool: 'forks',
   // Long limits, here and in each configuration: they only end tests that hang, even on a slow machine.
   expect: { poll: { timeout: 45_000 } },
   env: {
+    // Benchmarks leave this out, because the crash reporter is one more process.
+    RAFTPAD_CRASH_DUMPS: '1',
     // The tests start hundreds of members. This cache avoids compiling their bundle each time.
     NODE_COMPILE_CACHE: path.join(import.meta.dirname, '..', 'test-results', 'compile-cache'),
     // The usual temporary folder of macOS is too long for the path of a control socket.

@@ -3,16 +3,19 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import type { Load, LoadResult } from './load.ts';
 import { pidOf } from './usage.ts';
+import { ProcessWatch } from '../process-watch.ts';
 
 /** A client in its own process, so that it does not slow down the benchmark. */
 export class ClientProcess {
   readonly #child: ChildProcess;
+  readonly #watch: ProcessWatch;
   /** The data directory of a member, or the endpoint of an etcd server. */
   readonly target: string;
 
   constructor(program: 'raftpad-client.ts' | 'etcd-client.ts', target: string, ...options: string[]) {
     this.target = target;
     this.#child = fork(join(import.meta.dirname, program), [target, ...options]);
+    this.#watch = new ProcessWatch(program, this.#child);
   }
 
   get pid(): number {
@@ -34,11 +37,7 @@ export class ClientProcess {
     }
   }
 
-  async stop(): Promise<void> {
-    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
-    const exited = once(this.#child, 'exit');
-    this.#child.disconnect();
-    this.#child.kill('SIGTERM');
-    await exited;
+  stop(): Promise<void> {
+    return this.#watch.end('SIGKILL');
   }
 }

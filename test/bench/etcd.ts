@@ -4,13 +4,19 @@ import { join } from 'node:path';
 import { Etcd3 } from 'etcd3';
 import { ScriptError } from '../../build/project.ts';
 import { pidOf } from './usage.ts';
+import { ProcessWatch } from '../process-watch.ts';
+
+interface Server {
+  readonly child: ChildProcess;
+  readonly watch: ProcessWatch;
+}
 
 /** A cluster of etcd servers on loopback, with the default settings. */
 export class EtcdCluster {
-  readonly #servers: readonly ChildProcess[];
+  readonly #servers: readonly Server[];
   readonly leaderEndpoint: string;
 
-  private constructor(servers: readonly ChildProcess[], leaderEndpoint: string) {
+  private constructor(servers: readonly Server[], leaderEndpoint: string) {
     this.#servers = servers;
     this.leaderEndpoint = leaderEndpoint;
   }
@@ -18,7 +24,7 @@ export class EtcdCluster {
   /** The process IDs of all servers, the leader's first. */
   get pids(): number[] {
     const leader = this.#servers.findIndex((_, number) => clientUrl(number) === this.leaderEndpoint);
-    const pids = this.#servers.map((child) => pidOf({ child }));
+    const pids = this.#servers.map(pidOf);
     return [...pids.splice(leader, 1), ...pids];
   }
 
@@ -43,7 +49,7 @@ export class EtcdCluster {
 const clientUrl = (number: number): string => `http://127.0.0.1:${23790 + 10 * number}`;
 const peerUrl = (number: number): string => `http://127.0.0.1:${23791 + 10 * number}`;
 
-function startServer(number: number, folder: string, peers: string): ChildProcess {
+function startServer(number: number, folder: string, peers: string): Server {
   const options = {
     name: `m${number}`,
     'data-dir': folder,
@@ -56,12 +62,13 @@ function startServer(number: number, folder: string, peers: string): ChildProces
     logger: 'zap',
   };
   const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
-  return spawn('etcd', args, { stdio: ['ignore', 'ignore', 'inherit'] });
+  const child = spawn('etcd', args, { stdio: ['ignore', 'ignore', 'inherit'] });
+  return { child, watch: new ProcessWatch(`etcd ${options.name}`, child) };
 }
 
-async function untilSpawned(server: ChildProcess): Promise<void> {
+async function untilSpawned({ child }: Server): Promise<void> {
   try {
-    await once(server, 'spawn');
+    await once(child, 'spawn');
   } catch (error) {
     throw new ScriptError(`Could not start etcd (${String(error)}). On Debian: apt-get install etcd-server`);
   }
@@ -86,13 +93,6 @@ async function findLeader(endpoints: readonly string[]): Promise<string> {
   throw new Error('etcd elected no leader within 30 s');
 }
 
-async function stop(servers: readonly ChildProcess[]): Promise<void> {
-  await Promise.all(
-    servers.map(async (server) => {
-      if (server.exitCode !== null || server.signalCode !== null) return;
-      const exited = once(server, 'exit');
-      server.kill('SIGKILL');
-      await exited;
-    }),
-  );
+async function stop(servers: readonly Server[]): Promise<void> {
+  await Promise.all(servers.map(({ watch }) => watch.end('SIGKILL')));
 }

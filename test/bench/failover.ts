@@ -31,13 +31,13 @@ export async function failover({ rounds, parts }: BenchOptions): Promise<Report>
         const index = members.indexOf(leader);
         const survivor = members[(index + 1 + (round % 2)) % members.length] ?? leader;
         const faultAtMs = performance.now();
-        if (fault === 'kill') leader.child.kill('SIGKILL');
+        if (fault === 'kill') void leader.watch.end('SIGKILL');
         else await machines[index]?.disconnect();
         await write(survivor);
         tookMs[fault].push(performance.now() - faultAtMs);
         console.error(`${fault} ${round + 1}: ${tookMs[fault].at(-1)?.toFixed(0)} ms`);
         if (fault === 'kill') {
-          await leader.end('SIGKILL'); // waits for the end of the process
+          await leader.watch.ended;
           members[index] = await laptops.startIn(leader.dataDirectory, leader.options);
         } else await machines[index]?.reconnect();
         await allRecovered(members);

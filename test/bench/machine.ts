@@ -1,9 +1,9 @@
 import { spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { quantile } from './figures.ts';
+import { ProcessWatch } from '../process-watch.ts';
 
 /** The approximate size of a 100-byte command in the log. */
 const recordBytes = 256;
@@ -34,6 +34,7 @@ interface AppEvent {
 export class RoundTripProbe {
   readonly #apps: readonly ChildProcess[];
   readonly #events: readonly AsyncIterator<string>[];
+  readonly #watches: readonly ProcessWatch[];
   #to = '';
 
   private constructor() {
@@ -41,6 +42,7 @@ export class RoundTripProbe {
     this.#apps = ['left', 'right'].map((name) =>
       spawn(process.execPath, [program, name, '127.0.0.1:0'], { stdio: ['pipe', 'pipe', 'inherit'] }),
     );
+    this.#watches = this.#apps.map((app) => new ProcessWatch('The probe of round trips', app));
     this.#events = this.#apps.map(({ stdout }) => {
       if (stdout === null) throw new Error('stdout is a pipe');
       return createInterface({ input: stdout })[Symbol.asyncIterator]();
@@ -66,10 +68,10 @@ export class RoundTripProbe {
 
   async stop(): Promise<void> {
     await Promise.all(
-      this.#apps.map(async (app, index) => {
-        const exited = once(app, 'exit');
+      this.#watches.map(async (watch, index) => {
+        watch.expectEnd(0);
         this.#send(index, { do: 'stop' });
-        await exited;
+        await watch.ended;
       }),
     );
   }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { projectDirectory } from '../../../build/project.ts';
 import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
 import { environmentFor } from '../on-display.ts';
+import { ProcessWatch } from '../../process-watch.ts';
 
 /** Always the same folder, because the cache keeps an Electron for each folder with an app. */
 const appFolder = join(projectDirectory, 'test-results', 'yjs-rival');
@@ -16,6 +17,7 @@ export async function withYjsApps<Result>(
   await buildApp();
   const desktop = new Desktop(await environmentFor(appFolder));
   const server = fork(join(import.meta.dirname, 'server.ts'), [join(appFolder, 'page.js')]);
+  const watch = new ProcessWatch('The server of Yjs', server);
   try {
     const [port] = (await once(server, 'message')) as [number];
     const address = `http://127.0.0.1:${port}/`;
@@ -24,7 +26,7 @@ export async function withYjsApps<Result>(
     return await use({ ana, bo });
   } finally {
     await desktop.close();
-    server.kill();
+    await watch.end('SIGKILL');
   }
 }
 

@@ -1,5 +1,4 @@
 import { existsSync, readdirSync, readFileSync, statSync, watch, type FSWatcher } from 'node:fs';
-import { once } from 'node:events';
 import { join } from 'node:path';
 import type { MemberStatus } from '../../../src/api/contract.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
@@ -106,8 +105,8 @@ export class KillTarget {
         if (!this.#wasKilled) this.#fail(error instanceof Error ? error : new Error(String(error)));
       },
     );
-    member.child.once('close', (code, signal) => {
-      if (!this.#wasKilled) this.#fail(new Error(`${this.name} ended by itself (${code ?? signal}): ${member.output}`));
+    void member.watch.ended.then(() => {
+      if (!member.child.killed) this.#fail(new Error(`${this.name} ended by itself`));
     });
   }
 
@@ -116,8 +115,7 @@ export class KillTarget {
     const { child } = this.#member;
     const [status, phase] = [this.status, this.#phase];
     this.#wasKilled = true;
-    const exited = once(child, 'close'); // unlike `exit`, this event comes after all output
-    child.kill('SIGKILL');
+    const exited = this.#member.watch.end('SIGKILL');
     this.#phase = 'down';
     this.#statistics.kills += 1;
     const justAcknowledged = performance.now() - this.#acknowledgedAtMs < 5;
@@ -168,9 +166,7 @@ export class KillTarget {
   async end(): Promise<void> {
     this.#wasKilled = true;
     this.#phase = 'down';
-    const exited = once(this.#member.child, 'exit');
-    this.#member.child.kill('SIGKILL');
-    await exited;
+    await this.#member.watch.end('SIGKILL');
   }
 
   /** For clients: the member has acknowledged a write. */

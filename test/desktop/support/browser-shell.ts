@@ -50,6 +50,7 @@ export class BrowserShell {
       new MemberProcess(join(dataFolder, 'member'), { name: profile, mdns, listen: null }).start(),
     ]);
     const shell = new BrowserShell(context.pages()[0] ?? (await context.newPage()), member);
+    shell.page.on('crash', () => member.watch.report('lost its page in a crash.'));
     // Unlike the app, a browser opens dropped files in new tabs, and then slows down the page behind them.
     context.on('page', (tab) => void tab.close().catch(() => undefined));
     await serveFiles(context, member.dataDirectory);

@@ -1,4 +1,4 @@
-import { execFile, type ChildProcess } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -6,9 +6,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { ElectronApplication, Locator, Page } from 'playwright-core';
 import { addressOf, ControlClient, Laptops, type MemberProcess } from '../../member/support/harness.ts';
+import { takeCrashDumps } from './crash-dumps.ts';
 import { launchInBrowser, launchPackaged, launchWithDebugger, type RunningApp } from './launch.ts';
 import { OutsideEdits } from './outside-edits.ts';
-import { descendantsOf, killTree } from '../../processes.ts';
+import { descendantsOf } from '../../processes.ts';
 
 /** Long, because it only ends tests that hang, even on a slow machine. */
 export const patienceMs = 60_000;
@@ -197,30 +198,43 @@ export class DesktopApp {
 
   /** Shuts the app down gracefully, and kills it if that takes more than 10 s. */
   async close(): Promise<void> {
-    const browser = this.#app?.browser;
-    const { process: child, ended } = this.#detach();
-    if (child === null) return;
+    if (this.#app === null) return;
+    const { browser, watch, process: child } = this.#app;
+    const ended = this.ended();
+    if (!watch.isRunning) return await ended;
     if (browser !== undefined) await browser.quit();
     // Windows has no signal for a graceful shutdown.
     else if (process.platform === 'win32') await this.startAgain('--quit');
     else child.kill('SIGTERM');
-    const late = setTimeout(() => killTree(child.pid), 10_000);
+    const late = setTimeout(() => void watch.killAll(), 10_000);
     await ended;
     clearTimeout(late);
   }
 
-  /** Resolves when the app has ended. No other method works after this call, except `start`. */
-  ended(): Promise<void> {
-    return this.#detach().ended;
+  /** Allows the app to quit, and resolves when it has ended. No other method works after this call, except `start`. */
+  async ended(): Promise<void> {
+    const { watch } = this.#detach();
+    watch.expectEnd(0);
+    await watch.ended;
+    for (const crash of takeCrashDumps(this.dataFolder)) watch.report(`left a dump: ${crash}.`);
   }
 
   /** Kills all processes of the app at once. */
   async kill(): Promise<void> {
-    if (this.#app?.browser !== undefined) await this.#app.browser.closePage();
-    const { process: child, ended } = this.#detach();
-    if (child === null) return;
-    killTree(child.pid);
-    await ended;
+    if (this.#app === null) return;
+    const { browser, watch } = this.#detach();
+    await browser?.closePage();
+    const crashes = takeCrashDumps(this.dataFolder);
+    await watch.killAll();
+    // A process may crash over the loss of its parent, just before it is killed itself.
+    takeCrashDumps(this.dataFolder);
+    for (const crash of crashes) watch.report(`left a dump: ${crash}.`);
+  }
+
+  /** Kills the first member, which the app then starts again. */
+  killMember(): void {
+    this.#running.watch.expectLine(/^The process Raftpad member/);
+    process.kill(this.memberPid()!, 'SIGKILL');
   }
 
   /** The process ID of the member, or null if the member does not run. */
@@ -516,13 +530,10 @@ export class DesktopApp {
     );
   }
 
-  #detach(): { process: ChildProcess | null; ended: Promise<void> } {
-    const app = this.#app;
+  #detach(): RunningApp {
+    const app = this.#running;
     this.#app = null;
-    if (app === null) return { process: null, ended: Promise.resolve() };
-    const child = app.process;
-    if (child.exitCode !== null || child.signalCode !== null) return { process: null, ended: Promise.resolve() };
-    return { process: child, ended: new Promise((resolve) => child.once('exit', () => resolve())) };
+    return app;
   }
 }
 

@@ -2,10 +2,12 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { _electron, chromium, type ElectronApplication, type Page } from 'playwright-core';
 import { BrowserShell, type BrowserShellOptions } from './browser-shell.ts';
+import { ProcessWatch } from '../../process-watch.ts';
 
 export interface RunningApp {
   /** The main process. In a plain browser: the member. */
   readonly process: ChildProcess;
+  readonly watch: ProcessWatch;
   readonly page: Page;
   /** Null in a plain browser, and for a packaged app, whose main process accepts no debugger. */
   readonly electron: ElectronApplication | null;
@@ -14,7 +16,7 @@ export interface RunningApp {
 
 export async function launchInBrowser(options: BrowserShellOptions): Promise<RunningApp> {
   const browser = await BrowserShell.start(options);
-  return { process: browser.member.child, page: browser.page, electron: null, browser };
+  return { process: browser.member.child, watch: browser.member.watch, page: browser.page, electron: null, browser };
 }
 
 /** Starts an app that is not packaged. Playwright controls its window and its main process. */
@@ -26,7 +28,8 @@ export async function launchWithDebugger(
 ): Promise<RunningApp> {
   // With another value of `colorScheme`, Playwright overrides the colour scheme of the app.
   const electron = await _electron.launch({ executablePath, args: [...args], env, colorScheme: null, timeout });
-  return { process: electron.process(), page: await electron.firstWindow(), electron };
+  const watch = new ProcessWatch(nameOf(args), electron.process());
+  return { process: electron.process(), watch, page: await electron.firstWindow(), electron };
 }
 
 /** Starts a packaged app. Playwright controls only its window. */
@@ -37,6 +40,7 @@ export async function launchPackaged(
   timeout: number,
 ): Promise<RunningApp> {
   const child = spawn(program, [...args, '--remote-debugging-port=0'], { env, stdio: ['ignore', 'ignore', 'pipe'] });
+  const watch = new ProcessWatch(nameOf(args), child);
   const endpoint = await new Promise<string>((resolve, reject) => {
     let output = '';
     child.once('error', reject);
@@ -51,5 +55,9 @@ export async function launchPackaged(
   const [context] = browser.contexts();
   if (context === undefined) throw new Error('the app has no window');
   const page = context.pages()[0] ?? (await context.waitForEvent('page', { timeout }));
-  return { process: child, page, electron: null };
+  return { process: child, watch, page, electron: null };
+}
+
+function nameOf(args: readonly string[]): string {
+  return args.includes('--profile') ? `The app of ${args[args.indexOf('--profile') + 1]}` : 'The app';
 }

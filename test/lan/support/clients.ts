@@ -226,7 +226,7 @@ class Client {
       return true;
     } catch (error) {
       if (!(error instanceof CallError)) throw error;
-      // The member has ended, and may be restarted soon.
+      // The member has ended, and may be restarted soon. Its `ProcessWatch` reports a crash.
       if (error.code === 'closed') await delay(200);
       return false;
     }

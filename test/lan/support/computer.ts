@@ -6,10 +6,11 @@ import path from 'node:path';
 import { expect } from 'vitest';
 import { outputDirectory } from '../../../build/project.ts';
 import { findProgram, onPath, powerShell } from '../../../build/runtime/test-programs.ts';
-import { ended, type Ended } from '../../command/support/shell.ts';
+import type { Ended } from '../../command/support/shell.ts';
 import { memberNode } from '../../member/support/harness.ts';
 import { sessionLoops, ShellSession } from './shell-session.ts';
 import type { Machine } from './virtual-network.ts';
+import { ProcessWatch } from '../../process-watch.ts';
 
 /**
  * `PowerShell`: a person types into PowerShell, and also starts the member there.
@@ -43,7 +44,7 @@ export class Computer {
     '../..',
   );
   #session: ShellSession | null = null;
-  #member: { readonly pid: number; readonly end: Promise<Ended> } | null = null;
+  #member: { readonly pid: number; readonly watch: ProcessWatch } | null = null;
 
   private constructor(setting: Setting, machine: Machine, folder: string) {
     this.#setting = setting;
@@ -81,23 +82,25 @@ export class Computer {
   async startMember(line: string, words: string): Promise<void> {
     this.typed.push(line);
     const child = this.#start(this.#setting === 'service' ? asService(line) : this.#inShell(line));
-    this.#member = { pid: child.pid!, end: ended(child) };
+    this.#member = { pid: child.pid!, watch: new ProcessWatch(line, child) };
     this.log = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: string) => (this.log += text));
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text: string) => (this.log += text));
     await expect.poll(() => this.log).toContain(words);
   }
 
   /** Kills the member together with its shell. */
   async killMember(): Promise<void> {
     if (this.#member === null) return;
-    const { pid, end } = this.#member;
+    const { pid, watch } = this.#member;
+    watch.expectEnd('SIGKILL');
     this.#member = null;
     try {
       process.kill(-pid, 'SIGKILL');
     } catch {
       // The member has ended by itself.
     }
-    await end;
+    await watch.ended;
   }
 
   /** Makes the next member start as on a new computer. */

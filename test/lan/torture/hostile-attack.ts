@@ -19,6 +19,7 @@ import { Clients } from '../support/clients.ts';
 import { forgedMark, HostileDrafts, type AttackedNotes } from './hostile-drafts.ts';
 import { HostileFrames } from './hostile-frames.ts';
 import { HostileValues } from './hostile-values.ts';
+import { throwIfCrashed } from '../../process-watch.ts';
 
 export interface AttackOptions {
   readonly seed: number;
@@ -169,8 +170,8 @@ async function whileHealthy(honest: readonly MemberProcess[], work: Promise<unkn
   const done = work.finally(() => (isDone = true));
   done.catch(() => undefined); // awaited below
   while (!isDone) {
-    for (const { child, output, status, options } of honest) {
-      if (child.exitCode !== null) throw new Error(`${options.name} ended: ${output.slice(-2_000)}`);
+    throwIfCrashed();
+    for (const { status, options } of honest) {
       if (status.phase.type !== 'member') throw new Error(`${options.name} left the cluster: ${status.phase.type}`);
     }
     await Promise.race([done, delay(checkMs)]);

@@ -96,7 +96,6 @@ async function inside(): Promise<void> {
   }
 }
 
-/** A member that has stopped by itself says why only in its output. */
 function printOutputs(laptops: readonly Laptop[]): void {
   for (const { name, member } of laptops) console.error(`The last output of ${name}:\n${member.output.slice(-2_000)}`);
 }

@@ -8,6 +8,7 @@ import { faults, gracefulFaults, Outage, type Fault } from './faults.ts';
 import { Minorities, type MinorityFigures } from './minorities.ts';
 import { changeShapes, shuffled, type PartialFigures } from './partial-networks.ts';
 import { currentVoters, WritePauses, type Pause } from './write-pauses.ts';
+import { throwIfCrashed } from '../../process-watch.ts';
 
 /**
  * - `one by one`: all laptops but one leave with notice, one after the other, and come back.
@@ -54,7 +55,7 @@ const reportedPauseMs = 1_000;
 /**
  * Injects random faults while a client writes at each laptop.
  *
- * @throws if an acknowledged line is lost, duplicated or reordered, if a voter does not vote again after a round, or if
+ * @throws if a member crashes, if an acknowledged line is lost, duplicated or reordered, if a voter does not vote again after a round, or if
  * an observer has a vote
  */
 export async function torture(
@@ -233,6 +234,7 @@ class Round {
 
   async #pause(): Promise<void> {
     await delay(shortestGapMs + this.#random() * this.#random() * (longestGapMs - shortestGapMs));
+    throwIfCrashed();
   }
 
   #any<T>(items: readonly T[]): T {
@@ -243,6 +245,7 @@ class Round {
 }
 
 async function allRecovered(laptops: readonly Laptop[], observers: readonly Laptop[]): Promise<void> {
+  throwIfCrashed();
   const late = setTimeout(() => console.log('some laptops do not vote yet'), recoveryMs / 2);
   const isVoter = (member: string): boolean => observers.every(({ id }) => id !== member);
   const hasRecovered = ({ cluster }: MemberStatus): boolean =>

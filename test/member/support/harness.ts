@@ -19,6 +19,7 @@ import type {
 } from '../../../src/api/contract.ts';
 import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
 import { reservePort } from '../../ports.ts';
+import { ProcessWatch } from '../../process-watch.ts';
 
 /** The program of a member: from this checkout, or from the environment variable. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');
@@ -152,6 +153,7 @@ export class MemberProcess {
   readonly options: MemberOptions;
   readonly dataDirectory: string;
   child!: ChildProcess;
+  watch!: ProcessWatch;
   client!: ControlClient;
   status!: MemberStatus;
   readonly notices: Notice[] = [];
@@ -191,6 +193,8 @@ export class MemberProcess {
     ];
     const env = { ...process.env, XDG_STATE_HOME: this.options.stateHome ?? `${this.dataDirectory}.state` };
     this.child = spawn(program, args, { env, stdio: [isWindows ? 'pipe' : 'ignore', 'pipe', 'pipe'] });
+    this.watch = new ProcessWatch(`The member ${name}`, this.child);
+    this.watch.mayRefuse = true;
     this.output = '';
     const ready = new Promise<void>((resolve, reject) => {
       const read = (chunk: Buffer): void => {
@@ -205,6 +209,7 @@ export class MemberProcess {
       );
     });
     await ready;
+    this.watch.mayRefuse = false;
     this.client = await ControlClient.connect(this.options.controlPort ?? this.seenFromOutside);
     this.client.on('status', (status) => this.#saw(status));
     this.client.on('notice', (notice) => this.notices.push(notice));
@@ -251,16 +256,16 @@ export class MemberProcess {
     });
   }
 
-  /** Ends the process: SIGKILL like a crash, SIGTERM gracefully. */
+  /** Ends the process: SIGKILL like a crash, SIGTERM gracefully. Any other end fails the test. */
   async end(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
     // A test can fail while a member starts, which then has no client or no process yet.
     const { child, client } = this as Partial<MemberProcess>;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    if (child === undefined) return;
     client?.close();
-    const exited = once(child, 'exit');
-    if (isWindows && signal === 'SIGTERM') child.stdin?.end();
-    else child.kill(signal);
-    await exited;
+    if (!isWindows || signal === 'SIGKILL') return await this.watch.end(signal);
+    this.watch.expectEnd(0);
+    child.stdin?.end();
+    await this.watch.ended;
   }
 
   #saw(status: MemberStatus): void {

@@ -1,0 +1,51 @@
+import { spawnSync } from 'node:child_process';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { throwIfCrashed } from '../process-watch.ts';
+import { Laptops, type MemberProcess } from './support/harness.ts';
+
+const laptops = new Laptops();
+beforeEach(() => void vi.spyOn(console, 'error').mockImplementation(() => undefined));
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await laptops.close();
+});
+
+/** Starts a member that also runs `code` at a signal. */
+function startWith(signal: NodeJS.Signals, code: string): Promise<MemberProcess> {
+  const script = encodeURIComponent(`process.on('${signal}', () => { ${code} })`);
+  return laptops.start({ name: 'Ana', within: ['env', `NODE_OPTIONS=--import=data:text/javascript,${script}`] });
+}
+
+it.each(['throw new Error("a bug")', 'Promise.reject(new Error("a bug"))'])(
+  'a bug stops the member and fails the test: %s',
+  { tags: 'posix' },
+  async (bug) => {
+    const ana = await startWith('SIGHUP', bug);
+    ana.child.kill('SIGHUP');
+    await ana.watch.ended;
+    expect(throwIfCrashed).toThrow(/Ana ended with status 1.*Error: a bug/s);
+  },
+);
+
+it('a later request does not excuse a member that was killed', { tags: 'posix' }, async () => {
+  const ana = await laptops.start({ name: 'Ana' });
+  process.kill(ana.child.pid!, 'SIGKILL');
+  await new Promise((resolve) => ana.child.once('exit', resolve));
+  await ana.end('SIGKILL');
+  expect(throwIfCrashed).toThrow(/Ana ended with SIGKILL.*is running/s);
+});
+
+it('a bug during a graceful shutdown fails the test', { tags: 'posix' }, async () => {
+  const ana = await startWith('SIGTERM', 'Promise.reject(new Error("a bug"))');
+  await ana.end('SIGTERM');
+  expect(throwIfCrashed).toThrow(/the member stops.*Error: a bug/s);
+});
+
+it('a crash fails a program that never asks, such as a benchmark', () => {
+  const program = `import { spawn } from 'node:child_process';
+    import { ProcessWatch } from '${new URL('../process-watch.ts', import.meta.url).href}';
+    await new ProcessWatch('Bo', spawn(process.execPath, ['-p', 'process.exitCode = 3, "last words"'])).ended;
+    process.exit(0);`;
+  const ended = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
+  expect(ended).toMatchObject({ status: 1, stderr: expect.stringMatching(/Bo ended with status 3.*last words/s) });
+});
