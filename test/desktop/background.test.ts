@@ -14,7 +14,7 @@ import { writeNote } from '../member/support/notes.ts';
 import { step, stepWith, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import { patienceMs, type DesktopApp } from './support/desktop.ts';
-import { killTree } from '../processes.ts';
+import { ProcessWatch } from '../process-watch.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const written = {
@@ -161,15 +161,17 @@ describe('the app', () => {
     });
 
     await step('names a process that was killed', async () => {
-      process.kill(app.memberPid()!, 'SIGKILL');
+      app.killMember();
       await expect.poll(log, patiently).toMatch(/The process Raftpad member was killed.*is running/s);
       await everyoneVotes([boris], 3);
     });
 
     await step('does not ask again, and gives up its vote before the system shuts down', async () => {
       await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
-      await app.electron.evaluate(({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown')));
-      await app.ended();
+      await Promise.all([
+        app.electron.evaluate(({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown'))),
+        app.ended(),
+      ]);
       await untilResting();
     });
 
@@ -179,7 +181,8 @@ describe('the app', () => {
       const [executablePath = '', ...args] = /^Exec="(.*)"$/m.exec(entry)![1]!.split('" "');
       const env = { ...process.env, XDG_CONFIG_HOME: home, XDG_STATE_HOME: path.join(home, 'state') };
       const hidden = await _electron.launch({ executablePath, args, env, ...patiently });
-      onTestFinished(() => killTree(hidden.process().pid));
+      const watch = new ProcessWatch('The hidden app', hidden.process());
+      onTestFinished(() => watch.killAll());
       await everyoneVotes([boris], 3);
       expect(hidden.windows()).toEqual([]);
 

@@ -174,8 +174,7 @@ describe('a laptop in two groups', () => {
       const [chen, guest] = await Promise.all(['Chen', 'Gus'].map((name) => desktop.members.start({ name })));
       await guest!.call('joinByInvite', { link });
 
-      const teamPid = app.memberPid()!;
-      process.kill(teamPid, 'SIGKILL');
+      app.killMember();
       await app.type(', still here');
       await expect.poll(() => notesOf(lecture), patiently).toEqual([['Week 1', 'Words of the class, still here']]);
       expect(await app.get('process-banner').count()).toBe(0);

@@ -222,7 +222,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     async () => {
       await share('Member note');
       const before = await chen.text();
-      process.kill(chen.memberPid()!, 'SIGKILL');
+      chen.killMember();
       await chen.get('process-banner').waitFor();
       await chen.screenshot('member-restarting');
       await chen.type(' Typed while it was away.');
