@@ -5,6 +5,7 @@ import { addressOf, idOf, Laptops, type MemberProcess } from '../member/support/
 import { patiently, writeNote } from '../member/support/notes.ts';
 import { step } from '../story.ts';
 import { ended, Shell } from './support/shell.ts';
+import { ProcessWatch } from '../process-watch.ts';
 
 const laptops = new Laptops();
 afterAll(() => laptops.close());
@@ -40,15 +41,14 @@ describe('a member without a window', () => {
     });
     await step('the used link changes nothing', async () => {
       const service = asService(usedLink);
-      const end = ended(service);
+      const watch = new ProcessWatch('The service', service);
       let log = '';
-      service.stderr.on('data', (text: string) => (log += text));
+      service.stderr.setEncoding('utf8').on('data', (text: string) => (log += text));
       try {
         await expect.poll(() => log).toContain('The group went on with Ana');
         expect(await shell.run('status', '--check')).toMatchObject(unhealthy('raftpad rejoin'));
       } finally {
-        service.kill('SIGKILL');
-        await end;
+        await watch.end('SIGKILL');
       }
     });
     await step('rejoin brings the new notes', async () => {

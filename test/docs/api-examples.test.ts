@@ -1,5 +1,4 @@
 import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { globSync, readFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -24,6 +23,7 @@ import { inOwnNetwork } from '../namespace.ts';
 import { callExamples, eventExamples, namesInList, projectDirectory, shellExamples } from './support/api-page.ts';
 import { ExampleRunner } from './support/example-runner.ts';
 import { typeNamesIn } from './support/shown-value.ts';
+import { ProcessWatch } from '../process-watch.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -65,6 +65,7 @@ it('the shell example starts a group, prints the answer, and ends', { tags: 'lin
     detached: true,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
+  const watch = new ProcessWatch('The member', member);
   let output = '';
   member.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
   try {
@@ -72,8 +73,9 @@ it('the shell example starts a group, prints the answer, and ends', { tags: 'lin
     const { stdout } = await promisify(execFile)('sh', ['-c', createGroup], { timeout: 60_000 });
     expect(JSON.parse(stdout)).toEqual({ jsonrpc: '2.0', id: 1, result: {} });
   } finally {
+    watch.expectEnd('SIGKILL');
     process.kill(-member.pid!, 'SIGKILL');
-    await once(member, 'close');
+    await watch.ended;
   }
 });
 

@@ -1,14 +1,14 @@
-import { execFile, spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile, spawn } from 'node:child_process';
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, expect, it } from 'vitest';
 import { Laptops } from './support/harness.ts';
+import { ProcessWatch } from '../process-watch.ts';
 
 const program = path.join(import.meta.dirname, '../../out/member.cjs');
 const laptops = new Laptops();
-const children: ChildProcess[] = [];
+const children: ProcessWatch[] = [];
 afterEach(async () => {
   await Promise.all(children.splice(0).map(kill));
   await laptops.close();
@@ -23,18 +23,17 @@ const local = ['--name', 'Shelf', '--no-mdns', '--listen', '127.0.0.1:0'];
 const run = async (folder: string, ...args: string[]): Promise<string> =>
   (await promisify(execFile)(process.execPath, [program, ...args], terminal(folder))).stdout.trim();
 
-async function start(folder: string, args: readonly string[], expected: string): Promise<ChildProcess> {
+async function start(folder: string, args: readonly string[], expected: string): Promise<ProcessWatch> {
   const child = spawn(process.execPath, [program, ...local, ...args], terminal(folder));
-  children.push(child);
+  const watch = new ProcessWatch('The member Shelf', child);
+  children.push(watch);
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
   await expect.poll(() => output).toContain(expected);
-  return child;
+  return watch;
 }
 
-async function kill(child: ChildProcess): Promise<void> {
-  if (child.exitCode === null && child.signalCode === null && child.kill('SIGKILL')) await once(child, 'exit');
-}
+const kill = (child: ProcessWatch): Promise<void> => child.end('SIGKILL');
 
 const failure = (code: number, words: string) => ({ code, stderr: expect.stringContaining(words) });
 

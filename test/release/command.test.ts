@@ -1,5 +1,4 @@
-import { execFile, spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile, spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -9,13 +8,14 @@ import { appVersion, cacheDirectory } from '../../build/project.ts';
 import { launchPackaged } from '../desktop/support/launch.ts';
 import { ControlClient } from '../member/support/harness.ts';
 import { userEnvironment } from './support/npm-installs.ts';
+import { ProcessWatch } from '../process-watch.ts';
 
 /** The paths of the installed commands, by their source. */
 const commands = JSON.parse(process.env['RAFTPAD_COMMANDS'] ?? '{}') as Record<string, string>;
 
 describe.each(['the git URL', 'the packed file'])('The command raftpad from %s', (source) => {
   const command = commands[source] ?? '';
-  const children: ChildProcess[] = [];
+  const children: ProcessWatch[] = [];
   let folder: string;
 
   beforeAll(async () => {
@@ -41,7 +41,7 @@ describe.each(['the git URL', 'the packed file'])('The command raftpad from %s',
       ['member', '--name', person, '--no-mdns', '--listen', '127.0.0.1:0', ...args],
       terminalOf(person),
     );
-    children.push(child);
+    children.push(new ProcessWatch(`The member ${person}`, child));
     let output = '';
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
@@ -63,25 +63,21 @@ describe.each(['the git URL', 'the packed file'])('The command raftpad from %s',
     await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Boats' }], committed: true });
     expect(await bo.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Plan', text: 'Boats' });
     expect(await raftpad('Bo', 'status')).toMatch(/Ana \(.*\): here/);
-    expect(await Promise.all(children.splice(0).map(stop))).toEqual([0, 0]);
+    await Promise.all(children.splice(0).map(stop));
   });
 
   it('opens the app, with the options of npm start', async () => {
-    const { page, process: child } = await launchPackaged(
+    const { page, watch } = await launchPackaged(
       command,
       ['--profile', 'chen', '--no-mdns'],
       terminalOf('Chen').env,
       60_000,
     );
-    children.push(child);
+    children.push(watch);
     await page.getByTestId('welcome').waitFor({ timeout: 60_000 });
     const member = await ControlClient.connect(path.join(folder, 'Chen', '.config', 'Raftpad-chen', 'member'));
     expect((await member.call('status', {})).self).toMatchObject({ name: 'Chen', mdns: false });
   });
 });
 
-/** Returns the exit status. */
-async function stop(child: ChildProcess): Promise<number | null> {
-  if (child.exitCode === null && child.kill('SIGTERM')) await once(child, 'exit');
-  return child.exitCode;
-}
+const stop = (child: ProcessWatch): Promise<void> => child.end('SIGTERM');
