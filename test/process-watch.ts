@@ -6,7 +6,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { killTree } from './processes.ts';
+import { descendantsOf, killIfRunning, killTree } from './processes.ts';
 
 /** An exit status or a signal. */
 type ProcessEnd = number | NodeJS.Signals;
@@ -23,6 +23,7 @@ const endLines = [
 ];
 
 const crashes: string[] = [];
+let onCrash = (): void => undefined;
 process.on('exit', () => {
   if (crashes.length === 0) return;
   console.error(`This run fails:\n${crashes.map((crash) => crash.split('\n')[0]).join('\n')}`);
@@ -32,6 +33,14 @@ process.on('exit', () => {
 /** Throws if a watched process has ended without a request since the last call. */
 export function throwIfCrashed(): void {
   if (crashes.length > 0) throw new Error(crashes.splice(0).join('\n\n'));
+}
+
+/** Ends this program and its processes at the first crash. Without a time limit, it could wait for a dead member for ever. */
+export function exitAtCrash(): void {
+  onCrash = () => {
+    for (const pid of descendantsOf(process.pid)) killIfRunning(pid);
+    process.exit(1);
+  };
 }
 
 /** Watches a process, and the processes on which it reports. */
@@ -91,6 +100,7 @@ export class ProcessWatch {
     crashes.push(crash);
     // The run may now wait for the process for a long time, or fail with another error.
     console.error(crash);
+    onCrash();
   }
 
   async #judgeEnd(): Promise<void> {

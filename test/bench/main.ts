@@ -35,6 +35,7 @@ import { soak, soakParts } from './soak/soak.ts';
 import { trace } from './trace.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { visitors } from './visitors.ts';
+import { exitAtCrash } from '../process-watch.ts';
 
 const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report>>> = {
   compare,
@@ -121,6 +122,7 @@ const options = {
 await runScript(async () => {
   if (process.env[insideKey] === undefined) return await prepareAndRun();
   requireOwnNetwork();
+  exitAtCrash();
   return print(await bench(options));
 });
 

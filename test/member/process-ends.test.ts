@@ -41,11 +41,17 @@ it('a bug during a graceful shutdown fails the test', { tags: 'posix' }, async (
   expect(throwIfCrashed).toThrow(/the member stops.*Error: a bug/s);
 });
 
-it('a crash fails a program that never asks, such as a benchmark', () => {
+it.each([
+  ['never asks', ''],
+  ['would wait for ever', 'exitAtCrash(); setInterval(() => {}, 1000);'],
+])('a crash fails a program that %s', (_, start) => {
   const program = `import { spawn } from 'node:child_process';
-    import { ProcessWatch } from '${new URL('../process-watch.ts', import.meta.url).href}';
-    await new ProcessWatch('Bo', spawn(process.execPath, ['-p', 'process.exitCode = 3, "last words"'])).ended;
-    process.exit(0);`;
-  const ended = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
+    import { exitAtCrash, ProcessWatch } from '${new URL('../process-watch.ts', import.meta.url).href}';
+    ${start}
+    new ProcessWatch('Bo', spawn(process.execPath, ['-p', 'process.exitCode = 3, "last words"']));`;
+  const ended = spawnSync(process.execPath, ['--input-type=module', '-e', program], {
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
   expect(ended).toMatchObject({ status: 1, stderr: expect.stringMatching(/Bo ended with status 3.*last words/s) });
 });
