@@ -1,4 +1,4 @@
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { connect, createServer, type AddressInfo, type NetConnectOpts, type Socket } from 'node:net';
 
 export interface RelayCut {
@@ -20,13 +20,13 @@ export async function talkUntilCut(
 ): Promise<boolean> {
   const sockets: Socket[] = [];
   let packets = 0;
-  const cut = Promise.withResolvers<undefined>();
+  const cut = new EventEmitter();
   const pass = (from: Socket, to: Socket): void => {
     sockets.push(from);
     from.on('error', () => to.destroy()).on('end', () => to.end());
     from.on('data', (packet: Buffer) => {
       if (packets++ < at) return void to.write(packet);
-      to.write(packet.subarray(0, Math.round(share * packet.length)), () => cut.resolve(undefined));
+      to.write(packet.subarray(0, Math.round(share * packet.length)), () => cut.emit('due'));
     });
   };
   const relay = createServer({ noDelay: true }, (client) => {
@@ -36,7 +36,7 @@ export async function talkUntilCut(
   });
   await once(relay.listen(0, '127.0.0.1'), 'listening');
   try {
-    await Promise.race([cut.promise, talk((relay.address() as AddressInfo).port)]);
+    await Promise.race([once(cut, 'due'), talk((relay.address() as AddressInfo).port)]);
     return packets > at;
   } finally {
     relay.close();
