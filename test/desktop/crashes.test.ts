@@ -24,7 +24,8 @@ describe('the processes of the app', () => {
         window.destroy = () => {
           // The script returns when the process is dead. Electron handles no event meanwhile.
           const crash = `kill -SEGV ${pid}; while grep -q '^State:.[^Z]' /proc/${pid}/status; do sleep 0.05; done`;
-          (process.mainModule!.require('node:child_process') as { execSync(script: string): void }).execSync(crash);
+          const main = Reflect.get(process, 'mainModule') as NodeJS.Module;
+          (main.require('node:child_process') as { execSync(script: string): void }).execSync(crash);
           destroy();
         };
       });

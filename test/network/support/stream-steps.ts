@@ -22,7 +22,7 @@ interface ConnectionInternals {
 
 /** Reports the steps on all connections that open from now on, until the mocks are restored. */
 export function followStreams(onStep: (step: StreamStep) => void): void {
-  const { watch } = ConnectionLimiter.prototype;
+  const watch = Reflect.get(ConnectionLimiter.prototype, 'watch');
   vi.spyOn(ConnectionLimiter.prototype, 'watch').mockImplementation(function (this: ConnectionLimiter, connection) {
     watch.call(this, connection);
     const { muxer, maConn: transport } = connection as Connection & ConnectionInternals;
