@@ -32,6 +32,7 @@ export const slowUnitPaths = [
   'test/member/visitors/links',
   'test/member/visitors/port',
   'test/network/peers/',
+  'test/network/transport/cut-connections',
   'test/notes/laptop/office-days',
   'test/notes/merging/merge-finely',
   'test/notes/revisions/deletions',

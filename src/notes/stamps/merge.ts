@@ -156,9 +156,13 @@ function replacedLines(sides: readonly StampedNote[], merged: readonly StampedLi
     const now = stamps.get(id);
     return now === undefined || !sameStamp(now, stamp);
   };
-  return sides.flatMap((side) =>
-    linesOf(side).flatMap((line, i, lines) =>
-      isReplaced(line) ? [{ ...line, above: lines[i - 1]?.id ?? null, until, replacedBy: null }] : [],
-    ),
-  );
+  const replaced: EarlierLine[] = [];
+  for (const side of sides) {
+    let above: LineId | null = null;
+    for (const line of linesOf(side)) {
+      if (isReplaced(line)) replaced.push({ ...line, above, until, replacedBy: null });
+      above = line.id;
+    }
+  }
+  return replaced;
 }

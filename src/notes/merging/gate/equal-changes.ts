@@ -4,7 +4,7 @@
  */
 import { sameStamp } from '../../stamps/clock.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
-import { textOn } from '../places/places.ts';
+import { textOn, type LinePlace } from '../places/places.ts';
 import { forBoth } from '../words/sides.ts';
 import type { PlainMerge } from './plain-merge.ts';
 import type { TouchedLines } from './touched-lines.ts';
@@ -26,15 +26,23 @@ export function equalLines(missing: WordCounts, result: readonly StampedLine[], 
  */
 export function equalWords({ places, result, words }: TouchedLines, { histories, aligned }: PlainMerge): WordCounts {
   const deletedByBoth = histories.ids().flatMap((id) => (aligned.has(id) ? [] : (histories.baseOf(id)?.text ?? [])));
-  const old = pairsIn([...places.map(({ base }) => base ?? ''), ...deletedByBoth]);
-  const [first, second] = forBoth((side) => pairsIn(places.map((place) => textOn(place, side))).without(old));
+  const isContested = ({ isChanged }: LinePlace): boolean => !isChanged.includes(false);
+  // Each line that both sides changed also counts alone, because a side may have deleted the same pair elsewhere.
+  const pairs = new WordCounts();
+  for (const place of places.filter(isContested)) pairs.add(newOnBothSides([place]));
+  const written = pairs.raiseTo(newOnBothSides(places)).without(pairsIn(deletedByBoth));
   const [asLeft, asRight] = [new WordCounts(), new WordCounts()];
-  for (const [pair, count] of first.within(second).within(pairsIn(result.map(({ text }) => text)))) {
+  for (const [pair, count] of written.within(pairsIn(result.map(({ text }) => text)))) {
     const [left = '', right = ''] = pair.split(' ');
     asLeft.count(left, count);
     asRight.count(right, count);
   }
   return asLeft.raiseTo(asRight).within(words.base);
+}
+
+function newOnBothSides(places: readonly LinePlace[]): WordCounts {
+  const [first, second] = forBoth((side) => pairsIn(places.map((place) => textOn(place, side))));
+  return first.within(second).without(pairsIn(places.map(({ base }) => base ?? '')));
 }
 
 /** A pair ends with its clause, so a join of two sentences or items writes none. */

@@ -38,7 +38,7 @@ export function tokensOf(text: string): string[] {
 }
 
 export function wordsOf(text: string): string[] {
-  return tokensOf(text).filter(hasWords);
+  return tokensOf(text).filter((each) => each !== ' ' && hasWords(each));
 }
 
 export function hasWords(text: string): boolean {

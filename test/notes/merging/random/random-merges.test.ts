@@ -13,13 +13,13 @@ const fails = ({ faults }: StoryEnding): boolean => faults.length > 0;
 
 it('random stories lose and invent no word, whoever merges, and rarely need the gate', () => {
   const mended: number[] = [];
-  for (const seed of seeds(1_200)) {
+  for (const seed of seeds(2_400)) {
     const ending = play(storyOf(seed));
     if (fails(ending)) expect.fail(`npm run merges -- ${seed}\n${retell(storyOf(seed), fails)}`);
     if (ending.isMended) mended.push(seed);
   }
-  // About two are usual. `main.ts` plays enough stories for a closer limit.
-  expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThan(12);
+  // About three are usual. `main.ts` plays enough stories for a closer limit.
+  expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThan(18);
 });
 
 it.each<[string, (text: string) => string | null]>([
