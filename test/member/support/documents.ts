@@ -29,6 +29,7 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
   };
   const ignore = (): void => undefined;
   const documents = new Documents({
+    metrics: { mergeMended: () => undefined },
     clock: systemClock,
     random: systemRandomness,
     editor,
