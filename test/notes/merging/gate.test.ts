@@ -115,6 +115,17 @@ describe('if each side lacks another copy of some words', () => {
     expect(mergeAs('Bo', edited(start, 'Ana', [ana], log), edited(start, 'Bo', [bo])).note.text.toString()).toBe(text);
   });
 
+  it('a sentence stays that both have moved next to its copy', () => {
+    const start = byEva('We pack the tent. Bo pays.\n# May\nWe pack the tent. Bo pays.');
+    const ana = edited(start, 'Ana', ['{We pack the tent. >}', 'tent. Bo pays.{> We pack the tent.}'], log);
+    const bo = edited(start, 'Bo', ['{We pack the tent. Bo pays.\n>}', 'pays.{> We pack the tent. Bo pays.}']);
+    expect(
+      mergeAs('Bo', ana, bo)
+        .note.text.toString()
+        .match(/We pack/g)?.length,
+    ).toBeGreaterThan(1);
+  });
+
   it('words that no person has deleted stay', () => {
     const start = byEva('# A\n- tea\n# B\n- tea');
     const bo = edited(start, 'Bo', ['B{\n- tea>}']);

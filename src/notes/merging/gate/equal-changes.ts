@@ -5,7 +5,7 @@
 import { sameStamp } from '../../stamps/clock.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import { textOn, type LinePlace } from '../places/places.ts';
-import { forBoth } from '../words/sides.ts';
+import { forBoth, type Both } from '../words/sides.ts';
 import type { PlainMerge } from './plain-merge.ts';
 import type { TouchedLines } from './touched-lines.ts';
 import { countedWords, WordCounts } from './word-counts.ts';
@@ -27,10 +27,11 @@ export function equalLines(missing: WordCounts, result: readonly StampedLine[], 
 export function equalWords({ places, result, words }: TouchedLines, { histories, aligned }: PlainMerge): WordCounts {
   const deletedByBoth = histories.ids().flatMap((id) => (aligned.has(id) ? [] : (histories.baseOf(id)?.text ?? [])));
   const isContested = ({ isChanged }: LinePlace): boolean => !isChanged.includes(false);
-  // Each line that both sides changed also counts alone, because a side may have deleted the same pair elsewhere.
-  const pairs = new WordCounts();
-  for (const place of places.filter(isContested)) pairs.add(newOnBothSides([place]));
-  const written = pairs.raiseTo(newOnBothSides(places)).without(pairsIn(deletedByBoth));
+  const [first, second] = newPairs(places, deletedByBoth);
+  // One side may have deleted the same pair elsewhere, so each line that both changed also counts alone. If both have, they moved it.
+  const inOneLine = new WordCounts();
+  for (const [a, b] of places.filter(isContested).map((place) => newPairs([place]))) inOneLine.add(a.within(b));
+  const written = first.within(second).raiseTo(inOneLine.within(first)).raiseTo(inOneLine.within(second));
   const [asLeft, asRight] = [new WordCounts(), new WordCounts()];
   for (const [pair, count] of written.within(pairsIn(result.map(({ text }) => text)))) {
     const [left = '', right = ''] = pair.split(' ');
@@ -40,9 +41,9 @@ export function equalWords({ places, result, words }: TouchedLines, { histories,
   return asLeft.raiseTo(asRight).within(words.base);
 }
 
-function newOnBothSides(places: readonly LinePlace[]): WordCounts {
-  const [first, second] = forBoth((side) => pairsIn(places.map((place) => textOn(place, side))));
-  return first.within(second).without(pairsIn(places.map(({ base }) => base ?? '')));
+function newPairs(places: readonly LinePlace[], deleted: readonly string[] = []): Both<WordCounts> {
+  const old = pairsIn([...places.map(({ base }) => base ?? ''), ...deleted]);
+  return forBoth((side) => pairsIn(places.map((place) => textOn(place, side))).without(old));
 }
 
 /** A pair ends with its clause, so a join of two sentences or items writes none. */
