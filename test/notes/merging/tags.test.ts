@@ -146,6 +146,15 @@ describe.each([
   });
 });
 
+it.each([
+  ['Top\n\n#a #b', '#b{> #food}'],
+  ['---\ntags: [a, b]\n---', 'b{>, food}'],
+])('opposite merges in %j keep a tag next to the new one of a third person', (base, adds) => {
+  const two = merge(after(base, 'Chen', [adds], log), after(base, 'Bo', [rename('b', 'a')], 'Bo')).note;
+  const { text } = merge({ ...two, earlier: [] }, after(base, 'Ana', [rename('a', 'b')], 'Ana')).note;
+  expect(taggedLines(text.toJSON()).flatMap(({ tags }) => tags)).toEqual(['a', 'food']);
+});
+
 it.each(['#a #a/x', 'See #a and #a/x now', '---\ntags: [a, a/x]\n---'])(
   'a parent and its child that are merged into each other leave a tag in %j',
   (base) => {

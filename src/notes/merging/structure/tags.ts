@@ -115,9 +115,14 @@ function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: B
       // The first change is the mechanical one, if there is one.
       const rival = changes.find((change) => change.side === other && areRelated(change.edit.tag, to));
       if (rival === undefined || !hasOnly(other, tag) || !hasOnly(side, to)) continue;
-      if (rival.edit.type === 'rename' && !areRelated(rival.edit.to, tag)) continue;
-      const edit = { type: 'rename', tag: to, to: tag } as const;
       const others = changes.filter((change) => change.side === other || !areRelated(change.edit.tag, tag));
+      if (rival.edit.type === 'rename' && !areRelated(rival.edit.to, tag)) {
+        // In a list, `#a #b` also becomes `#b #c` by a merge of `a` into `b` and a new tag. That only looks like a rename.
+        const isInList = !visible.some((each) => each.tag === tag);
+        if (isInList) changes = others;
+        continue;
+      }
+      const edit = { type: 'rename', tag: to, to: tag } as const;
       changes = [...others, { ...rival, edit }];
       editContestedLines(alignment.orders[side], side, edit);
     }
