@@ -81,6 +81,9 @@ describe('nearly equal text', () => {
   it.each([
     ['a sentence', bus, sameBus],
     ['a short sentence', 'Bring warm clothes.', 'Please bring warm clothes!'],
+    ['five words', 'The meeting starts at nine.', 'The meeting starts at ten.'],
+    ['a short Chinese sentence', '记得带伞。', '记得带雨伞。'],
+    ['spaces and case', '- 2 kg apples', '- 2kg Apples'],
     ['two sentences', `${bus} Bring warm clothes.`, `${sameBus} Please bring warm clothes.`],
     ['a hard-wrapped sentence', bus, bus.replace(' north', '\nnorth')],
     ['Chinese spaces and punctuation', '我们用Python写脚本,然后测试.', '我们用 Python 写脚本，然后测试。'],
@@ -139,6 +142,7 @@ describe('a doubt says what happened', () => {
     ['once for a deleted block', [base, [`{${gear}>}`], ['{1>4}', '{2>5}', 'rope{>\n- axe}', '{3>6}']], [['deleted', null, '- tent 4\n- axe\n- mats 5\n- stove 6']]],
     ['for each of two deleted blocks', ['# A\n# B\n- x 1\n# C\n# D\n- y 2', ['{# B\n- x 1\n>}', '{\n# D\n- y 2>}'], ['{1>3}', '{2>4}']], [['deleted', null, '- x 3'], ['deleted', null, '- y 4']]],
     ['for all new lines of a deleted section', [base, ['rope{>\n- axe\n- saw}'], [`{${gear}>}`]], [['displaced', '- axe\n- saw', null]]],
+    ['if the next heading has taken the line of a deleted one', ['# Party\n- cake 1\n# Tasks', ['{Party>Tasks}', '{\n- cake 1>}', '{\n# Tasks>}'], ['{1>2}']], [['deleted', null, '- cake 2']]],
     ['in code', ['```\na = 1\nb = 2\n```', ['{1>5}'], ['{2>6}']], [['code', 'a = 5', 'a = 1']]],
     ['in two new programs with one long line', ['Top', ['Top{>\n```\ndef f(a, b, c, d, e, g):\n  one\n```}'], ['Top{>\n~~~\ndef f(a, b, c, d, e, g):\n  two\n~~~}']], [['code', 'def f(a, b, c, d, e, g):', null]]],
     ['to a label', ['See\n[map]', ['See{>\n[map]: a.org/x}'], ['[map]{>\n[map]: b.org/y}']], [['label', null, '[map]: b.org/y']]],

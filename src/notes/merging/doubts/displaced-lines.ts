@@ -22,6 +22,7 @@ export function doubtDisplacedLines(
   if (kept.every(({ owner }) => owner === null)) return;
   for (const side of sides) findSplitSurvivors(orders[side], side);
   const parentsNow = parentsIn(kept, resultText);
+  const takenOver = takenOverHeadings(orders);
   const doubtedParents = new Set<LinePlace | undefined>();
   for (const place of kept) {
     const { owner } = place;
@@ -31,7 +32,7 @@ export function doubtDisplacedLines(
     const wasDeleted = place.base !== null;
     // A deleted line of tags stays deleted, whatever the other side has added to it.
     if (/^(?:\s*#[^\s#]+)+\s*$/.test(place.base ?? '')) continue;
-    if (!wasDeleted && isSameParent(parents[owner].get(place), parent, owner)) continue;
+    if (!wasDeleted && isSameParent(parents[owner].get(place), parent, owner) && !takenOver.has(parent)) continue;
     // One finding is enough for the new lines below one parent.
     if (wasDeleted || !doubtedParents.has(parent)) place.finding ??= 'doubt';
     doubtedParents.add(parent);
@@ -73,6 +74,16 @@ function findSplitSurvivors(order: readonly LinePlace[], side: Side): void {
       } else survivor = null;
     }
   }
+}
+
+/** Backspace over the section `## Party` can leave its first line with the text of the next heading, `## Tasks`. That is no rename. */
+export function takenOverHeadings(orders: AlignedLines['orders']): ReadonlySet<LinePlace | undefined> {
+  const takenOver = sides.flatMap((side) => {
+    const headings = orders[side].filter((place) => isHeading(textOn(place, side)));
+    const deleted = new Set(headings.filter(({ result }) => result.length === 0).map((place) => textOn(place, side)));
+    return headings.filter((place) => resultText(place) !== textOn(place, side) && deleted.has(resultText(place)));
+  });
+  return new Set(takenOver);
 }
 
 function isSameParent(before: LinePlace | undefined, now: LinePlace | undefined, side: Side): boolean {

@@ -21,9 +21,9 @@ export interface Wording extends Statement {
 /** The part of their words that two wordings have in common. */
 const leastShare = 0.7;
 /** Shorter statements, such as `Agreed.`, can be right twice, and more so under different headings. */
-const leastWords = { together: 3, apart: 7 } as const;
+const leastWords = { together: 2.5, apart: 7 } as const;
 /** From this length on, a few other words make no other thing. */
-const longWords = { together: 6, apart: 14 } as const;
+const longWords = { together: 5, apart: 14 } as const;
 const spacesAtChinese = /(?<=\p{sc=Han}\p{P}?) |(?<=\w) (?=\p{sc=Han})/gu;
 const article = /^(?:an?|the|[的了])$/;
 
@@ -33,20 +33,24 @@ export function wordingOf(statement: Statement): Wording {
 }
 
 export function areNearlyEqual(a: Wording, b: Wording): boolean {
+  const areTogether = a.context === b.context;
+  if (areTogether && a.type !== 'section' && isRespaced(a, b)) return true;
   if (shareOf(a.bag, b.bag) < leastShare) return false;
   const length = Math.min(lengthOf(a.bag), lengthOf(b.bag));
   if (a.type === 'section') return length >= leastWords.apart && areOneSection(a, b);
-  const areTogether = a.context === b.context;
-  if (areTogether && isRespacedChinese(a, b)) return true;
   if (length < leastWords[areTogether ? 'together' : 'apart']) return false;
   if (a.type === 'entry' && b.type === 'entry') return areOneEntry(a, b, length);
   return length >= longWords[areTogether ? 'together' : 'apart'] || onlyAddsWords(a.bag, b.bag);
 }
 
-/** `买水(2箱)` and `买水（2 箱）` are equal, however short. */
-function isRespacedChinese(a: Wording, b: Wording): boolean {
+/** `买水(2箱)` and `买水（2 箱）` are equal, however short. So are `2kg Apples` and `2 kg apples`. */
+function isRespaced(a: Wording, b: Wording): boolean {
+  const bodyOf = ({ text }: Wording): string =>
+    splitMarker(text)
+      .body.replace(/ *\| */g, '|')
+      .trim();
   const hasSameWords = a.bag.words.join('') === b.bag.words.join('');
-  return hasSameWords && a.bag.words.some(isUnspaced) && splitMarker(a.text).body !== splitMarker(b.text).body;
+  return hasSameWords && bodyOf(a) !== bodyOf(b);
 }
 
 /** The entries of a list often follow one pattern, so another name, number or heading makes another entry. */

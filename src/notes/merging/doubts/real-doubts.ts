@@ -10,6 +10,7 @@ import type { Effort } from '../words/effort.ts';
 import { isFence, isListItem, isRow, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
+import { takenOverHeadings } from './displaced-lines.ts';
 import { hasMostOf, type DoubtedPlace } from './doubted-places.ts';
 import { sentencesOf } from './doubted-sentences.ts';
 import { areHarmless, rewordingsOf, type Rewording } from './harmless-changes.ts';
@@ -24,6 +25,7 @@ export class RealDoubts {
   readonly #changed: Both<readonly LinePlace[]>;
   readonly #parentsBefore: Both<Parents>;
   readonly #parentsNow: Parents;
+  readonly #takenOver: ReadonlySet<LinePlace | undefined>;
   /** The old parent of each text that both sides deleted. */
   readonly #parentsOfDeleted: ReadonlyMap<string, LinePlace | undefined>;
 
@@ -34,6 +36,7 @@ export class RealDoubts {
     this.#changed = forBoth((side) => kept.filter((place) => place.isChanged[side]));
     this.#parentsBefore = parentsOnSides(alignment);
     this.#parentsNow = parentsIn(kept, resultText);
+    this.#takenOver = takenOverHeadings(alignment.orders);
     const oldParents = parentsIn(alignment.oldOrder, ({ base }) => base ?? '');
     this.#parentsOfDeleted = new Map(alignment.deletedByBoth.map(({ text, place }) => [text, oldParents.get(place)]));
   }
@@ -80,7 +83,7 @@ export class RealDoubts {
    */
   #isHarmlessSurvivor(place: LinePlace, base: string, side: Side): boolean {
     const [before, now] = [this.#parentsBefore[side].get(place), this.#parentsNow.get(place)];
-    if (now !== undefined && now !== before) return false;
+    if (now !== undefined && (now !== before || this.#takenOver.has(now))) return false;
     return !this.#isFragment(place, side) && !this.#wasTakenElsewhere(base, otherSide(side));
   }
 
