@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withoutRemoved } from '../../../src/notes/drafts/without-removed.ts';
 import { mergeChecked, type CheckedMerge } from '../../../src/notes/merging/gate/gate.ts';
 import { mergeNotes } from '../../../src/notes/merging/merge-notes.ts';
 import { nextStamp } from '../../../src/notes/stamps/clock.ts';
@@ -80,6 +81,16 @@ describe('a passage gets two versions if a rule', () => {
     const { note, findings, isMended } = mergeBadly(base, ana, bo, damage);
     expect([note.text.toString(), findings[0]?.kind, isMended]).toEqual([text, 'two-versions', true]);
   });
+});
+
+it('a line of a removed laptop stays withheld, although it has the lost word', () => {
+  const start = byEva('Top\nPay Bo');
+  const draft = edited(edited(start, 'Bo', ['Bo{> today}']), 'Ed', ['Top{>\nPay Ed}'], 'Bo');
+  const ana = edited(start, 'Ana', ['{Top>Trip}'], log);
+  const suspicion = { isRemoved: (editor: string) => editor === 'Ed', isEarlier: () => false };
+  const { version } = withoutRemoved(draft, ana, suspicion, () => nextStamp(draft.clock, 'Bo'))!;
+  const { note } = mergeChecked(ana, version, () => stamp, sign, brokenMerger(drops('Pay')));
+  expect(note.text.toString()).toBe(`Trip\n\n${quote('Bo', 'Pay Bo today')}`);
 });
 
 it('a word that a rule invents does not appear', () => {
