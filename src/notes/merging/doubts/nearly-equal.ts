@@ -12,9 +12,9 @@ import { isRow, splitMarker } from '../words/line-syntax.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
 import { isUnspaced } from '../words/tokens.ts';
 import { WordBag } from '../words/word-bag.ts';
-import type { Statement } from './statements.ts';
+import type { NoteStatement } from './statements.ts';
 
-export interface Wording extends Statement {
+export interface Wording extends NoteStatement {
   readonly bag: WordBag;
 }
 
@@ -28,7 +28,7 @@ const spacesAtChinese = /(?<=\p{sc=Han}\p{P}?) |(?<=\w) (?=\p{sc=Han})/gu;
 const article = /^(?:an?|the|[的了])$/;
 
 /** Case, spaces, punctuation and the width of characters are no difference. */
-export function wordingOf(statement: Statement): Wording {
+export function wordingOf(statement: NoteStatement): Wording {
   return { ...statement, bag: bagOf(statement.text) };
 }
 

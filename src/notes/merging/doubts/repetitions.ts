@@ -5,10 +5,10 @@ import { Effort } from '../words/effort.ts';
 import { forBoth, type Both } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { areNearlyEqual, wordingOf, type Wording } from './nearly-equal.ts';
-import { paragraphsIn, sectionsOf, sentencesIn, type Statement, type TextSpan } from './statements.ts';
+import { paragraphsIn, sectionsOf, sentencesIn, type NoteStatement, type TextSpan } from './statements.ts';
 
 /** The statements of side 0, of side 1, and of the merged text. */
-type Readings = readonly (readonly Statement[])[];
+type Readings = readonly (readonly NoteStatement[])[];
 
 /** Reading a character takes as long as so many comparisons. */
 const effortOfCharacter = 20;
@@ -17,7 +17,7 @@ const [rareWords, mostCandidates] = [4, 16];
 
 /** Returns the copy of each side, with its position in `merged`. Sections come first. */
 export function repetitionsIn(merged: Text, sides: Both<Text>): Both<TextSpan>[] {
-  const partsOf = (readings: Readings, split: (whole: Statement) => Statement[]): Readings =>
+  const partsOf = (readings: Readings, split: (whole: NoteStatement) => NoteStatement[]): Readings =>
     differing(readings.map((list) => list.flatMap(split)));
   const sections = differing([...sides, merged].map(sectionsOf));
   const sentences = partsOf(partsOf(sections, paragraphsIn), sentencesIn);
@@ -42,7 +42,7 @@ function differing(readings: Readings): Readings {
 
 /** Leaves out the sections whose heading shares no word with another one, so that most merges read no section word by word. */
 function withSimilarHeadings(sections: Readings): Readings {
-  const wordsOf = ({ context }: Statement): string[] => [...new Set(WordBag.of(context).words)];
+  const wordsOf = ({ context }: NoteStatement): string[] => [...new Set(WordBag.of(context).words)];
   const byWord = groupBy(sections.at(-1)?.flatMap(wordsOf) ?? [], String);
   const isShared = (word: string): boolean => (byWord.get(word)?.length ?? 0) > 1;
   const mayRepeat = sections.at(-1)?.some((each) => each.context !== '' && wordsOf(each).every(isShared)) === true;
@@ -90,7 +90,7 @@ class WordingIndex {
   readonly #byWord = new Map<string, Wording[]>();
   readonly #effort: Effort;
 
-  constructor(statements: readonly Statement[], effort: Effort) {
+  constructor(statements: readonly NoteStatement[], effort: Effort) {
     this.wordings = statements.map(wordingOf);
     this.#texts = new Set(statements.map(({ text }) => text));
     this.#effort = effort;
@@ -99,7 +99,7 @@ class WordingIndex {
         if (this.#byWord.get(word)?.push(wording) === undefined) this.#byWord.set(word, [wording]);
   }
 
-  has({ text }: Statement): boolean {
+  has({ text }: NoteStatement): boolean {
     return this.#texts.has(text);
   }
 

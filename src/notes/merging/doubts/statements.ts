@@ -9,7 +9,7 @@ export interface TextSpan {
   readonly to: number;
 }
 
-export interface Statement extends TextSpan {
+export interface NoteStatement extends TextSpan {
   readonly text: string;
   /** An `entry` is an item, a row, or other words that do not end like a sentence. */
   readonly type: 'section' | 'prose' | 'entry';
@@ -25,7 +25,7 @@ const sentenceStart =
   /(?:(?<=[.!?]\s)|(?<=[。！？])(?![”’）」*])|(?<=\p{sc=Han}[.!?])(?=\p{sc=Han}))(?![^[\]]{0,200}\])/u;
 
 /** The first section is the text above all headings, and has no context. */
-export function sectionsOf(note: Text): Statement[] {
+export function sectionsOf(note: Text): NoteStatement[] {
   const whole = note.toString();
   const headings = [{ from: 0, context: '' }];
   let isInCode = false;
@@ -40,8 +40,8 @@ export function sectionsOf(note: Text): Statement[] {
 }
 
 /** A paragraph is a line, or the lines of a hard-wrapped sentence. Code is left out, and so are second versions, which repeat text on purpose. */
-export function paragraphsIn({ from: start, text: section, context }: Statement): Statement[] {
-  const paragraphs: Statement[] = [];
+export function paragraphsIn({ from: start, text: section, context }: NoteStatement): NoteStatement[] {
+  const paragraphs: NoteStatement[] = [];
   let [to, outer, isInCode, isInQuote] = [start - 1, '', false, false];
   for (const text of section.split('\n')) {
     const [from, above] = [to + 1, paragraphs.at(-1)];
@@ -62,11 +62,11 @@ export function paragraphsIn({ from: start, text: section, context }: Statement)
 }
 
 /** A paragraph with one sentence stays whole, with its marker. So does a row. */
-export function sentencesIn(paragraph: Statement): Statement[] {
+export function sentencesIn(paragraph: NoteStatement): NoteStatement[] {
   const { body } = splitMarker(paragraph.text);
   const parts = isRow(body) ? [] : body.split(sentenceStart);
   const isInEntry = isEntry(paragraph.text);
-  const typeOf = (text: string): Statement['type'] => (endsWithStop(text) && !isInEntry ? 'prose' : 'entry');
+  const typeOf = (text: string): NoteStatement['type'] => (endsWithStop(text) && !isInEntry ? 'prose' : 'entry');
   if (parts.length <= 1) return [{ ...paragraph, type: typeOf(body) }];
   let end = paragraph.to - body.length;
   return parts.map((part) => {
