@@ -2,7 +2,7 @@
 import { isVersionHeading } from '../../text/second-version.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 
-const character = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{Extended_Pictographic}]`;
+const character = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{Extended_Pictographic}]/u.source;
 const word = new RegExp(String.raw`${character}|(?:[a-z\d]|(?!${character})[\p{L}\p{N}])+`, 'gu');
 const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
 
