@@ -69,6 +69,15 @@ it('two laptops that made the same merge and both wrote on get both changes', ()
   expect(mergedText(chen, dee)).toBe('Meet at ten. Bo drives. Back on Monday. Bring milk.');
 });
 
+it.each([
+  [log, 'Bo'],
+  ['Ana', log],
+])('a word that was typed and deleted again keeps no deleted line (%s and %s)', (anasWriter, bosWriter) => {
+  const base = committed('- milk\n- tea');
+  const bo = edited(base, 'Bo', ['milk{> now}', '{ now>}'], bosWriter);
+  expect(mergedText(edited(base, 'Ana', ['{- milk\n>}'], anasWriter), bo)).toBe('- tea');
+});
+
 it('a line that is typed again after its deletion stays', () => {
   const deleted = edited(committed('- milk\n- tea'), 'Bo', ['{- milk\n>}']);
   const [ana, bo] = [edited(deleted, 'Ana', ['tea{>\n- milk}'], log), edited(deleted, 'Bo', ['{tea>coffee}'])];

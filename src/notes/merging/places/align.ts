@@ -88,8 +88,10 @@ export function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, historie
   const isChanged = changedSides(aligned);
   const unchanged = unchangedLine(lines, isChanged, histories);
   const base = unchanged === null ? earlierBase(id, lines, histories) : certainBase(unchanged);
-  // A change wins over a deletion, but an updated link is no change of a person.
-  const isDeleted = aligned.type === 'deleted' || (aligned.type === 'unseen' && base.linkUpdate !== null);
+  // A change wins over a deletion, but an updated link is no change of a person, and an undone change is none at all.
+  const isDeleted =
+    aligned.type === 'deleted' ||
+    (aligned.type === 'unseen' && (base.linkUpdate !== null || isUndone(lines, base, histories)));
   return {
     id,
     owner: ownerOf(lines),
@@ -100,6 +102,18 @@ export function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, historie
     appended: [],
     finding: null,
   };
+}
+
+/** Bo has typed a word into the line, and deleted it again. A merge that has chosen a line also leaves its text as it was, but means it to stay. */
+function isUndone(lines: Lines, { base, baseDoubts }: Base, histories: LineHistories): boolean {
+  return sides.some((side) => {
+    const line = lines[side];
+    if (line === null || line.text !== base || baseDoubts.isOutdated || baseDoubts.rivals.length > 0) return false;
+    const changes = histories.textsOf(line.id, side).filter(({ until }) => !histories.isCommon(until));
+    return changes.length === 0
+      ? isLogWriter(line.stamp.writer)
+      : changes.every(({ replacedBy }) => replacedBy !== null);
+  });
 }
 
 function changedSides(aligned: AlignedLine): Both<boolean> {
