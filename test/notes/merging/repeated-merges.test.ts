@@ -220,6 +220,18 @@ describe('after two laptops have merged the same changes', () => {
     expect(shown(merge(note, edited(here, 'Ana', ['{Trip>Tour}']), 'Chen').note)).toContain('Hurry');
   });
 
+  it('a quote stays whole and does not nest if a copy of its first version is quoted elsewhere', () => {
+    const base = committed('Go to town. Buy some bread.\n\n## May\nGo to town. Buy some bread.');
+    const moves = ['town.{ >\n\n}', 'May\n{Go to town. >}', '{Buy some bread.\n>}', 'bread.{>\n\nBuy some bread.}'];
+    const shared = merge(
+      edited(base, 'Ben', moves),
+      edited(base, 'Chen', ['bread.{> Then call Eva at the hut.}']),
+    ).note;
+    const first = merge(edited(base, 'Ana', ['town.{ >\n}'], log), shared, 'Chen').note;
+    const second = merge(shared, edited(base, 'Dee', ['May\nGo{> now}']), 'Ben').note;
+    expect(merge({ ...first, earlier: [] }, second, 'Ben').note.text.toString()).not.toMatch(/^> >|^> \*\*.*\n(?!>)/m);
+  });
+
   it('versions do not nest if the first version of one laptop is a quote of the other', () => {
     const base = committed('Top\nMeet at nine today');
     const split = edited(base, 'Ana', ['nine{ >\n}']);

@@ -60,7 +60,8 @@ function leadersOn(
       if (isNew) blanks.push(place);
       continue;
     }
-    if (isNew && leader !== undefined && (belongsToQuote || wasMoved(parents.get(place)))) {
+    const follows = belongsToQuote ? isNew || place.owner === side : isNew && wasMoved(parents.get(place));
+    if (follows && leader !== undefined) {
       for (const follower of [...blanks, place]) pairs.push([follower, leader]);
     } else leader = wasMoved(place) ? place : undefined;
     blanks = [];

@@ -200,7 +200,7 @@ function versionAround(
     const isInSecond = quote.second.includes(host);
     if (isInSecond ? !isStillQuoted : quote.first.length === 1) continue;
     const version = (isInSecond ? quote.second : quote.first).flatMap((place) => {
-      if (place === host) return texts;
+      if (place === host) return !isInSecond && isQuoted(host, otherSide(quote.side)) ? texts.map(unquoted) : texts;
       const isOtherQuote = !isInSecond && isQuoted(place, quote.side);
       return places.includes(place) || isOtherQuote ? [] : [textOn(place, quote.side)];
     });
