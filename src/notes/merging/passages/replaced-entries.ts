@@ -28,12 +28,13 @@ type Risk = 'two-entries' | 'two-versions' | 'doubt' | null;
 /** Judges the other side's change against the words that `side` has changed. */
 function riskInLine(base: string, texts: Both<string>, side: Side): Risk {
   const [own, other] = [texts[side], texts[otherSide(side)]];
-  if (hasSameWords(base, own)) return null;
+  const words = [wordsIn(base), wordsIn(own)] as const;
+  if (words[0].join(' ') === words[1].join(' ')) return null;
   const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
   if (changesState) return isReplaced(base, own) && !isReplaced(base, other) ? 'two-entries' : 'doubt';
   // A person who deletes a line and types another one writes a new line. The same holds if the deletion and the typing arrive as one edit.
   // But whole sentences are a paragraph, which the person has rewritten.
-  if (isWrittenAnew(base, own) && !isReplaced(base, other) && !hasSameWords(own, other))
+  if (isWrittenAnew(base, own, words) && !isReplaced(base, other) && !hasSameWords(own, other))
     return isProse(base) ? 'two-versions' : 'two-entries';
   const changesBody = splitMarker(other).body !== splitMarker(base).body;
   return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'doubt' : null;
@@ -53,16 +54,14 @@ function riskInRow(base: string, texts: Both<string>, side: Side): Risk {
 }
 
 /** Returns true if a plain line of several words has kept neither its start nor its end, and hardly any word. */
-function isWrittenAnew(base: string, text: string): boolean {
-  const [before, after] = [wordsOf(base), wordsOf(text)];
+function isWrittenAnew(base: string, text: string, [before, after]: Both<readonly string[]>): boolean {
   const isPlainLine = [base, text].every((each) => !each.includes('\n') && splitMarker(each).body === each);
-  const kept = before.filter((word) => after.includes(word));
   return (
     isPlainLine &&
     before[0] !== after[0] &&
     before.at(-1) !== after.at(-1) &&
     before.length > 3 &&
-    4 * kept.length < before.length
+    4 * before.filter((word) => after.includes(word)).length < before.length
   );
 }
 
@@ -72,6 +71,9 @@ function isDone(line: string): boolean {
 }
 
 function hasSameWords(a: string, b: string): boolean {
-  const wordsIn = (line: string): string => wordsOf(splitMarker(line).body).join(' ');
-  return wordsIn(a) === wordsIn(b);
+  return wordsIn(a).join(' ') === wordsIn(b).join(' ');
+}
+
+function wordsIn(line: string): string[] {
+  return wordsOf(splitMarker(line).body);
 }
