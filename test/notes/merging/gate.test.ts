@@ -93,6 +93,24 @@ it('a line of a removed laptop stays withheld, although it has the lost word', (
   expect(note.text.toString()).toBe(`Trip\n\n${quote('Bo', 'Pay Bo today')}`);
 });
 
+it('each of two harmed copies of a line gets its own second version', () => {
+  const damage: Damage = (lines) => lines.map((line) => ({ ...line, text: line.text.replace('not ', '') }));
+  const { note } = mergeBadly('Top\nDo not go\nEnd\nDo not go', ['{Top>Trip}'], ['End{>.}'], damage);
+  const versions = `Do go\n${quote('Eva', 'Do not go')}`;
+  expect(note.text.toString()).toBe(`Trip\n${versions}\nEnd.\n${versions}`);
+
+  const withNewIds: Damage = (lines) => damage(lines).map((line) => ({ ...line, id: line.id + 100 }));
+  const twins = quote('Eva', 'Do not go there');
+  const moved = mergeBadly('Top\nDo not go there\nEnd\nDo not go there', ['{Top>Trip}'], ['End{>.}'], withNewIds);
+  expect(moved.note.text.toString().split(twins)).toHaveLength(3);
+  expect(moved.note.text.toString()).not.toContain(`${twins}\n${twins}`);
+});
+
+it('a tag that one side has made a plain word stays as a word', () => {
+  const { note } = mergeBadly('Top\nOur #camp', ['{#>}camp'], ['{Top>Trip}'], writes(' camp', ''));
+  expect(note.text.toString()).toContain('camp');
+});
+
 it('a word that a rule invents does not appear', () => {
   const { note, isMended } = mergeBadly('Top\nDo go', ['{Top>Trip}'], ['go{> now}'], writes('Do', 'Do not'));
   expect([note.text.toString(), isMended]).toEqual(['Trip\nDo go now', true]);

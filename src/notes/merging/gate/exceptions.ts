@@ -49,12 +49,19 @@ export function withoutExcused(missing: WordCounts, touched: TouchedLines, plain
   if (missing.size === 0) return missing;
   const { places } = touched;
   const excused = WordCounts.in([
-    ...takenTags(plain),
+    ...takenTags(plain).filter((tag) => !isStillText(tag, touched)),
     ...renamedTags(places, plain),
     ...places.flatMap(updatedLinks),
     ...places.flatMap(halfTypedWords),
   ]);
   return new WordCounts([...missing.without(equalWords(touched, plain))].filter(([word]) => !excused.has(word)));
+}
+
+/** A side that changes `#trip` to `trip` takes the tag, but keeps the word. */
+function isStillText(tag: string, { places, words: { kept } }: TouchedLines): boolean {
+  const isOnBothSides = (word: string): boolean =>
+    places.some((place) => sides.every((side) => countedWords(textOn(place, side)).includes(word)));
+  return countedWords(tag).every((word) => !kept.has(word) && isOnBothSides(word));
 }
 
 /** A rename gives way to a deletion and to a later rename. But a line that has grown also has a word or tag of a person. */

@@ -86,7 +86,8 @@ function harmedLines(lost: WordCounts, { places, result }: TouchedLines, plain: 
     sides.flatMap((side) => {
       const written = lines[side];
       const words = WordCounts.in([written?.text ?? '']);
-      if (written === null || words.shared(lost) === 0) return [];
+      const isSameAsFirst = side === 1 && written?.text === lines[0]?.text;
+      if (written === null || isSameAsFirst || words.shared(lost) === 0) return [];
       const line = plain.quoted.has(id) ? { ...written, text: unquoted(written.text) } : written;
       const heir = words.without(lost).size === 0 ? undefined : heirOf(line, words);
       const missing = words.without(WordCounts.in([heir?.text ?? ''])).shared(lost);
@@ -137,7 +138,10 @@ function withSecondVersions(
   };
 }
 
-/** A quote follows its heir, or else the line that its side has above it. But it never stands within other versions or the properties. */
+/**
+ * A quote follows its heir, or else the line that its side has above it. But it never stands within other versions or the properties.
+ * Two copies of a line do not share an heir, because a later merge keeps only one of its equal quotes.
+ */
 function positionsIn(
   lines: readonly StampedLine[],
   plain: PlainMerge,
@@ -152,20 +156,27 @@ function positionsIn(
     }
   };
   keepTogether(lines.slice(0, lineCountOfProperties(textOf(lines))), false);
-  for (const quotes of siblingQuotes(lines))
+  const quoted = new Set<string>();
+  for (const quotes of siblingQuotes(lines)) {
     keepTogether(
       quotes.flatMap(({ first, all }) => [...first, ...all]),
       quotes.every(({ first }) => first.length === 1),
     );
+    for (const { id, text } of quotes.flatMap(({ second }) => second))
+      quoted.add(`${ends.get(id) ?? 0} ${unquoted(text)}`);
+  }
 
   const gaps = forBoth((side) => {
     let end = 0;
     return new Map(plain.lines[side].map(({ id }) => [id, (end = ends.get(id) ?? end)]));
   });
-  return ({ side, line, heir }) => ({
-    at: (heir === undefined ? gaps[side].get(line.id) : ends.get(heir.id)) ?? 0,
-    isBelowHeir: heir !== undefined && !inLongerBlocks.has(heir.id),
-  });
+  return ({ side, line, heir }) => {
+    const at = ends.get(heir?.id ?? -1) ?? 0;
+    const quote = `${at} ${line.text}`;
+    if (heir === undefined || quoted.has(quote)) return { at: gaps[side].get(line.id) ?? 0, isBelowHeir: false };
+    quoted.add(quote);
+    return { at, isBelowHeir: !inLongerBlocks.has(heir.id) };
+  };
 }
 
 /** A tag can share its note with visitors. So a tag that a side has taken from the note never returns with a mended line. */
