@@ -2,7 +2,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { readMemberFile } from '../../../src/storage/identity/member-file.ts';
-import { everyoneVotes, Laptops, type MemberProcess } from '../support/harness.ts';
+import { Laptops, type MemberProcess } from '../support/harness.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -53,17 +53,20 @@ describe('A member with an older copy of its data directory', () => {
   });
 
   it('learns this from the other members if the system’s state directory is old too', async () => {
-    const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Cluster;
+    const [, , chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Cluster;
     await chen.end('SIGKILL');
     const copy = await copyOf(chen);
     const chenAgain = await laptops.restart(chen);
-    await everyoneVotes([ana, bo, chenAgain]);
+    // The command travels behind the frame from which the leader learns of this start.
+    const { note } = await chenAgain.call('notes.create', { title: 'After the copy' });
+    await chenAgain.call('notes.append', { note, text: 'Committed', committed: true });
     await chenAgain.end('SIGKILL');
     rmSync(`${chen.dataDirectory}.state`, { recursive: true });
 
     const chenBack = await restartRestored(chenAgain, copy);
 
-    await chenBack.until('it was told', ({ phase }) => phase.type === 'repairing' && phase.damage.what === 'restored');
+    const firstAdmission = chen.status.cluster!.admittedIndex!;
+    await chenBack.until('it is admitted again', ({ cluster }) => (cluster?.admittedIndex ?? 0) > firstAdmission);
     await chenBack.until('it is repaired', ({ phase }) => phase.type === 'member');
   });
 
