@@ -37,9 +37,11 @@ it.each([
   ['status', 'unavailable'],
   ['notes.read', 'tryAgain'],
   ['notes.append', 'unconfirmed'],
-])('a member that ends during %s gives the reason %s', async (method, reason) => {
+])('a member that ends during its answer to %s gives the reason %s', async (method, reason) => {
   const folder = await laptops.folder();
-  const server = createServer((socket) => createInterface({ input: socket }).once('line', () => socket.end()));
+  const server = createServer((socket) =>
+    createInterface({ input: socket }).once('line', () => socket.end('{"jsonrpc":"2.')),
+  );
   onTestFinished(() => void server.close());
   await once(server.listen(controlSocketPath(folder)), 'listening');
   await expect((await RunningMember.connect(folder))!.request(method, {})).rejects.toMatchObject({ reason });

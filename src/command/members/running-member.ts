@@ -66,7 +66,10 @@ export class RunningMember {
     this.dataDirectory = dataDirectory;
     this.#socket = socket.unref();
     const lines = createInterface({ input: socket });
-    lines.on('line', (line) => this.#receive(JSON.parse(line) as RpcResponse | RpcNotification));
+    lines.on('line', (line) => {
+      const isCutShort = socket.readableEnded;
+      if (!isCutShort) this.#receive(JSON.parse(line) as RpcResponse | RpcNotification);
+    });
     for (const emitter of [lines, socket]) emitter.on('error', () => undefined); // the event `close` follows
     socket.on('close', () => this.#failAll(endedFailure));
   }

@@ -102,6 +102,8 @@ export class ControlClient {
   }
 
   #line(line: string): void {
+    const isCutShort = this.#socket.readableEnded;
+    if (isCutShort) return;
     const message = JSON.parse(line) as RpcResponse | RpcNotification;
     if ('method' in message) {
       for (const listener of [...this.#listeners]) listener(message);
