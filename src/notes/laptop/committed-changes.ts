@@ -28,15 +28,15 @@ export class CommittedChanges {
     const open = this.#inUse.open.get(command.note);
     if (open === undefined) return;
     const { session } = open;
-    if (reason === 'edit-out-of-order' && session.renumber(command, this.#parts.notes)) {
+    if (reason === 'edit-out-of-order' && session.log.renumber(command, this.#parts.notes)) {
       this.#parts.outbox.save(session);
     } else if (command.type === 'edit-note') {
       if (reason === null) return; // see `#edited`
-      const { change, lost } = session.refused(command.sequence, reason);
+      const { change, lost } = session.log.refused(command.sequence, reason);
       this.#inUse.emit(open, change);
       if (lost !== null) this.#inUse.reportLost(session.note, open.title, lost);
       this.#settled(open, lost === null ? index : reason);
-    } else if (session.settled(command)) {
+    } else if (session.log.settled(command)) {
       // After a restart, a command is sent again although it may already have been applied.
       const isDone = reason === null || reason === 'note-exists' || reason === 'duplicate-edit';
       const isDeleted = command.type === 'delete-note' && reason === 'note-deleted'; // by someone else
@@ -57,7 +57,7 @@ export class CommittedChanges {
         continue;
       }
       if (session.title === null && notes.document(note)?.title !== open.title) this.#keepIfDeletedUnseen(note);
-      for (const change of session.caughtUp(notes)) this.#inUse.emit(open, change);
+      for (const change of session.log.caughtUp(notes)) this.#inUse.emit(open, change);
       this.#settled(open, index);
     }
   }
@@ -68,7 +68,7 @@ export class CommittedChanges {
     const { session, title } = open;
     const name = notes.member(session.editor)?.name ?? session.editor;
     const time = host.localTime(session.changedAtMs ?? host.now());
-    const { change, hasTwoVersions } = session.merge(notes, { name, time }, host.now());
+    const { change, hasTwoVersions } = session.lineMerge.merge(notes, { name, time }, host.now());
     this.#inUse.emit(open, change);
     if (hasTwoVersions) host.report({ type: 'merged', note: session.note, title, hasTwoVersions, doubtAt: null });
     this.#parts.unanswered.forget(session);
@@ -83,7 +83,7 @@ export class CommittedChanges {
     const isCarriedDraft = edit.editor === this.#parts.self && edit.sequence === 0 && !edit.continues;
     if (isCarriedDraft) this.#keepIfDeletedUnseen(note);
     const wasWaiting = open.session.isWaiting;
-    this.#inUse.emit(open, open.session.applied(edit, this.#inUse.document(note)), edit.editor);
+    this.#inUse.emit(open, open.session.log.applied(edit, this.#inUse.document(note)), edit.editor);
     if (wasWaiting) this.#settledByEdit(open, index);
   }
 
@@ -124,7 +124,7 @@ export class CommittedChanges {
   #verify(open: NoteInUse): void {
     const { note } = open.session;
     const confirmed = this.#inUse.document(note);
-    const repair = confirmed === null ? null : open.session.verify(confirmed.text);
+    const repair = confirmed === null ? null : open.session.log.verify(confirmed.text);
     if (repair === null) return;
     this.#parts.host.report({ type: 'repaired', note });
     this.#inUse.emit(open, repair);

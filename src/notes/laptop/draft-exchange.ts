@@ -9,6 +9,7 @@ import { versionId } from '../drafts/version-id.ts';
 import { covers, hasSeen, newestStamp, type Writer } from '../stamps/clock.ts';
 import { findingsAbout, untoldFindings, type MergeFinding } from '../stamps/findings.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
+import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
 import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
@@ -17,8 +18,6 @@ import { TypingPauses } from './typing-pauses.ts';
 
 type MessageOfType<Type> = Extract<DraftMessage, { type: Type }>;
 
-/** The same request for a note is not repeated within this time. */
-const askAgainMs = 1_000;
 /** A neighbour offers further versions of a note again after its next comparison. */
 const maximumHeld = 64;
 
@@ -125,7 +124,8 @@ export class DraftExchange {
 
   tick(nowMs: number): void {
     const { parent, relay } = this.#neighbourhood;
-    for (const [note, { atMs }] of this.#asked) if (Math.abs(nowMs - atMs) >= askAgainMs) this.#asked.delete(note);
+    for (const [note, { atMs }] of this.#asked)
+      if (Math.abs(nowMs - atMs) >= editTiming.askAgainMs) this.#asked.delete(note);
     for (const note of [...this.#held.keys()]) this.#mergeHeld(note);
     for (const note of this.#toConfirm) {
       const draft = this.#inUse.open.get(note)?.session.draft ?? null;
@@ -310,7 +310,7 @@ export class DraftExchange {
       if (!draft.waiting.isEmpty) this.#parts.unanswered.watch(open.session);
     }
     draft.reachedStandIn();
-    this.#inUse.emit(open, open.session.show(effect === 'confirmed' ? null : effect), step.editor);
+    this.#inUse.emit(open, open.session.drafting.show(effect === 'confirmed' ? null : effect), step.editor);
     this.#inUse.changed(open);
     this.#inUse.keepChangedNote(open, step.editor);
     this.#neighbourhood.sendDown({ ...step, type: 'step', note });

@@ -1,10 +1,8 @@
 import { summarize, type MergeFinding } from '../stamps/findings.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
+import { editTiming } from '../timing.ts';
 import type { NoteId } from '../types.ts';
 import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
-
-/** One return can take several merges. Those within this time after a notice belong to it. */
-const sameReturnMs = 5_000;
 
 /** Tells the person about the places of a merge to read again: one notice for each note and return. */
 export class MergeNotices {
@@ -42,7 +40,7 @@ export class MergeNotices {
   #wasJustTold(note: NoteId): boolean {
     const nowMs = this.#parts.host.now();
     for (const [each, atMs] of this.#toldAtMs) {
-      if (Math.abs(nowMs - atMs) < sameReturnMs) break;
+      if (Math.abs(nowMs - atMs) < editTiming.sameReturnMs) break;
       this.#toldAtMs.delete(each);
     }
     return this.#toldAtMs.has(note);

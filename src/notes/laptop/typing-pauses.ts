@@ -2,16 +2,11 @@ import { LineHistories } from '../merging/places/line-histories.ts';
 import { covers, firstStamp, hasSeen, isLogWriter, newestStamp, type Clock } from '../stamps/clock.ts';
 import { alignLines, type AlignedLine, type MergeSide } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
+import { editTiming } from '../timing.ts';
 import type { NoteId } from '../types.ts';
 import type { DraftKeeper } from './draft-keeper.ts';
 
-const pauseMs = 2_000;
-/** New lines in one gap do not harm each other. Their wait only helps to recognise equal lines, so it is short. */
-const longestWaitMs = { 'same-text': 20_000, 'same-gap': 4_000 } as const;
-/** A wait that nobody has asked about for this long belongs to an earlier merge. */
-const forgetAfterMs = 20_000;
-
-type Overlap = keyof typeof longestWaitMs;
+type Overlap = keyof typeof editTiming.longestWaitMs;
 
 interface PlannedMerge {
   readonly note: NoteId;
@@ -48,14 +43,14 @@ export class TypingPauses {
     // A clock that is set back must not prolong the wait.
     const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
     const known = this.#waits.get(key);
-    const previous = known === undefined || hasPassed(forgetAfterMs, known.askedAtMs) ? null : known;
+    const previous = known === undefined || hasPassed(editTiming.forgetWaitMs, known.askedAtMs) ? null : known;
     const overlap = previous?.overlap ?? overlapOf(theirs, own);
     if (overlap === null || (previous === null && this.#drafts.fitByPosition(note, theirs, own))) return false;
     const isTyping =
       previous === null || wasTyped(previous.clocks[0], theirs.clock) || wasTyped(previous.clocks[1], own.clock);
     const [sinceMs, typedAtMs] = [previous?.sinceMs ?? nowMs, isTyping ? nowMs : previous.typedAtMs];
     this.#waits.set(key, { overlap, clocks: [theirs.clock, own.clock], sinceMs, typedAtMs, askedAtMs: nowMs });
-    return !hasPassed(pauseMs, typedAtMs) && !hasPassed(longestWaitMs[overlap], sinceMs);
+    return !hasPassed(editTiming.typingPauseMs, typedAtMs) && !hasPassed(editTiming.longestWaitMs[overlap], sinceMs);
   }
 
   /** The merge is done or needless. */

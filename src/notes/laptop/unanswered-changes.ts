@@ -1,9 +1,6 @@
 import type { NoteSession } from '../session/note-session.ts';
-import { stalledMs } from '../session/waiting-commands.ts';
+import { editTiming } from '../timing.ts';
 import type { LocalHost } from './host.ts';
-
-/** A stand-in that waits for a pause in the typing must learn that a person still types. */
-const behindOfferMs = 1_000;
 
 /** Measures how long the changes of each note have waited for an answer of the log or the stand-in. */
 export class UnansweredChanges {
@@ -41,7 +38,7 @@ export class UnansweredChanges {
   isLate(session: NoteSession): boolean {
     const nowMs = this.#host.now();
     const waitedMs = Math.abs(nowMs - (this.#sinceMs.get(session) ?? nowMs));
-    const limitMs = session.draft?.awaitsStandIn === true ? behindOfferMs : stalledMs;
-    return waitedMs > limitMs && Math.abs(nowMs - this.#logAnsweredAtMs) > stalledMs;
+    const limitMs = session.draft?.awaitsStandIn === true ? editTiming.behindOfferMs : editTiming.lateAnswerMs;
+    return waitedMs > limitMs && Math.abs(nowMs - this.#logAnsweredAtMs) > editTiming.lateAnswerMs;
   }
 }

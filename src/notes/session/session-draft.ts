@@ -15,9 +15,10 @@ import { disturbs } from '../text/disturbance.ts';
 import { authorsIn, visitorAt } from '../text/edit-authors.ts';
 import { rebaseOver, type Edit } from '../text/rebase.ts';
 import { keepsPairs } from '../text/unicode.ts';
+import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
 import { isCount, isRecord } from './listed-commands.ts';
-import { stalledMs, WaitingCommands, type TakenText } from './waiting-commands.ts';
+import { WaitingCommands, type TakenText } from './waiting-commands.ts';
 
 /** A recent change of a draft. */
 export interface RecentChange extends Edit {
@@ -241,7 +242,7 @@ export class SessionDraft {
   order(edit: DraftEdit, writer: OwnWriter, nowMs: number): DraftStep | null {
     const { editor, sequence, continues, atMs } = edit;
     const since = this.changesSince(edit.base);
-    if (since === null || Math.abs(nowMs - (since[0]?.appliedAtMs ?? nowMs)) > stalledMs) return null;
+    if (since === null || Math.abs(nowMs - (since[0]?.appliedAtMs ?? nowMs)) > editTiming.missedStepMs) return null;
     if (since.some(({ step }) => step === null || (step.editor === editor && step.sequence === sequence))) return null;
     const made = parseChanges(edit.changes, since[0]?.changes.length ?? this.#version.text.length);
     if (made === null) return null;

@@ -1,6 +1,7 @@
 import type { ChangeSet } from '@codemirror/state';
 import type { Closeness } from '../merging/fit-by-position.ts';
 import { longestWord } from '../text/disturbance.ts';
+import { editTiming } from '../timing.ts';
 
 /** An own edit that followed the edit of a colleague. */
 interface Turn {
@@ -11,7 +12,6 @@ interface Turn {
 
 /** One correction by a colleague must not count, so it takes several turns. */
 const neededTurns = 3;
-const withinMs = 30_000;
 
 /** Notices people who type in turn. Their letters are merged one by one, and a break does not change that. */
 export class TurnTaking {
@@ -34,7 +34,7 @@ export class TurnTaking {
   }
 
   closenessAt(atMs: number): Closeness {
-    const recent = this.#turns.filter((turn) => Math.abs(atMs - turn.atMs) < withinMs);
+    const recent = this.#turns.filter((turn) => Math.abs(atMs - turn.atMs) < editTiming.turnsWithinMs);
     if (recent.length < neededTurns) return 'apart';
     return recent.every(({ isClose }) => isClose) ? 'same-place' : 'same-note';
   }

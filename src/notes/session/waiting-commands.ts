@@ -20,9 +20,6 @@ import {
 } from './listed-commands.ts';
 import type { Listed, NoteCommand, WaitingCommand, WaitingCommandsJson, WaitingEdit } from './listed-commands.ts';
 
-/** After this time without an answer, people no longer write together: they do not see each other's changes. */
-export const stalledMs = 3_000;
-
 /**
  * The most characters in one edit of this laptop. A larger edit would not cross a slow link within an election timeout, so no
  * leader would stay long enough to commit it.

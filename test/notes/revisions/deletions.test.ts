@@ -59,10 +59,10 @@ class Writing {
     const { session } = opened;
     work(session, (splice) => session.edit([splice], (this.nowMs += 100)));
     let count = 0;
-    for (let command = session.takeForSending(); command !== null; command = session.takeForSending()) {
+    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
       const [event] = this.machine.run(command, member).events;
-      if (event?.type === 'note-edited') session.applied(event);
-      else assert(session.settled(command));
+      if (event?.type === 'note-edited') session.log.applied(event);
+      else assert(session.log.settled(command));
       count += 1;
     }
     return count;

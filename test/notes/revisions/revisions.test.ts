@@ -101,11 +101,11 @@ it('a restored version that waited for a merge by line keeps the replaced text',
   session.beginRevision(startMs);
   session.edit([{ from: 10, to: 15, insert: 'pegs' }], startMs);
   write(machine, 'ben', 1, 'ropes', 'boats');
-  session.requireLineMerge();
-  session.merge(machine, { name: 'Ann', time: '' }, startMs + 120_000);
-  for (let command = session.takeForSending(); command !== null; command = session.takeForSending()) {
+  session.lineMerge.require();
+  session.lineMerge.merge(machine, { name: 'Ann', time: '' }, startMs + 120_000);
+  for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
     machine.run(command);
-    session.settled(command);
+    session.log.settled(command);
   }
   expect(versionsOf(machine)).toEqual(['tents and ropes', expect.stringContaining('tents and pegs')]);
 });

@@ -25,7 +25,7 @@ function type(session: NoteSession, at: number, insert: string): DocumentChange 
 /** Applies a command and informs the session. */
 function commit(machine: Machine, session: NoteSession | null, command: Command | null, member = 'me') {
   const { outcome, events } = machine.run(command!, member);
-  for (const event of events) session?.applied(event as Edited);
+  for (const event of events) session?.log.applied(event as Edited);
   return outcome;
 }
 
@@ -41,16 +41,16 @@ describe('waiting edits', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'a');
-    const first = session.takeForSending();
+    const first = session.log.takeForSending();
     const edit = { type: 'edit-note', note, atMs: 1 };
     expect(first).toEqual({ ...edit, base: 0, sequence: 1, changes: [[0, 'a']], continues: false });
     type(session, 1, 'b');
     type(session, 2, 'c');
-    expect(session.takeForSending()).toBeNull();
-    session.sendAgain();
-    expect(session.takeForSending()).toEqual(first);
+    expect(session.log.takeForSending()).toBeNull();
+    session.log.sendAgain();
+    expect(session.log.takeForSending()).toEqual(first);
     commit(machine, session, first);
-    const next = session.takeForSending();
+    const next = session.log.takeForSending();
     expect(next).toEqual({ ...edit, base: 1, sequence: 2, changes: [1, [0, 'bc']], continues: true });
   });
 
@@ -60,7 +60,7 @@ describe('waiting edits', () => {
     expect(type(session, 0, 'mine').pending).toEqual([[0, 4]]);
     others(machine, session, 0, 'theirs ');
     expect(session.state()).toMatchObject({ text: 'theirs mine', pending: [[7, 11]], confirmedVersion: 1 });
-    commit(machine, session, session.takeForSending());
+    commit(machine, session, session.log.takeForSending());
     expect(session.state()).toMatchObject({ text: 'theirs mine', pending: [], confirmedVersion: 2 });
     expect(machine.text).toBe('theirs mine');
     expect(session.isWaiting).toBe(false);
@@ -71,7 +71,7 @@ describe('waiting edits', () => {
       const machine = machineWithNote();
       const before = open(machine);
       type(before, 0, 'abc');
-      const sent = before.takeForSending();
+      const sent = before.log.takeForSending();
       type(before, 3, 'def');
       const kept: unknown = JSON.parse(JSON.stringify(before.toSave()));
       others(machine, null, 0, 'zero ');
@@ -79,10 +79,10 @@ describe('waiting edits', () => {
 
       const after = open(machine, kept);
       expect(after.text.toString()).toBe('zero abcdef');
-      const resent = after.takeForSending();
+      const resent = after.log.takeForSending();
       if (!committed) expect(resent).toEqual(sent);
       commit(machine, after, resent);
-      if (!committed) commit(machine, after, after.takeForSending());
+      if (!committed) commit(machine, after, after.log.takeForSending());
       expect(machine.text).toBe('zero abcdef');
     }
   });
@@ -102,11 +102,11 @@ describe('waiting edits', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'one');
-    const first = session.takeForSending();
+    const first = session.log.takeForSending();
     type(session, 3, ' two');
     const old: unknown = JSON.parse(JSON.stringify(session.toSave()));
     commit(machine, session, first);
-    commit(machine, session, session.takeForSending());
+    commit(machine, session, session.log.takeForSending());
     expect(machine.note(note)!.text).toBe('one two');
     const result = NoteSession.open(machine, { note, editor: 'me', epoch: '', saved: old });
     expect(result).toMatchObject({ type: 'open', lost: { reason: 'damaged', text: 'one two' } });
@@ -127,13 +127,13 @@ describe('waiting edits', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'precious');
-    session.takeForSending(); // the laptop stops before the command is sent
+    session.log.takeForSending(); // the laptop stops before the command is sent
     const kept = session.toSave();
     for (let n = 0; n <= limits.historyLength; n += 1) others(machine, null, 0, 'x');
     const result = NoteSession.open(machine, { note, editor: 'me', epoch: '', saved: kept });
     if (result.type !== 'open') throw new Error(result.type);
     type(result.session, 0, 'again');
-    expect(commit(machine, result.session, result.session.takeForSending()).type).toBe('edited');
+    expect(commit(machine, result.session, result.session.log.takeForSending()).type).toBe('edited');
   });
 
   it.each([
@@ -158,14 +158,14 @@ describe('waiting edits', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'late');
-    const sent = session.takeForSending();
+    const sent = session.log.takeForSending();
     for (let n = 0; n <= limits.historyLength; n += 1) others(machine, session, 0, 'x');
     expect(commit(machine, session, sent)).toEqual({ type: 'no-effect', reason: 'base-too-old' });
-    expect(session.refused(1, 'base-too-old')).toMatchObject({ lost: null });
-    const again = session.takeForSending();
+    expect(session.log.refused(1, 'base-too-old')).toMatchObject({ lost: null });
+    const again = session.log.takeForSending();
     expect(again).toMatchObject({ sequence: 2, base: limits.historyLength + 1 });
     expect(commit(machine, session, sent)).toEqual({ type: 'no-effect', reason: 'duplicate-edit' });
-    expect(session.refused(1, 'duplicate-edit')).toMatchObject({ lost: null });
+    expect(session.log.refused(1, 'duplicate-edit')).toMatchObject({ lost: null });
     commit(machine, session, again);
     expect(machine.text.endsWith('late')).toBe(true);
     expect(session.isWaiting).toBe(false);
@@ -176,10 +176,10 @@ describe('waiting edits', () => {
     others(machine, null, 0, 'kept');
     const session = open(machine);
     type(session, 4, ' lost');
-    session.takeForSending();
+    session.log.takeForSending();
     type(session, 0, 'also ');
     type(session, 10, '!');
-    const { change, lost } = session.refused(1, 'too-large');
+    const { change, lost } = session.log.refused(1, 'too-large');
     expect(lost).toEqual({ reason: 'too-large', text: ' lost' });
     expect(session.text.toString()).toBe('also kept!');
     expect(change).toMatchObject({
@@ -190,7 +190,7 @@ describe('waiting edits', () => {
       ],
     });
     machine.run({ type: 'edit-note', note, base: 1, sequence: 1, changes: ['refused'] } as never, 'me');
-    while (session.isWaiting) commit(machine, session, session.takeForSending());
+    while (session.isWaiting) commit(machine, session, session.log.takeForSending());
     expect(machine.text).toBe('also kept!');
   });
 
@@ -198,13 +198,13 @@ describe('waiting edits', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'new');
-    const collided = session.takeForSending();
+    const collided = session.log.takeForSending();
     const { events } = machine.edit('me', 1, 0, [[0, 'old ']]);
-    session.applied(events[0] as Edited);
+    session.log.applied(events[0] as Edited);
     expect(session.text.toString()).toBe('old new');
     expect(commit(machine, session, collided)).toEqual({ type: 'no-effect', reason: 'duplicate-edit' });
-    expect(session.refused(1, 'duplicate-edit').lost).toBeNull();
-    commit(machine, session, session.takeForSending());
+    expect(session.log.refused(1, 'duplicate-edit').lost).toBeNull();
+    commit(machine, session, session.log.takeForSending());
     expect(machine.text).toBe('old new');
   });
 
@@ -214,7 +214,7 @@ describe('waiting edits', () => {
     const text = `${'x'.repeat(pieceLength - 1)}😀${'y'.repeat(pieceLength)}\nend`;
     type(session, 0, text);
     let batches = 0;
-    for (let command = session.takeForSending(); command !== null; command = session.takeForSending()) {
+    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
       expect(commit(machine, session, command).type).toBe('edited');
       batches += 1;
     }
@@ -231,7 +231,7 @@ describe('waiting edits', () => {
       session.edit(half, 1);
     }
     batches = 0;
-    for (let command = session.takeForSending(); command !== null; command = session.takeForSending()) {
+    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
       expect(commit(machine, session, command).type).toBe('edited');
       batches += 1;
     }
@@ -245,8 +245,8 @@ describe('waiting edits', () => {
     others(machine, null, 0, 'abcdef');
     const session = open(machine);
     type(session, 6, '!');
-    expect(session.verify(machine.document(note)!.text)).toBeNull();
-    const repair = session.verify(Text.of(['abXdef']));
+    expect(session.log.verify(machine.document(note)!.text)).toBeNull();
+    const repair = session.log.verify(Text.of(['abXdef']));
     expect(repair!.updates[0]!.changes).toEqual([2, [1, 'X'], 4]);
     expect(session.text.toString()).toBe('abXdef!');
   });
@@ -261,7 +261,7 @@ describe('waiting edits', () => {
       1,
     );
     let rejected = 0;
-    for (let command = session.takeForSending(); command !== null; command = session.takeForSending()) {
+    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
       // Others make 300 edits before each command reaches the log.
       for (let n = 0; n < 300; n += 1) others(machine, session, 0, 'x');
       for (let sent: typeof command | null = command; sent !== null;) {
@@ -269,8 +269,8 @@ describe('waiting edits', () => {
         if (outcome.type === 'edited') break;
         rejected += 1;
         expect(outcome).toEqual({ type: 'no-effect', reason: 'base-too-old' });
-        expect(session.refused((sent as { sequence: number }).sequence, 'base-too-old').lost).toBeNull();
-        sent = session.takeForSending();
+        expect(session.log.refused((sent as { sequence: number }).sequence, 'base-too-old').lost).toBeNull();
+        sent = session.log.takeForSending();
         for (let n = 0; n < 300; n += 1) others(machine, session, 0, 'x');
       }
     }
@@ -292,17 +292,17 @@ describe('a session after a snapshot was installed', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'mine');
-    const sent = session.takeForSending();
+    const sent = session.log.takeForSending();
     type(session, 4, ' more');
     others(machine, null, 0, 'theirs ');
     commit(machine, null, sent);
     others(machine, null, 0, '> ');
 
-    const changes = session.caughtUp(machine);
+    const changes = session.log.caughtUp(machine);
 
     expect(changes.flatMap(({ updates }) => updates)).toHaveLength(2); // the local text already contains its own edit
     expect(session.text.toString()).toBe('> theirs mine more');
-    commit(machine, session, session.takeForSending());
+    commit(machine, session, session.log.takeForSending());
     expect(machine.text).toBe('> theirs mine more');
     expect(session.isWaiting).toBe(false);
   });
@@ -311,14 +311,14 @@ describe('a session after a snapshot was installed', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'mine');
-    const sent = session.takeForSending();
+    const sent = session.log.takeForSending();
     const refused = machine.run({ ...sent!, changes: [[0, 'x'], 99] } as Command, 'me'); // this uses its number
     expect(refused.outcome.type).toBe('no-effect');
-    session.caughtUp(machine);
-    const again = machine.run(session.takeForSending()!, 'me');
+    session.log.caughtUp(machine);
+    const again = machine.run(session.log.takeForSending()!, 'me');
     expect(again.outcome).toMatchObject({ reason: 'duplicate-edit' });
-    expect(session.refused(1, 'duplicate-edit').lost).toBeNull();
-    commit(machine, session, session.takeForSending());
+    expect(session.log.refused(1, 'duplicate-edit').lost).toBeNull();
+    commit(machine, session, session.log.takeForSending());
     expect(machine.text).toBe('mine');
   });
 
@@ -327,16 +327,16 @@ describe('a session after a snapshot was installed', () => {
     const session = open(machine);
     others(machine, session, 0, 'top\nold');
     type(session, 7, ' sent');
-    const sent = session.takeForSending();
+    const sent = session.log.takeForSending();
     type(session, 12, ' more');
     if (result === 'accepted') commit(machine, null, sent);
     for (let n = 0; n <= limits.historyLength; n += 1) others(machine, null, 0, 'x');
     if (result === 'rejected') commit(machine, null, sent);
 
-    session.caughtUp(machine);
+    session.log.caughtUp(machine);
     expect(session.needsLineMerge).toBe(true);
-    session.merge(machine, { name: 'Ana', time: '' }, 1);
-    commit(machine, session, session.takeForSending());
+    session.lineMerge.merge(machine, { name: 'Ana', time: '' }, 1);
+    commit(machine, session, session.log.takeForSending());
 
     expect(machine.text).toMatch(/^x+top\nold sent more$/);
     expect(session.text.toString()).toBe(machine.text);

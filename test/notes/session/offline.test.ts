@@ -30,10 +30,10 @@ describe('a laptop that was offline', () => {
       events.push(...machine.edit('other', n + 1, n + 1, [from, [0, 'o'], length - from]).events);
     }
 
-    for (const event of events) if (event.type === 'note-edited') session.applied(event);
-    const command = session.takeForSending()!;
+    for (const event of events) if (event.type === 'note-edited') session.log.applied(event);
+    const command = session.log.takeForSending()!;
     const own = machine.run(command, 'me').events[0]!;
-    if (own.type === 'note-edited') session.applied(own);
+    if (own.type === 'note-edited') session.log.applied(own);
 
     expect(session.text.toString()).toBe(machine.text);
     expect(machine.text).toHaveLength(5_000 + 2 * keystrokes);

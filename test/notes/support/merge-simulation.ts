@@ -134,8 +134,8 @@ export class Laptop {
   }
 
   propose(): void {
-    this.session.sendAgain(); // the network loses proposals
-    const command = this.session.takeForSending();
+    this.session.log.sendAgain(); // the network loses proposals
+    const command = this.session.log.takeForSending();
     if (command === null) return;
     this.#save();
     this.#simulation.propose(command, this.name);
@@ -209,14 +209,14 @@ export class Laptop {
     if (this.#session === null) return;
     for (const event of events) {
       if (event.type !== 'note-edited') continue;
-      this.#broadcast(this.session.applied(event));
+      this.#broadcast(this.session.log.applied(event));
     }
     if (command.type === 'edit-note' && member === this.name && outcome.type === 'no-effect') {
-      const { change, lost } = this.session.refused(command.sequence, outcome.reason);
+      const { change, lost } = this.session.log.refused(command.sequence, outcome.reason);
       this.#broadcast(change);
       if (lost !== null) this.lost.push(lost);
     }
-    if (this.session.verify(this.state.document(noteId)!.text) !== null)
+    if (this.session.log.verify(this.state.document(noteId)!.text) !== null)
       throw new Error(`${this.name} needed a repair`);
   }
 

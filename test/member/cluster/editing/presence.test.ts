@@ -48,7 +48,7 @@ describe('the places of other people', () => {
       const sequence = machine.lastSequence(note, by) + 1;
       const changes = [...(from > 0 ? [from] : []), [0, insert], ...(from < length ? [length - from] : [])];
       const { events } = machine.edit(by, sequence, machine.note(note)!.version, changes as never);
-      for (const event of events) if (event.type === 'note-edited') session.applied(event);
+      for (const event of events) if (event.type === 'note-edited') session.log.applied(event);
       presence.edited(note);
     };
     const receive = (place: NotePlace | null): void => {

@@ -1,0 +1,39 @@
+/** The route of an edit. `docs/merging.md` has this table too, and a test compares them. */
+
+/** The relation of a laptop to the log. `LogContact` works it out. */
+export type Standing =
+  /** The laptop has a leader, and has caught up. */
+  | 'following'
+  /** The laptop has lost its leader a moment ago, or catches up after such a moment. */
+  | 'interrupted'
+  /** The laptop has not caught up since a start, a sleep or a cut. Even a new edit has an old base. */
+  | 'outdated'
+  /** The laptop has lost its leader for longer than an election takes, and writes alone. */
+  | 'cut'
+  /** The laptop has a place in the tree of a stand-in, which may be the laptop itself. */
+  | 'among-neighbours';
+
+/**
+ * To *hold* edits is to keep them saved and waiting, with their exact positions. To *draft* them is to make them steps of a draft,
+ * which is merged by word.
+ */
+interface Routes {
+  /** A person or a script edits. */
+  readonly key: 'send' | 'hold' | 'draft' | 'send-to-stand-in';
+  /** An edit has waited for `lateAnswerMs`. */
+  readonly late: 'hold' | 'draft';
+  /** The log brings the edit of another laptop. The waiting edits are rebased, unless they become a draft. */
+  readonly news: 'draft-if-line-is-harmed' | 'draft-if-word-is-touched' | 'draft';
+}
+
+export const routes: Readonly<Record<Standing, Routes>> = {
+  following: { key: 'send', late: 'draft', news: 'draft-if-line-is-harmed' },
+  interrupted: { key: 'hold', late: 'draft', news: 'draft-if-word-is-touched' },
+  outdated: { key: 'hold', late: 'draft', news: 'draft' },
+  cut: { key: 'draft', late: 'draft', news: 'draft' },
+  'among-neighbours': { key: 'send-to-stand-in', late: 'draft', news: 'draft' },
+};
+
+export function routeOf<Event extends keyof Routes>(standing: Standing, event: Event): Routes[Event] {
+  return routes[standing][event];
+}

@@ -1,0 +1,86 @@
+import type { OwnWriter } from '../drafts/own-writer.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { Edit } from '../text/rebase.ts';
+import type { DocumentChange } from './document-change.ts';
+import { KeptPositions } from './kept-positions.ts';
+import { composed } from './listed-commands.ts';
+import type { SessionNotes } from './saved-session.ts';
+import { SessionDraft } from './session-draft.ts';
+import type { SessionState } from './session-state.ts';
+
+/** Moves the waiting edits of a session into a draft, and back to the log. */
+export class DraftMode {
+  readonly #state: SessionState;
+
+  constructor(state: SessionState) {
+    this.#state = state;
+  }
+
+  /**
+   * Begins a draft, which takes over the waiting edits and titles. A command in flight becomes its first step.
+   *
+   * @param committed the note that the waiting edits apply to
+   * @param isPrivate no other laptop will get the draft before `share`
+   */
+  begin(committed: StampedNote, writer: OwnWriter, firstLogStep: number, isPrivate = false): SessionDraft {
+    const state = this.#state;
+    const draft = SessionDraft.begin(committed, state.note, state.waiting.editor, writer, firstLogStep);
+    draft.compareWith(committed);
+    const settledBefore = state.waiting.settledCount;
+    state.closeness = state.turns.closenessAt(state.waiting.edits[0]?.sinceMs ?? 0);
+    const { commands, sent } = state.waiting.takeText();
+    const steps = sent !== null || commands[0]?.type === 'create-note' ? 1 : 0;
+    draft.take({ commands: commands.slice(0, steps), sent }, writer, true);
+    draft.waiting.resume(
+      0,
+      commands.slice(steps).filter(({ type }) => type !== 'begin-revision'),
+    );
+    const positions = isPrivate ? KeptPositions.of({ commands, sent }) : null;
+    const held = { draft, settledBefore };
+    state.mode =
+      positions === null ? { type: 'has-draft', ...held } : { type: 'has-private-draft', positions, ...held };
+    return draft;
+  }
+
+  /** Shows the effect of a change of the draft. */
+  show(edit: Edit | null): DocumentChange {
+    return this.#state.show(edit);
+  }
+
+  /** Gives up the positions of a private draft. Only a merge can end it now. */
+  share(): void {
+    const state = this.#state;
+    if (state.mode.type !== 'has-private-draft') return;
+    const { draft, settledBefore } = state.mode;
+    state.mode = { type: 'has-draft', draft, settledBefore };
+  }
+
+  /** Ends a private draft, and rebases its edits over all missed ones. Returns null, and changes nothing, if they need a merge. */
+  takeBack(notes: SessionNotes): DocumentChange | null {
+    const state = this.#state;
+    if (state.mode.type !== 'has-private-draft' || state.waiting.deletes || notes.document(state.note) === null)
+      return null;
+    const { positions } = state.mode;
+    const missed = notes.history(state.note, state.waiting.version);
+    if (missed === null || !positions.fitWith(missed, state.confirmed, state.waiting.editor, state.closeness))
+      return null;
+    state.waiting.putBack(positions.text);
+    state.mode = { type: 'follows-log' };
+    // As one update, because a window can only follow a limited number of them.
+    const changes = composed(missed.flatMap((edit) => state.rebaseOver(edit, null) ?? []));
+    state.settleByLog(notes);
+    if (changes === null) return state.show(null);
+    state.turns.otherTyped(changes, state.document.typingAt);
+    return state.show({ changes, continues: false });
+  }
+
+  /** Continues with the log. The draft must have the committed text. */
+  end(notes: SessionNotes): void {
+    const state = this.#state;
+    const { version, text } = state.present(notes);
+    state.waiting.resume(version, state.edits.takeText().commands);
+    state.settleByLog(notes);
+    state.confirmed = text;
+    state.mode = { type: 'follows-log' };
+  }
+}

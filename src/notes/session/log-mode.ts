@@ -1,0 +1,139 @@
+import type { Text } from '@codemirror/state';
+import { fitByPosition } from '../merging/fit-by-position.ts';
+import type { NoteDocument } from '../state/notebook.ts';
+import { isFromBreak } from '../state/rebase-edit.ts';
+import type { NotesState } from '../state/state-machine.ts';
+import { parseChanges } from '../text/change-json.ts';
+import { deletedRanges } from '../text/deleted-ranges.ts';
+import type { Disturbance } from '../text/disturbance.ts';
+import { diffText } from '../text/text-diff.ts';
+import type { AcceptedEdit, NoEffectReason } from '../types.ts';
+import type { DocumentChange } from './document-change.ts';
+import type { NoteCommand } from './listed-commands.ts';
+import { lostEdits } from './saved-session.ts';
+import type { LostEdits, SessionNotes } from './saved-session.ts';
+import type { SessionState } from './session-state.ts';
+
+/** A session that follows the log: it sends one command at a time, and rebases the waiting edits over those of others. */
+export class LogMode {
+  readonly #state: SessionState;
+
+  constructor(state: SessionState) {
+    this.#state = state;
+  }
+
+  /** Returns the command to propose now, if any. Persist `toSave()` first. */
+  takeForSending(): NoteCommand | null {
+    return this.#state.mode.type === 'follows-log' ? this.#state.waiting.takeForSending() : null;
+  }
+
+  /** Makes `takeForSending` return the command in flight again, because the log may not contain it. */
+  sendAgain(): void {
+    this.#state.waiting.sendAgain();
+  }
+
+  /** Processes a confirmed command other than an edit. Returns false if this session did not send the command. */
+  settled(command: NoteCommand): boolean {
+    return this.#state.waiting.settled(command);
+  }
+
+  /** See `WaitingCommands.renumber`. */
+  renumber(command: NoteCommand, notes: Pick<NotesState, 'lastSequence'>): boolean {
+    const state = this.#state;
+    return state.waiting.renumber(command, notes.lastSequence(state.note, state.waiting.editor));
+  }
+
+  /** The waiting edits are from a break. The log will return them if they miss the edits from another laptop's break. */
+  guardEdits(): void {
+    const state = this.#state;
+    const deletes = state.waiting.edits.some(({ changes }) => deletedRanges(changes).length > 0);
+    // The letters of a crowd fit anyway, and need not wait for each other.
+    if (state.mode.type === 'follows-log' && (deletes || state.closeness !== 'same-place')) state.waiting.guardEdits();
+  }
+
+  /** Returns true if guarded edits do not fit with the next accepted edit. Ask before `applied`. */
+  needsMergeWith(edit: AcceptedEdit): boolean {
+    if (!this.#state.waiting.isGuarded || !isFromBreak(edit)) return false;
+    return this.isDisturbedBy(edit, (other, edits, text) => !fitByPosition(text, other, edits, this.#state.closeness));
+  }
+
+  /** Returns true if the next accepted edit disturbs the waiting edits in the given way. Ask before `applied`. */
+  isDisturbedBy(edit: AcceptedEdit, disturbs: Disturbance): boolean {
+    const state = this.#state;
+    const waiting = state.waiting.asOneEdit();
+    if (waiting === null || edit.version !== state.waiting.version + 1) return false;
+    const changes = parseChanges(edit.changes, state.confirmed.length);
+    return changes !== null && disturbs(changes, waiting, state.confirmed);
+  }
+
+  /**
+   * Processes an accepted edit of any laptop. Call this for all edits in log order. Edits from before the opening are
+   * skipped.
+   *
+   * @param present the note in the state machine. If the edit is its latest one, the session shares its text
+   */
+  applied(edit: AcceptedEdit, present: NoteDocument | null = null): DocumentChange {
+    const state = this.#state;
+    if (state.mode.type !== 'follows-log' || edit.version <= state.waiting.version) return state.change([]);
+    const remote = state.rebaseOver(edit, present);
+    if (remote === null) return state.change([]);
+    state.turns.otherTyped(remote.changes, state.document.typingAt);
+    return state.change([state.applyRemote(remote)]);
+  }
+
+  /**
+   * Processes the rejection of an edit: removes this edit from the local text and keeps later ones. Call this in log
+   * order with `applied`.
+   */
+  refused(
+    sequence: number,
+    reason: NoEffectReason,
+  ): { readonly change: DocumentChange; readonly lost: LostEdits | null } {
+    const state = this.#state;
+    if (state.mode.type === 'needs-line-merge') state.waiting.refusedBeforeMerge(sequence, reason);
+    const refusal =
+      state.mode.type === 'needs-line-merge' ? null : state.waiting.refused(sequence, reason, state.confirmed);
+    if (refusal === null) return { change: state.change([]), lost: null };
+    const undone = state.applyRemote(refusal.undo);
+    return { change: state.change([undone]), lost: lostEdits(reason, refusal.changes) };
+  }
+
+  /** Processes the new state of the note after a snapshot. Edits whose base has left the history need a merge by line. */
+  caughtUp(notes: SessionNotes): readonly DocumentChange[] {
+    const state = this.#state;
+    if (state.draft !== null) {
+      state.settleByLog(notes);
+      state.waiting.sendAgain();
+      return [];
+    }
+    const { version, text } = state.present(notes);
+    const missed = state.mode.type === 'needs-line-merge' ? null : notes.history(state.note, state.waiting.version);
+    const changes = missed?.map((edit) => this.applied(edit)) ?? [];
+    if (missed === null && state.waiting.has('edit-note')) state.mode = { type: 'needs-line-merge' };
+    else if (missed === null) {
+      state.waiting.skipTo(version, null);
+      state.confirmed = text;
+      changes.push(state.repair(diffText(state.document.text(), text)));
+    }
+    state.settleByLog(notes);
+    // The edit in flight may have been rejected meanwhile. The repetition is then a duplicate, and gets a new number.
+    state.waiting.sendAgain();
+    return changes;
+  }
+
+  /**
+   * Checks that the local text is the confirmed text plus the waiting edits. Returns null if so, as expected; otherwise
+   * repairs the local text and returns the change.
+   *
+   * @param confirmed the text of the note at `state().confirmedVersion`
+   */
+  verify(confirmed: Text): DocumentChange | null {
+    const state = this.#state;
+    state.confirmed = confirmed;
+    const waiting = state.waiting.changes();
+    if (waiting !== null && waiting.length !== confirmed.length) state.waiting.clear();
+    const expected = state.waiting.localText(confirmed);
+    if (state.document.shareIfEqual(expected)) return null;
+    return state.repair(diffText(state.document.text(), expected));
+  }
+}
