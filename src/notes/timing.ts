@@ -6,6 +6,8 @@ export const editTiming = {
   lateAnswerMs: 3_000,
   /** An ordinary election is over after this time. */
   electionMs: 3_000,
+  /** A majority that is connected for this long without electing a leader is not just slow. */
+  slowElectionMs: 30_000,
   /** A member that has not run for this long has slept. */
   sleepMs: 3_000,
   /** After this time, the edits of a break are a version of their own, with their time in the history. */
@@ -23,7 +25,7 @@ export const editTiming = {
   silentNeighbourMs: 3_500,
   /** A neighbour must stay this long to get a private draft. Laptops that return together have a leader by then. */
   companyMs: 3_000,
-  /** A neighbour must have had a leader this long to relay drafts. Mostly, this laptop hears that leader sooner. */
+  /** After a long break, a neighbour must have had a leader this long to relay drafts. Mostly, this laptop hears that leader sooner. */
   relayAfterMs: 500,
   /** Changes are sent at once. A comparison of all notes only repairs what a change of roles has dropped. */
   compareMs: 5_000,
@@ -31,6 +33,8 @@ export const editTiming = {
   askAgainMs: 1_000,
   /** Edits behind an offered version become steps, so that a stand-in that waits for a pause sees the typing. */
   behindOfferMs: 1_000,
+  /** A laptop whose leader is back waits at most this long for the stand-in to answer its last edit. */
+  lastAnswerMs: 2_000,
   /** A stand-in refuses an edit that has missed a step of this age. */
   missedStepMs: 3_000,
 
@@ -44,6 +48,8 @@ export const editTiming = {
   longestWaitMs: { 'same-text': 20_000, 'same-gap': 4_000 },
   /** A wait for a pause that nobody has asked about for this long belongs to an earlier merge. */
   forgetWaitMs: 20_000,
+  /** The others wait for a merge twice as long as its last attempt took, within these limits. */
+  rightOfWayMs: { shortest: 1_000, longest: 10_000 },
   /** Further merges of a note within this time give no notice. */
   sameReturnMs: 5_000,
 } as const;

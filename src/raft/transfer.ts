@@ -1,5 +1,5 @@
 import { isMember, isObserver } from './configuration.ts';
-import { leaderOf, newWireRequest } from './core.ts';
+import { electionTimeoutMs, leaderOf, newWireRequest } from './core.ts';
 import { isPresent, silentForMs } from './peer-contact.ts';
 import { asLogIndex } from './types.ts';
 import type { Core, Leader, Requester, Transfer } from './core.ts';
@@ -140,10 +140,10 @@ export function beginTransfer(
   if (!core.log.configuration.voters.includes(target)) return { type: 'refused', reason: 'not-a-voter' };
   if (leader.transfer?.target === target) return { type: 'refused', reason: 'transfer-in-progress' };
   // Commands would be held for an election timeout, without success. A new leader gives the target time to answer.
-  const isSilent = silentForMs(core, leader, target) >= core.timing.electionTimeoutMs;
+  const isSilent = silentForMs(core, leader, target) >= electionTimeoutMs(core);
   if (isSilent) return { type: 'refused', reason: 'target-unreachable' };
   if (leader.transfer !== null) abortTransfer(core, leader, leader.transfer, 'superseded');
-  const deadlineMs = core.nowMs + core.timing.electionTimeoutMs;
+  const deadlineMs = core.nowMs + electionTimeoutMs(core);
   leader.transfer = { target, requester, deadlineMs, isTimeoutNowSent: false };
   core.effects.trace({ type: 'transfer', to: target, phase: 'begun' });
   return null;

@@ -37,6 +37,7 @@ export const frameEn = {
     /** Follows the state of the changes. */
     upToEntry: (index: number): string => `, entry ${index}`,
     sending: 'Saved here, sending…',
+    othersSlow: 'Saved here, the others are slow',
     /** No majority is here. A banner says who is away. */
     waiting: 'Saved here',
     reconnecting: 'Reconnecting…',

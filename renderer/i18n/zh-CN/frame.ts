@@ -34,6 +34,7 @@ export const frameZhCN: typeof frameEn = {
     safeHint: '小组已经确认了这些文字。',
     upToEntry: (index) => `，条目 ${index}`,
     sending: '已保存在本机，正在发送…',
+    othersSlow: '已保存在本机，其他电脑较慢',
     waiting: '已保存在本机',
     reconnecting: '正在重新连接…',
     unkept: '最近的修改还没有保存',

@@ -130,6 +130,7 @@
           <Icon name="cut" />{unpluggedSeconds === null ? t.live.unplug : t.live.unplugged(unpluggedSeconds)}
         </button>
       </Watched>
+      {#if watch.lags}<p class="lags" role="status" data-testid="live-lags">{t.live.lags}</p>{/if}
     {:else if silence.holds}
       <p role="alert">
         {t.live.silent} <button type="button" class="link" onclick={() => (attempt += 1)}>{t.app.tryAgain}</button>
@@ -148,6 +149,11 @@
 {/if}
 
 <style>
+  .lags {
+    margin: 0;
+    color: var(--warn);
+    text-align: center;
+  }
   .button.unplugged {
     background: var(--warn-soft);
     color: var(--warn);

@@ -26,6 +26,7 @@ export class Watch {
   /** Entries of the own log, by term and index. They are not part of the recording, because they contain note text. */
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- the view changes once per frame, not once per entry
   readonly #entries = new Map<string, LogLine>();
+  #lags = $state(false);
   #hasStarted = $state(false);
   /** The end of the recording when the watch paused. Null: events arrive. */
   #pausedAtMs: number | null = null;
@@ -38,6 +39,10 @@ export class Watch {
 
   get hasStarted(): boolean {
     return this.#hasStarted;
+  }
+
+  get lags(): boolean {
+    return this.#lags;
   }
 
   entry({ term, index }: Pick<LogLine, 'term' | 'index'>): LogLine | undefined {
@@ -76,6 +81,7 @@ export class Watch {
   #takeEvents(batch: TraceBatch): void {
     const { recording, replay, atMs } = this.playback;
     recording.add(batch);
+    if (!batch.isPast) this.#lags = batch.lags === true;
     if (batch.lines.some(({ member, event }) => event.type === 'state' && member === this.#member.self)) {
       this.#addPause();
       this.#addAbsences();

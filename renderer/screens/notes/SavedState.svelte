@@ -1,7 +1,7 @@
 <!-- The laptops that have the open note. Only committed text gets a tick, and only text that is on no disk a warning. -->
 <script lang="ts">
   import type { ClusterStatus, NoteLine } from '../../../src/api/contract.ts';
-  import { loneVoter } from '../../client/quorum.ts';
+  import { hindranceOf, loneVoter } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { countExpected, countHolders, DraftDelivery } from '../../state/group/delivery.ts';
@@ -30,11 +30,13 @@
     return () => delivery?.stop();
   });
 
-  function sentence({ members, writable, commitIndex }: ClusterStatus): string {
+  function sentence(status: ClusterStatus): string {
+    const { members, writable, slow, commitIndex } = status;
     const { delivery, connected } = app.member;
     if (isUnkept) return t.unkept;
     if (!connected) return t.reconnecting;
     if (draft !== null && draftHolders > 1) return t.draftOn(draftHolders, app.member.laptops.length);
+    if (isHeldUp && slow === true && hindranceOf(status) !== 'no-room') return t.othersSlow;
     if (isHeldUp) return writable ? t.sending : t.waiting;
     const change = line ?? { changedIndex: commitIndex, waiting: waitingEdits > 0 };
     const holders = countHolders(members, change, delivery);

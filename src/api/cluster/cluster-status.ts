@@ -23,6 +23,8 @@ export interface ClusterStatus {
   readonly reachable: number;
   /** True if a leader is known and the disks of a majority have free space, so that changes can be committed. */
   readonly writable: boolean;
+  /** An edit has waited for three seconds, although this laptop reaches its leader or a majority. */
+  readonly slow?: true;
   /** The first entry that the log still contains. */
   readonly firstIndex: number;
   /** The last entry that the newest snapshot contains. 0: there is no snapshot. */

@@ -19,6 +19,8 @@ export interface TraceBatch {
    * lines. False: `atMs` is never smaller than in an earlier line.
    */
   readonly isPast: boolean;
+  /** The network is busy, so the events of other members come late. */
+  readonly lags?: true;
 }
 
 export interface TraceLine {

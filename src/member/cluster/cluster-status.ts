@@ -40,6 +40,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     featureLevel: featureLevel(parts),
     votes: raft.configuration.votes ?? null,
     writable: isLeaderReachable && diskQuorum.refusal() === null,
+    ...(parts.documents.isGroupSlow && { slow: true }),
   };
 }
 

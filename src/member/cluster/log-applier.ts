@@ -241,6 +241,7 @@ export class LogApplier implements Replica {
     if (events.isOver) return;
     if (status.configurationIndex !== before?.configurationIndex) {
       admissions.configurationChanged();
+      checkLeader(this.#parts);
       events.updateStatus();
     }
     if (status.leader !== before?.leader || status.role !== before.role || status.term !== before.term) {

@@ -22,6 +22,9 @@ import { Proposals, type AppliedCommand } from './proposals.ts';
 import { RaftDriver, type Replica } from './raft-driver.ts';
 import type { TimeLimit } from '../shared/time-limits.ts';
 
+/** A cursor then moves twice a second. */
+const mostSlowness = 5;
+
 export interface ConsensusOptions {
   readonly clock: LaptopClock;
   readonly raft: Raft;
@@ -72,6 +75,11 @@ export class Consensus {
 
   status(): RaftStatus {
     return this.#raft.status();
+  }
+
+  /** Optional traffic waits this many times as long as usual, so that it gives way to the log. */
+  slowness(): number {
+    return Math.min(mostSlowness, this.#raft.slowness());
   }
 
   entries(from: LogIndex, to: LogIndex): readonly LogEntry[] {

@@ -7,6 +7,8 @@ interface SilenceListener {
   /** The stream was overdue, and works again. */
   onAnswered(): void;
   onDead(): void;
+  /** Returns the last time at which the connection brought bytes for any of its streams. */
+  lastReadMs?(): number;
 }
 
 const keepAliveMs = 1_000;
@@ -132,6 +134,7 @@ export class KeepAlive {
   // Counts intervals, not time. A laptop that wakes up must first read the frames that wait in its sockets.
   #onTick(): void {
     this.#timer = this.#nextTick();
+    if (this.#silentTicks > 0 && this.#isConnectionMoving) this.heard();
     this.#silentTicks += 1;
     if (this.#silentTicks > this.#maxSilentTicks) return this.#listener.onDead();
     if (this.#isLate && this.#linkCount() <= fewLinks) {
@@ -141,6 +144,11 @@ export class KeepAlive {
     if (!this.#isResting && this.#mayRest) this.#beginRest();
     else if (!this.#sentSinceTick) this.#frames.send(this.#isResting ? restingFrame : keepAliveFrame);
     this.#sentSinceTick = false;
+  }
+
+  /** The frames of this stream may stand in a queue behind a file or a snapshot. */
+  get #isConnectionMoving(): boolean {
+    return performance.now() - (this.#listener.lastReadMs?.() ?? -Infinity) < keepAliveMs;
   }
 
   get #maxSilentTicks(): number {

@@ -3,6 +3,7 @@ import { ProtocolError } from '../errors.ts';
 import { detectNewerVersion, isUnsupported, type VersionMismatch } from '../shared/protocol-versions.ts';
 import { decodePeerFrame, encodePeerFrame } from '../codec/frame-codec.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
+import { lastReadMs } from '../transport/stream-activity.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
 import type { NearbyPeer, PeerFrame } from '../types.ts';
@@ -275,6 +276,7 @@ export class PeerLink {
       onOverdue: () => this.#listener.onOverdue(connection),
       onAnswered: () => this.#listener.onAnswered(),
       onDead: () => drop(open),
+      lastReadMs: () => lastReadMs(connection),
     });
     const open: OpenStream = { frames, keepAlive, connection, openedAtMs: performance.now(), ready: false };
     this.#open = open;

@@ -2,6 +2,7 @@ import type { Stream } from '@libp2p/interface';
 import type { Uint8ArrayList } from 'uint8arraylist';
 import { ProtocolError, reasonOf, StreamLostError } from '../errors.ts';
 import { FrameDecoder, writeFrame } from './framing.ts';
+import { recordRead } from './stream-activity.ts';
 
 interface WaitingReader {
   readonly resolve: (frame: Uint8Array) => void;
@@ -74,6 +75,7 @@ export class FrameConversation {
   }
 
   #onMessage(data: Uint8Array | Uint8ArrayList): void {
+    recordRead(this.#stream);
     if (this.#ended !== null) return;
     // An error thrown in a listener would be uncaught.
     try {

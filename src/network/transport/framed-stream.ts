@@ -4,6 +4,7 @@ import { DecodeError } from '../../wire/checks.ts';
 import { ProtocolError } from '../errors.ts';
 import { frameHeader, FrameDecoder, joinFrames } from './framing.ts';
 import { reduceWindowUpdates, skipUnheardEvents } from './libp2p-patches.ts';
+import { recordRead } from './stream-activity.ts';
 
 export interface FramedStreamOptions {
   readonly maxFrameBytes: number;
@@ -100,6 +101,7 @@ export class FramedStream {
 
   #onMessage(data: Uint8Array | Uint8ArrayList): void {
     if (this.#closed) return;
+    recordRead(this.#stream);
     this.#options.onBytes?.();
     // An error thrown in a listener ends the process: right for our own bugs, but not for invalid data of a peer.
     try {

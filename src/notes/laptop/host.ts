@@ -4,6 +4,9 @@ import type { DocumentChange } from '../session/document-change.ts';
 import type { LostEdits } from '../session/saved-session.ts';
 import type { Command, EditorId, NoEffectReason, NoteId } from '../types.ts';
 
+/** The most that a laptop has streams with. A leader needs a majority to count as one. */
+export type GroupReach = 'leader' | 'majority' | 'minority';
+
 /** No method may call `LocalNotes` to change something before it returns. */
 export interface LocalHost {
   /** The wall clock, which also runs while the laptop sleeps. */

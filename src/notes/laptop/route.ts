@@ -1,10 +1,16 @@
 /** The route of an edit. `docs/merging.md` has this table too, and a test compares them. */
 
-/** The relation of a laptop to the log. `LogContact` works it out. */
+/** The relation of a laptop to the log, for one note. `LogContact` works it out. */
 export type Standing =
   /** The laptop has a leader, and has caught up. */
   | 'following'
-  /** The laptop has lost its leader a moment ago, or catches up after such a moment. */
+  /** Like `following`, but an edit of the note is late. */
+  | 'delayed'
+  /** Like `following`, but the merge of another laptop has the right of way. */
+  | 'giving-way'
+  /** The laptop has lost its leader or catches up, but its streams with a majority are unbroken. */
+  | 'slow'
+  /** The laptop has lost its streams a moment ago, or catches up after such a moment. */
   | 'interrupted'
   /** The laptop has not caught up since a start, a sleep or a cut. Even a new edit has an old base. */
   | 'outdated'
@@ -27,7 +33,10 @@ interface Routes {
 }
 
 export const routes: Readonly<Record<Standing, Routes>> = {
-  following: { key: 'send', late: 'draft', news: 'draft-if-line-is-harmed' },
+  following: { key: 'send', late: 'hold', news: 'draft-if-line-is-harmed' },
+  delayed: { key: 'send', late: 'hold', news: 'draft-if-word-is-touched' },
+  'giving-way': { key: 'hold', late: 'hold', news: 'draft-if-word-is-touched' },
+  slow: { key: 'hold', late: 'hold', news: 'draft-if-word-is-touched' },
   interrupted: { key: 'hold', late: 'draft', news: 'draft-if-word-is-touched' },
   outdated: { key: 'hold', late: 'draft', news: 'draft' },
   cut: { key: 'draft', late: 'draft', news: 'draft' },

@@ -4,17 +4,22 @@ import type { LocalHost } from './host.ts';
 
 /** Measures how long the changes of each note have waited for an answer of the log or the stand-in. */
 export class UnansweredChanges {
-  readonly #host: Pick<LocalHost, 'now'>;
+  readonly #host: Pick<LocalHost, 'now' | 'report'>;
   readonly #sinceMs = new Map<NoteSession, number>();
+  readonly #held = new Set<NoteSession>();
   /** While the log answers commands of this laptop, the other commands only stand in line. */
   #logAnsweredAtMs = -Infinity;
 
-  constructor(host: Pick<LocalHost, 'now'>) {
+  constructor(host: Pick<LocalHost, 'now' | 'report'>) {
     this.#host = host;
   }
 
   get isEmpty(): boolean {
     return this.#sinceMs.size === 0;
+  }
+
+  get hasHeld(): boolean {
+    return this.#held.size > 0;
   }
 
   sessions(): NoteSession[] {
@@ -29,6 +34,14 @@ export class UnansweredChanges {
   /** The changes of a session are answered, or have become steps. */
   forget(session: NoteSession): void {
     this.#sinceMs.delete(session);
+    this.#held.delete(session);
+  }
+
+  /** The late changes of a session go on waiting. */
+  hold(session: NoteSession): void {
+    if (this.#held.has(session)) return;
+    this.#held.add(session);
+    this.#host.report({ type: 'changed', note: session.note });
   }
 
   logAnswered(): void {

@@ -31,14 +31,19 @@ const markdownMark = /[*_~`=[\]{}|$]/;
 const letters = /^\p{L}+$/u;
 const longestSlip = 2;
 
+/** Like `mayBothApply`, and the result needs no doubt. */
 export function fitByPosition(base: Text, theirs: ChangeSet, own: Edit, closeness: Closeness): boolean {
+  if (!mayBothApply(base, theirs, own, closeness)) return false;
+  return !needsPositions(base, theirs, own.changes) || !repeatsText(base, theirs, own.changes);
+}
+
+export function mayBothApply(base: Text, theirs: ChangeSet, own: Edit, closeness: Closeness): boolean {
   const glues = closeness === 'same-place' ? gluesAddedLine : disturbs;
   if (glues(theirs, own, base)) return false;
   const spots = spotsOf(theirs, own.changes);
   const sentences = sharedGroups(spots, (from, to) => isOneSentence(base, from, to));
   const mayShare = (spot: ChangedSpot): boolean => closeness !== 'apart' && addsPlainWords(spot, base);
-  if (!sentences.flat().every(mayShare) || !lineRulesAgree(base, spots)) return false;
-  return !needsPositions(base, theirs, own.changes) || !repeatsText(base, theirs, own.changes);
+  return sentences.flat().every(mayShare) && lineRulesAgree(base, spots);
 }
 
 /** Returns true if the changes have a part that a merge by line can get wrong. */
@@ -51,8 +56,8 @@ export function splitsLine(base: Text, theirs: ChangeSet, own: ChangeSet): boole
   return spotsOf(theirs, own).some((spot) => isSplit(spot, base));
 }
 
-/** Only `mergeFinely` can leave a doubt, so it gets two people who have added nearly the same sentence to one paragraph. */
-function repeatsText(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
+/** Returns true if two people have added nearly the same sentence to one paragraph. */
+export function repeatsText(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
   const both = theirs.compose(own.map(theirs));
   const repeatsIn = (textAfter: typeof applyChanges): boolean =>
     repetitionsIn(textAfter(both, base), [textAfter(theirs, base), textAfter(own, base)]).length > 0;

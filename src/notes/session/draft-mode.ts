@@ -27,7 +27,7 @@ export class DraftMode {
     const draft = SessionDraft.begin(committed, state.note, state.waiting.editor, writer, firstLogStep);
     draft.compareWith(committed);
     const settledBefore = state.waiting.settledCount;
-    state.closeness = state.turns.closenessAt(state.waiting.edits[0]?.sinceMs ?? 0);
+    state.closeness = state.closenessOfWaiting();
     const { commands, sent } = state.waiting.takeText();
     const steps = sent !== null || commands[0]?.type === 'create-note' ? 1 : 0;
     draft.take({ commands: commands.slice(0, steps), sent }, writer, true);

@@ -22,6 +22,11 @@ export class LogMode {
     this.#state = state;
   }
 
+  /** True if the person was typing in turn with colleagues at one place. Their letters are merged one by one, also when they are late. */
+  get sharesPlace(): boolean {
+    return this.#state.closenessOfWaiting() === 'same-place';
+  }
+
   /** Returns the command to propose now, if any. Persist `toSave()` first. */
   takeForSending(): NoteCommand | null {
     return this.#state.mode.type === 'follows-log' ? this.#state.waiting.takeForSending() : null;
@@ -41,6 +46,11 @@ export class LogMode {
   renumber(command: NoteCommand, notes: Pick<NotesState, 'lastSequence'>): boolean {
     const state = this.#state;
     return state.waiting.renumber(command, notes.lastSequence(state.note, state.waiting.editor));
+  }
+
+  /** The waiting edits are late, and are held instead of becoming a draft. */
+  hold(): void {
+    this.#state.closeness = this.#state.closenessOfWaiting();
   }
 
   /** The waiting edits are from a break. The log will return them if they miss the edits from another laptop's break. */

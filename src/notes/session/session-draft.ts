@@ -2,6 +2,7 @@ import { ChangeSet, type ChangeDesc } from '@codemirror/state';
 import type { DraftEdit, DraftStep, VersionId } from '../drafts/messages.ts';
 import { highestSequence, type OwnWriter } from '../drafts/own-writer.ts';
 import { PendingFindings } from '../drafts/pending-findings.ts';
+import { withRecalledLines } from '../drafts/recalled-lines.ts';
 import { versionId } from '../drafts/version-id.ts';
 import { acrossLines } from '../stamps/across-lines.ts';
 import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/clock.ts';
@@ -24,6 +25,7 @@ import { WaitingCommands, type TakenText } from './waiting-commands.ts';
 export interface RecentChange extends Edit {
   /** The version before the change. */
   readonly base: VersionId;
+  readonly before: StampedNote;
   /** Null: a merge, a new title, or an edit that was made again. */
   readonly step: DraftStep | null;
   readonly editor: EditorId | null;
@@ -169,6 +171,15 @@ export class SessionDraft {
     if (id === this.id) return [];
     const at = this.#recent.map(({ base }) => base).lastIndexOf(id);
     return at === -1 ? null : this.#recent.slice(at);
+  }
+
+  /** See `withRecalledLines`. */
+  versionFor(theirs: StampedNote): StampedNote {
+    return withRecalledLines(
+      this.#version,
+      this.#recent.map(({ before }) => before),
+      theirs.clock,
+    );
   }
 
   /** Returns the part of the session's entry in the outbox. The version has records of its own. */
@@ -322,8 +333,9 @@ export class SessionDraft {
     this.#continueWith(version, { changes, continues: false, step: null, editor, appliedAtMs: 0 });
   }
 
-  #continueWith(version: StampedNote, change: Omit<RecentChange, 'base'>): void {
-    if (this.#recent.push({ ...change, base: this.id }) > 2 * recentChanges) this.#recent.splice(0, recentChanges);
+  #continueWith(version: StampedNote, change: Omit<RecentChange, 'base' | 'before'>): void {
+    if (this.#recent.push({ ...change, base: this.id, before: this.#version }) > 2 * recentChanges)
+      this.#recent.splice(0, recentChanges);
     this.#version = version;
     this.holders.clear();
   }

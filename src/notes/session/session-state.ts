@@ -52,7 +52,7 @@ export class SessionState {
   mode: SessionMode;
   confirmed: Text;
   received: readonly ReceivedUpdates[];
-  /** The closeness at the start of the last draft. Later turns must not change the check of its edits. */
+  /** The closeness at the start of the last break. Later turns must not change the check of its edits. */
   closeness: Closeness = 'apart';
 
   constructor({ waiting, confirmed, received, draft, needsLineMerge }: SessionParts, epoch: string) {
@@ -112,6 +112,10 @@ export class SessionState {
 
   change(updates: readonly LocalUpdate[]): DocumentChange {
     return documentChange(this.document.version, updates, this.pendingRanges());
+  }
+
+  closenessOfWaiting(): Closeness {
+    return this.turns.closenessAt(this.waiting.edits[0]?.sinceMs ?? 0);
   }
 
   /** Settles the commands whose numbers the log has used. */

@@ -62,6 +62,6 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
     noteList: { changed: ignore, binChanged: ignore },
     events: { notice: (notice) => options.notice(notice), updateCounters: ignore, halt: fail },
   });
-  documents.leaderChanged(true);
+  documents.reachChanged('leader');
   return documents;
 }

@@ -87,7 +87,7 @@ export class TestMember {
 
   set isConnected(isConnected: boolean) {
     this.#isConnected = isConnected;
-    this.documents.leaderChanged(isConnected);
+    this.documents.reachChanged(isConnected ? 'leader' : 'minority');
   }
 
   /** The number of applied log entries. */
@@ -169,7 +169,7 @@ export class TestMember {
       },
     });
     this.documents = documents;
-    documents.leaderChanged(this.isConnected);
+    documents.reachChanged(this.isConnected ? 'leader' : 'minority');
     this.notes.configured(this.#world.configuration ?? []);
     this.#skipTo(known);
     documents.restore();

@@ -163,7 +163,7 @@ export class Endpoint implements Network, NetworkHost {
     this.#members = new Map();
   }
 
-  readonly watch = unreachable;
+  readonly watch: Network['watch'] = (peer) => this.#network.watch(this.streams.get(peer));
   readonly requestImages = unreachable;
   readonly hello: Network['hello'] = unreachable;
   readonly join: Network['join'] = unreachable;

@@ -3,6 +3,7 @@ import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import type { Member } from '../../../src/member/member.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
+import type { Hardware } from './hardware.ts';
 import { disconnectedError, MemberProcess, type ProcessListener } from './member-process.ts';
 import type { MemoryNetwork } from './memory-network.ts';
 import { NoteWindow } from './note-window.ts';
@@ -49,6 +50,10 @@ export class Laptop implements ProcessListener {
   get member(): Member {
     if (this.#process === null) throw disconnectedError();
     return this.#process.member;
+  }
+
+  get hardware(): Hardware {
+    return this.#clock!.hardware;
   }
 
   /** True if the member has started and the lid is open. */

@@ -121,7 +121,9 @@ function portsInMemory({ name, clock, random, disk, network, endpoint }: Process
     createVisitPort: async (options) => new MemoryVisitPort(options),
     openMember: async () => {
       // Some operations take time, so that a crash can come between two of them, or between one and its result.
-      const files = disk.forThisProcess(() => (random.chance(0.3) ? delay(clock, 1) : Promise.resolve()));
+      const files = clock.hardware.withSlowSyncs(
+        disk.forThisProcess(() => (random.chance(0.3) ? delay(clock, 1) : Promise.resolve())),
+      );
       await files.makeDirectory(dataPath);
       await files.syncDirectory('/');
       const directory: DataDirectory = {

@@ -1,5 +1,6 @@
 import { encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
-import type { PeerFrame } from '../../../src/network/types.ts';
+import { UnreachableError } from '../../../src/network/errors.ts';
+import type { PeerFrame, RequestStream } from '../../../src/network/types.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import { StreamEnd, type Host } from './stream.ts';
@@ -28,7 +29,7 @@ export class MemoryNetwork {
   readonly #time: VirtualTime;
   readonly #random: Random;
   readonly #trace: Trace;
-  readonly #hosts = new Map<MemberId, NetworkHost>();
+  protected readonly hosts = new Map<MemberId, NetworkHost>();
   /** The names of the laptops in each room. Null: all are in one room. */
   #rooms: readonly ReadonlySet<string>[] | null = null;
 
@@ -36,7 +37,7 @@ export class MemoryNetwork {
     this.#time = time;
     this.#random = random;
     this.#trace = trace;
-    this.#check();
+    this.#checkSoon();
   }
 
   arrange(rooms: readonly (readonly string[])[]): void {
@@ -45,18 +46,18 @@ export class MemoryNetwork {
 
   /** Replaces an earlier process of the same member. */
   add(host: NetworkHost): void {
-    this.#hosts.set(host.self, host);
+    this.hosts.set(host.self, host);
   }
 
   /** Returns the running process of `peer`, if `from` can reach it now. */
   reach(from: Host, peer: MemberId): NetworkHost | null {
-    const host = this.#hosts.get(peer);
+    const host = this.hosts.get(peer);
     return host !== undefined && this.#canTalk(from, host) ? host : null;
   }
 
   /** Returns all other processes that `from` can reach now. */
   around(from: Host): NetworkHost[] {
-    return [...this.#hosts.values()].filter((host) => host !== from && this.#canTalk(from, host));
+    return [...this.hosts.values()].filter((host) => host !== from && this.#canTalk(from, host));
   }
 
   send(from: StreamEnd, frame: PeerFrame): void {
@@ -76,6 +77,12 @@ export class MemoryNetwork {
     return this.#time.delay(this.#latencyMs());
   }
 
+  watch(end: StreamEnd | undefined): Promise<RequestStream> {
+    return Promise.reject(
+      new UnreachableError(end ? 'This network has no live view.' : 'The member is not connected.'),
+    );
+  }
+
   #latencyMs(): number {
     return 1 + this.#random.below(longestLatencyMs);
   }
@@ -88,12 +95,18 @@ export class MemoryNetwork {
     return a.clock.isAwake && b.clock.isAwake && this.#shareRoom(a, b);
   }
 
-  #check(): void {
-    this.#time.after(checkEveryMs, () => this.#check());
-    for (const host of this.#hosts.values()) {
+  #checkSoon(): void {
+    this.#time.after(checkEveryMs, () => {
+      this.#checkSoon();
+      this.checkStreams();
+    });
+  }
+
+  protected checkStreams(): void {
+    for (const host of this.hosts.values()) {
       if (!host.clock.isAwake) continue;
       for (const end of host.streams.values()) this.#checkStream(host, end);
-      for (const peer of this.#hosts.values()) if (host.self < peer.self) this.#tryToConnect(host, peer);
+      for (const peer of this.hosts.values()) if (host.self < peer.self) this.#tryToConnect(host, peer);
     }
   }
 

@@ -11,9 +11,10 @@ import { Trace } from './trace.ts';
 import { VirtualTime } from './virtual-time.ts';
 
 export interface OfficeOptions {
-  /** One to seven. */
+  /** All laptops after the seventh are pupils, and share the letter P. */
   readonly laptops: number;
   readonly seed?: number;
+  readonly network?: typeof MemoryNetwork;
   /** By default, absent laptops keep their votes. */
   readonly votes?: VoteRule;
   readonly awayMs?: number;
@@ -26,7 +27,8 @@ export interface ShownNote {
   readonly text: string;
 }
 
-const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eva', 'Finn', 'Gus'];
+const pupils = Array.from({ length: 33 }, (_, i) => `Pupil${i + 8}`);
+const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eva', 'Finn', 'Gus', ...pupils];
 const foundingDateMs = Date.UTC(2026, 2, 14, 8);
 const workDateMs = Date.UTC(2026, 2, 14, 9);
 const restLimitMs = 120_000;
@@ -65,7 +67,7 @@ export class Office {
     const kind = `${laptops} ${votes}`;
     const images = Office.#foundedGroups.get(kind) ?? (await Office.#found(laptops, votes));
     Office.#foundedGroups.set(kind, images);
-    const office = new Office(seed);
+    const office = new Office(seed, options.network);
     await office.#startLaptops(images, workDateMs, options);
     await office.#comeToRest();
     return office;
@@ -81,7 +83,7 @@ export class Office {
     for (const guest of guests) {
       const { link } = await time.finish(founder.call('createInvite', {}));
       await time.finish(guest.call('joinByInvite', { link }));
-      await time.pass(3_000);
+      await time.pass(pupils.includes(guest.name) ? 400 : 3_000);
     }
     await time.pass(3_000);
     const { parts } = founder.member.lifecycle.requireCluster();
@@ -89,9 +91,9 @@ export class Office {
     return office.laptops.map(({ disk }) => imageOf(disk));
   }
 
-  private constructor(seed: number) {
+  private constructor(seed: number, Network = MemoryNetwork) {
     this.#random = new Random(seed);
-    this.network = new MemoryNetwork(this.time, this.#random.fork(), this.trace);
+    this.network = new Network(this.time, this.#random.fork(), this.trace);
   }
 
   /** Starts the next laptop, which is in no group. Only `arrange` brings it into a room. */

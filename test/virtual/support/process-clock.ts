@@ -1,8 +1,10 @@
 import type { LaptopClock, Timer } from '../../../src/system/clock.ts';
+import { Hardware } from './hardware.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
 /** The clock of one member process in virtual time. Its timers stand still while the lid is closed, and end with the process. */
 export class ProcessClock implements LaptopClock {
+  readonly hardware: Hardware;
   readonly #time: VirtualTime;
   readonly #firstDateMs: number;
   /** The virtual time at which `awakeMs` would have been 0 without any sleep. */
@@ -13,6 +15,7 @@ export class ProcessClock implements LaptopClock {
 
   /** @param firstDateMs the date at virtual time 0 */
   constructor(time: VirtualTime, firstDateMs: number) {
+    this.hardware = new Hardware(time);
     this.#time = time;
     this.#firstDateMs = firstDateMs;
     this.#originMs = time.nowMs;
@@ -70,7 +73,10 @@ export class ProcessClock implements LaptopClock {
       if (this.#hasEnded) return;
       if (this.#asleepSinceMs !== null) this.#waitingForWake.push(schedule);
       else if (this.awakeMs() < dueMs) schedule();
-      else run();
+      else this.hardware.run(runIfWanted);
+    };
+    const runIfWanted = (): void => {
+      if (!isCancelled && !this.#hasEnded) run();
     };
     let event = this.#time.after(dueMs - this.awakeMs(), fire);
     const timer: Timer = {

@@ -36,7 +36,7 @@ export interface DivergenceOptions {
   readonly self: MemberId;
   readonly policy: DigestPolicy;
   readonly notes: Pick<NotesState, 'captureDigest'>;
-  readonly consensus: Pick<Consensus, 'status' | 'propose'>;
+  readonly consensus: Pick<Consensus, 'status' | 'propose' | 'slowness'>;
   readonly directory: Pick<MemberDirectory, 'nameOf'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateStatus'>;
 }
@@ -183,7 +183,7 @@ export class Divergence {
     const nowMs = this.#options.clock.awakeMs();
     if (nowMs < this.#notBeforeMs) return this.#wakeBy(this.#notBeforeMs);
     if (consensus.status().role !== 'leader' || this.#markUnderWay || membersOf(this.#configuration).length < 2) return;
-    this.#notBeforeMs = nowMs + policy.atMostEveryMs;
+    this.#notBeforeMs = nowMs + policy.atMostEveryMs * consensus.slowness();
     this.#markUnderWay = this.#propose({ type: 'digest-mark' });
   }
 

@@ -16,7 +16,7 @@ import { NotePlaces, type NotePlacesOptions } from './note-places.ts';
 export interface PresenceOptions extends NotePlacesOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
-  readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany' | 'stretch'>;
+  readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany' | 'pace'>;
   readonly network: Pick<Network, 'send'>;
   readonly memberEvents: Pick<MemberEvents, 'presenceChanged' | 'ownCursorMoved'>;
 }
@@ -99,7 +99,7 @@ export class Presence {
     );
     this.#sending = new Throttle(
       clock,
-      () => Math.max(connected.stretch(sendIntervalMs), this.crowdPauseMs),
+      () => Math.max(connected.pace(sendIntervalMs), this.crowdPauseMs),
       () => this.#send(),
     );
   }

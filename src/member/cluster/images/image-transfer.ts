@@ -4,7 +4,7 @@ import { ProtocolError, UnreachableError } from '../../../network/errors.ts';
 import { networkLimits, type RequestResponder, type RequestStream } from '../../../network/types.ts';
 import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
-import type { LaptopClock } from '../../../system/clock.ts';
+import { delay, type LaptopClock } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { identifyAs, type Attachment } from './identify-image.ts';
 import {
@@ -58,6 +58,8 @@ export class ImageSender implements RequestResponder {
 const minChunkBytes = 16 * 1024;
 /** A heartbeat waits behind at most one chunk, so chunks shrink if they add more than this to a round trip. */
 const chunkTargetMs = 50;
+/** If even the smallest chunks wait this long, the network is full, and the transfer pauses as long after each one. */
+const longQueueMs = 200;
 /** A crash loses at most this part of a transfer. */
 const unsavedBytes = 1024 * 1024;
 /** A slower sender must give way to other members after `patienceMs`. */
@@ -70,6 +72,7 @@ export class ImageReceiver {
   readonly #store: AttachmentStore;
   readonly #stream: RequestStream;
   #chunkBytes = minChunkBytes;
+  #pausedMs = 0;
   #shortestTripMs = Infinity;
 
   constructor(clock: LaptopClock, store: AttachmentStore, stream: RequestStream) {
@@ -101,6 +104,7 @@ export class ImageReceiver {
 
   async #fill(name: string, content: Uint8Array, start: number): Promise<void> {
     const startedMs = this.#clock.awakeMs();
+    this.#pausedMs = 0;
     let [saved, offset] = [start, start];
     const save = async (): Promise<void> => {
       if (offset > saved) await this.#store.writePartial(name, saved, content.subarray(saved, offset));
@@ -108,7 +112,7 @@ export class ImageReceiver {
     };
     try {
       while (offset < content.length) {
-        const deadlineMs = startedMs + patienceMs + (offset - start) / minBytesPerMs;
+        const deadlineMs = startedMs + this.#pausedMs + patienceMs + (offset - start) / minBytesPerMs;
         if (this.#clock.awakeMs() > deadlineMs) throw new UnreachableError('The member sends too slowly.');
         if (offset - saved >= unsavedBytes) await save();
         const chunk = await this.#chunk(name, offset, Math.min(this.#chunkBytes, content.length - offset));
@@ -129,10 +133,16 @@ export class ImageReceiver {
     const tookMs = this.#clock.awakeMs() - askedMs;
     this.#shortestTripMs = Math.min(this.#shortestTripMs, tookMs);
     const delayMs = tookMs - this.#shortestTripMs;
+    if (delayMs > longQueueMs && size <= minChunkBytes) await this.#giveWay(delayMs);
     if (delayMs > chunkTargetMs) this.#chunkBytes = Math.max(minChunkBytes, this.#chunkBytes / 2);
     else if (delayMs < chunkTargetMs / 2 && size === this.#chunkBytes) {
       this.#chunkBytes = Math.min(networkLimits.requestFrameBytes, 2 * size);
     }
     return chunk;
+  }
+
+  async #giveWay(durationMs: number): Promise<void> {
+    this.#pausedMs += durationMs;
+    await delay(this.#clock, durationMs);
   }
 }

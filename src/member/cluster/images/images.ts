@@ -34,7 +34,7 @@ export type ImagesOptions = ImageFetcherOptions &
   ImageCleanupOptions & {
     readonly self: MemberId;
     readonly network: Pick<Network, 'send'>;
-    readonly connected: Pick<ConnectedPeers, 'stretch'>;
+    readonly connected: Pick<ConnectedPeers, 'pace'>;
     readonly noteListChanges: Pick<NoteListChanges, 'reported'>;
     readonly memberEvents: Pick<MemberEvents, 'imagesChanged' | 'filesChanged'>;
   };
@@ -62,7 +62,7 @@ export class Images {
     this.#options = options;
     this.sending = new ProgressClock(clock);
     this.#reporting = new Throttle(clock, reportIntervalMs, () => this.#report());
-    this.holders = new ImageHolders(clock, attachments, network, (intervalMs) => connected.stretch(intervalMs));
+    this.holders = new ImageHolders(clock, attachments, network, (intervalMs) => connected.pace(intervalMs));
     this.#usage = new ImageUsage(options);
     this.#missing = new MissingImages(
       clock,

@@ -52,24 +52,10 @@ export class DoubtedRanges {
     return { reason: reason ?? 'merged', from, to: from + text.length, places: [place, place], texts: versions };
   }
 
-  /** Covers both copies, and each side has the text without the other copy. Of two distant copies, covers only the lower one. */
   ofRepetition(copies: Both<TextSpan>): DoubtedRange | null {
     const [first, second] = copies.map(({ from }) => this.#places[this.#text.lineAt(from).number - 1]);
     if (first === undefined || second === undefined) return null;
-    const upperSide = copies[0].from < copies[1].from ? 0 : 1;
-    const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];
-    const slice = (from: number, to: number): string => this.#text.sliceString(from, to);
-    const common = { reason: 'repeated', places: [first, second], to: lower.to } as const;
-    const between = slice(upper.to, lower.from);
-    // A choice must not join two lines, or take the marker from the rest of an item.
-    const areSeparable = !between.includes('\n') || copies.every((copy) => this.#fillsLines(copy));
-    if (between.length > mostBetweenCopies || !areSeparable) {
-      const texts = forBoth((side) => (side === upperSide ? null : slice(lower.from, lower.to)));
-      return { ...common, from: lower.from, texts };
-    }
-    const withUpper = slice(upper.from, lower.from).trimEnd();
-    const withLower = slice(upper.to, lower.to).replace(/^ *\n*/, '');
-    return { ...common, from: upper.from, texts: forBoth((side) => (side === upperSide ? withUpper : withLower)) };
+    return { ...repeatedRange(this.#text, copies), places: [first, second] };
   }
 
   /**
@@ -107,8 +93,26 @@ export class DoubtedRanges {
       else if (!isBlank(text)) end = i;
     }
   }
+}
 
-  #fillsLines({ from, to }: TextSpan): boolean {
-    return this.#text.lineAt(from).from === from && this.#text.lineAt(to).to === to;
+/** Covers both copies, and each side has the text without the other copy. Of two distant copies, covers only the lower one. */
+export function repeatedRange(merged: Text, copies: Both<TextSpan>): Omit<DoubtedRange, 'places'> {
+  const upperSide = copies[0].from < copies[1].from ? 0 : 1;
+  const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];
+  const slice = (from: number, to: number): string => merged.sliceString(from, to);
+  const common = { reason: 'repeated', to: lower.to } as const;
+  const between = slice(upper.to, lower.from);
+  // A choice must not join two lines, or take the marker from the rest of an item.
+  const areSeparable = !between.includes('\n') || copies.every((copy) => fillsLines(merged, copy));
+  if (between.length > mostBetweenCopies || !areSeparable) {
+    const texts = forBoth((side) => (side === upperSide ? null : slice(lower.from, lower.to)));
+    return { ...common, from: lower.from, texts };
   }
+  const withUpper = slice(upper.from, lower.from).trimEnd();
+  const withLower = slice(upper.to, lower.to).replace(/^ *\n*/, '');
+  return { ...common, from: upper.from, texts: forBoth((side) => (side === upperSide ? withUpper : withLower)) };
+}
+
+function fillsLines(merged: Text, { from, to }: TextSpan): boolean {
+  return merged.lineAt(from).from === from && merged.lineAt(to).to === to;
 }

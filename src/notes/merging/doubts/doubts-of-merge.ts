@@ -1,5 +1,6 @@
 /** Turns doubted places and repeated text into doubts that stay with the note, with the text and the author of each side. */
-import { derivedId, type EditName } from '../../stamps/lines.ts';
+import type { Stamp } from '../../stamps/clock.ts';
+import { derivedId, type EditName, type LineId } from '../../stamps/lines.ts';
 import type { DraftDoubt, StampedNote } from '../../stamps/stamped-note.ts';
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
 import { doubtId } from '../../text/doubt-reasons.ts';
@@ -7,7 +8,7 @@ import { doubtLimits, withinLimit } from '../../text/doubts.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
 import { Effort } from '../words/effort.ts';
-import { forBoth, type Side } from '../words/sides.ts';
+import { forBoth, type Both, type Side } from '../words/sides.ts';
 import { doubtedPlaces } from './doubted-places.ts';
 import { DoubtedRanges, type DoubtedRange } from './doubted-ranges.ts';
 import { RealDoubts } from './real-doubts.ts';
@@ -38,21 +39,24 @@ export function doubtsOfMerge(
     const isMarked = copies.some((copy) => chosen.some((each) => overlap(each, copy)));
     if (chosen.length < doubtLimits.doubts && !isMarked) add(ranges.ofRepetition(copies));
   }
-  return chosen.map((range) => doubtOf(range, alignment, merged));
+  return chosen.map(({ places, ...range }) => {
+    const edits = forBoth((side) => nearestEdit(places[side], side, alignment));
+    return doubtOf(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
+  });
 }
 
-function doubtOf(
-  { reason, from, to, places, texts }: DoubtedRange,
-  alignment: AlignedLines,
+export function doubtOf(
+  { reason, from, to, texts }: Omit<DoubtedRange, 'places'>,
+  { line, edits, stamp }: { readonly line: LineId; readonly edits: Both<EditName | null>; readonly stamp: Stamp },
   merged: StampedNote,
 ): DraftDoubt {
   const sides = forBoth((side) => {
-    const [edit, text] = [nearestEdit(places[side], side, alignment), texts[side]];
+    const [edit, text] = [edits[side], texts[side]];
     return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: text && withoutCriticMarks(text) };
   });
-  const hash = derivedId(Math.min(places[0].id, places[1].id), ...sides.map((side) => side.text ?? '').sort());
+  const hash = derivedId(line, ...sides.map((side) => side.text ?? '').sort());
   const text = merged.text.sliceString(from, to);
-  return withinLimit({ id: doubtId(reason, hash), from, text, sides, isCut: false, stamp: alignment.stamp });
+  return withinLimit({ id: doubtId(reason, hash), from, text, sides, isCut: false, stamp });
 }
 
 /** Returns the change of a side at a place, or else its nearest change. Null: the side has only deleted lines in the log. */

@@ -1,12 +1,18 @@
 /** Reads a finished merge, and finds the places that a person should read again. The note is complete by then, so no rule here can change it. */
+import type { Stamp } from '../../stamps/clock.ts';
 import type { MergeFinding } from '../../stamps/findings.ts';
-import type { DraftDoubt, StampedNote } from '../../stamps/stamped-note.ts';
+import type { EditName } from '../../stamps/lines.ts';
+import { linesOf, type DraftDoubt, type StampedNote } from '../../stamps/stamped-note.ts';
+import { doubtLimits } from '../../text/doubts.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { Both } from '../words/sides.ts';
 import { doubtCommentsInCode, doubtNeighboursInCode, doubtRepeatedDefinitions } from './broken-structure.ts';
 import { doubtDisplacedLines, doubtEqualLines } from './displaced-lines.ts';
-import { doubtsOfMerge } from './doubts-of-merge.ts';
+import { repeatedRange } from './doubted-ranges.ts';
+import { doubtOf, doubtsOfMerge } from './doubts-of-merge.ts';
+import { overlap, repetitionsIn } from './repetitions.ts';
+import type { TextSpan } from './statements.ts';
 
 /** The facts about a merge that its finished alignment no longer shows. */
 export interface MergeRecord {
@@ -34,6 +40,28 @@ export function review(alignment: AlignedLines, record: MergeRecord, merged: Sta
   doubtCommentsInCode(alignment);
   const doubts = doubtsOfMerge(alignment, passages, merged);
   return { doubts, findings: alignment.places.flatMap(findingsAt) };
+}
+
+/** A merge by position has guessed nothing, but both sides may have written nearly the same. `edits`: the last one of each side. */
+export function reviewRepetitions(
+  notes: Both<StampedNote>,
+  edits: Both<EditName | null>,
+  stamp: Stamp,
+  merged: StampedNote,
+): Review {
+  const lines = linesOf(merged);
+  const editors = edits.flatMap((edit) => edit?.editor ?? []);
+  const [doubts, findings]: [DraftDoubt[], MergeFinding[]] = [[], []];
+  const marked: TextSpan[] = [];
+  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text]).slice(0, doubtLimits.doubts)) {
+    const range = repeatedRange(merged.text, copies);
+    const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
+    if (line === undefined || marked.some((each) => overlap(each, range))) continue;
+    marked.push(range);
+    doubts.push(doubtOf(range, { line, edits, stamp }, merged));
+    findings.push({ kind: 'doubt', line, editors });
+  }
+  return { doubts, findings };
 }
 
 function findingsAt({ finding: kind, result, lines }: LinePlace): MergeFinding[] {

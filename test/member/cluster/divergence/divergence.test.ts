@@ -44,6 +44,7 @@ function createDivergence(): { divergence: Divergence; notices: Notice[]; propos
     self: ana,
     notes: { captureDigest: notes },
     consensus: {
+      slowness: () => 1,
       status: () => ({ role: 'follower' }) as RaftStatus,
       propose: (command) => {
         proposals.push(command as DigestCommand);

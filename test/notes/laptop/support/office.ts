@@ -94,7 +94,7 @@ export class Office {
     for (const laptop of this.laptops) {
       if (laptop.isAsleep) continue;
       if (laptop.hearsLeader !== this.#led.includes(laptop) && this.random.chance(notices))
-        laptop.local.leaderChanged((laptop.hearsLeader = !laptop.hearsLeader));
+        laptop.local.reachChanged((laptop.hearsLeader = !laptop.hearsLeader) ? 'leader' : 'minority');
       if (!laptop.wantsTick) continue;
       laptop.wantsTick = false;
       laptop.local.tick();

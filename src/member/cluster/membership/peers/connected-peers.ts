@@ -8,9 +8,11 @@ import type { TrustedPeers } from './trusted-peers.ts';
 export class ConnectedPeers {
   readonly #network: Pick<Network, 'send'>;
   readonly #trusted: Pick<TrustedPeers, 'membershipOf'>;
+  readonly #slowness: () => number;
   readonly #peers = new Set<MemberId>();
 
-  constructor(network: Pick<Network, 'send'>, trusted: Pick<TrustedPeers, 'membershipOf'>) {
+  constructor(network: Pick<Network, 'send'>, trusted: Pick<TrustedPeers, 'membershipOf'>, slowness = (): number => 1) {
+    this.#slowness = slowness;
     this.#network = network;
     this.#trusted = trusted;
   }
@@ -30,6 +32,11 @@ export class ConnectedPeers {
    */
   stretch(intervalMs: number): number {
     return intervalMs * Math.max(1, (this.#peers.size + 1) / smallClusterSize);
+  }
+
+  /** Like `stretch`, for frames that give way to the log while the group is slow. */
+  pace(intervalMs: number): number {
+    return this.stretch(intervalMs) * this.#slowness();
   }
 
   has(peer: MemberId): boolean {

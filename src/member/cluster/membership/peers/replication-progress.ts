@@ -15,7 +15,7 @@ const intervalMs = 200;
 /** The match index of every member, for the status. Only the leader knows it, and tells the others. */
 export class ReplicationProgress {
   readonly #consensus: Pick<Consensus, 'status'>;
-  readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>;
+  readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'pace'>;
   readonly #events: Pick<ClusterEvents, 'updateCounters'>;
   readonly #throttle: Throttle;
   /** The last message of a leader, with the term and the commit index of this member at that time. */
@@ -25,12 +25,12 @@ export class ReplicationProgress {
   constructor(
     clock: LaptopClock,
     consensus: Pick<Consensus, 'status'>,
-    peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>,
+    peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'pace'>,
     events: Pick<ClusterEvents, 'updateCounters'>,
   ) {
     this.#throttle = new Throttle(
       clock,
-      () => this.#peers.stretch(intervalMs),
+      () => this.#peers.pace(intervalMs),
       () => this.#broadcast(),
     );
     this.#consensus = consensus;

@@ -90,7 +90,7 @@ it('a newcomer is not the stand-in next to a laptop of release 38f6b2b that does
   const standInOf = (self: MemberId, heard: readonly MemberId[]): string => {
     const neighbours = new Neighbours(self, (editor) => newcomers.isAcceptedByAll(editor));
     for (const peer of heard) neighbours.heard(peer, { type: 'apart', standIn: peer, hops: 0, parent: null }, 0);
-    return neighbours.place().standIn;
+    return neighbours.place(null, { accepts: () => true }).standIn;
   };
   newcomers.received(bo, list(10, [ana, bo]));
   expect([standInOf(ana, [first, bo]), standInOf(first, [bo])]).toEqual([ana, bo]);

@@ -1,0 +1,39 @@
+import { covers, hasSeen, sameStamp, type Clock } from '../stamps/clock.ts';
+import type { EarlierLine } from '../stamps/earlier-lines.ts';
+import type { StampedLine } from '../stamps/lines.ts';
+import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
+
+/**
+ * Gives a draft back the texts that another version has from it. A draft does not keep the text between two keys. For example, Bo
+ * leaves with Ana's `The bu`, and commits it while she types on to `The bus`. Without `The bu` as the base, her two texts would clash.
+ *
+ * @param recent the versions before `draft`, oldest first
+ */
+export function withRecalledLines(draft: StampedNote, recent: readonly StampedNote[], theirs: Clock): StampedNote {
+  const partedAt = recent.map(({ clock }) => covers(theirs, clock)).lastIndexOf(true);
+  const parted = recent[partedAt];
+  if (parted === undefined) return draft;
+  const isKept = new Set([...linesOf(draft), ...draft.earlier].map(keyOf));
+  const later = [...recent.slice(partedAt + 1), draft];
+  const recalled = linesOf(parted).flatMap((line, i, lines): EarlierLine[] => {
+    if (isKept.has(keyOf(line))) return [];
+    for (const { runs } of later) {
+      const heir = runs
+        .slice()
+        .find(({ id, count, stamp }) => id <= line.id && line.id < id + count && !sameStamp(stamp, line.stamp));
+      if (heir !== undefined)
+        return [{ ...line, above: lines[i - 1]?.id ?? null, until: heir.stamp, replacedBy: heir.edit }];
+    }
+    return [];
+  });
+  if (recalled.length === 0) return draft;
+  const isOlder = ({ until }: EarlierLine): boolean => hasSeen(parted.clock, until);
+  return {
+    ...draft,
+    earlier: [...draft.earlier.filter(isOlder), ...recalled, ...draft.earlier.filter((line) => !isOlder(line))],
+  };
+}
+
+function keyOf({ id, stamp }: StampedLine): string {
+  return `${id} ${stamp.writer} ${stamp.step}`;
+}

@@ -1,0 +1,36 @@
+import type { Random } from '../../../src/simulation/shared/random.ts';
+import type { VirtualTime } from '../support/virtual-time.ts';
+
+export interface RadioConditions {
+  readonly packetsPerSecond: number;
+  /** Returns the time that a packet needs in addition, in one direction. */
+  readonly extraMs: () => number;
+  /** Returns the time until which two laptops cannot reach each other. */
+  readonly cutUntilMs: (a: string, b: string) => number;
+}
+
+export const calmRadio: RadioConditions = { packetsPerSecond: 50_000, extraMs: () => 0, cutUntilMs: () => 0 };
+
+/** One Wi-Fi for all laptops: a single queue of packets, without loss. */
+export class Radio {
+  conditions = calmRadio;
+  packets = 0;
+  readonly time: VirtualTime;
+  readonly #random: Random;
+  #freeAtMs = 0;
+
+  constructor(time: VirtualTime, random: Random) {
+    this.time = time;
+    this.#random = random;
+  }
+
+  /** Returns the time that the packets wait for the radio, and the time until they arrive. */
+  transmit(packets: number): { queueMs: number; totalMs: number } {
+    const { nowMs } = this.time;
+    this.packets += packets;
+    this.#freeAtMs = Math.max(this.#freeAtMs, nowMs) + (1_000 * packets) / this.conditions.packetsPerSecond;
+    const queueMs = Math.floor(this.#freeAtMs - nowMs);
+    const extraMs = Math.floor(this.conditions.extraMs() * (0.9 + 0.1 * this.#random.next()));
+    return { queueMs, totalMs: queueMs + 2 + this.#random.below(5) + extraMs };
+  }
+}

@@ -1,0 +1,57 @@
+import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
+import type { VirtualTime } from './virtual-time.ts';
+
+type Files = ReturnType<SimulatedDisk['forThisProcess']>;
+
+/** The speed of one laptop. Its processor has one thread: reads and timers wait in turn while it is busy. By default, nothing takes time. */
+export class Hardware {
+  /** All work takes this many times as long. */
+  throttle = 1;
+  syncMs: (() => number) | null = null;
+  readonly #time: VirtualTime;
+  readonly #tasks: (() => void)[] = [];
+  #freeAtMs = 0;
+
+  constructor(time: VirtualTime) {
+    this.#time = time;
+  }
+
+  get busyMs(): number {
+    return Math.max(0, Math.floor(this.#freeAtMs - this.#time.nowMs));
+  }
+
+  work(durationMs: number): void {
+    this.pause(durationMs * this.throttle);
+  }
+
+  pause(durationMs: number): void {
+    this.#freeAtMs = Math.max(this.#freeAtMs, this.#time.nowMs) + durationMs;
+  }
+
+  run(task: () => void): void {
+    if (this.#tasks.length === 0 && this.busyMs === 0) task();
+    else if (this.#tasks.push(task) === 1) this.#runWhenFree();
+  }
+
+  withSlowSyncs(files: Files): Files {
+    const slowly =
+      <Args extends unknown[], Result>(sync: (...args: Args) => Promise<Result>) =>
+      (...args: Args): Promise<Result> =>
+        this.syncMs === null ? sync(...args) : this.#time.delay(Math.round(this.syncMs())).then(() => sync(...args));
+    const open: Files['open'] = async (...args) => {
+      const file = await files.open(...args);
+      return { ...file, sync: slowly(file.sync.bind(file)), writeDurably: slowly(file.writeDurably.bind(file)) };
+    };
+    return { ...files, open, syncDirectory: slowly(files.syncDirectory.bind(files)) };
+  }
+
+  #runWhenFree(): void {
+    this.#time.after(this.busyMs, () => {
+      if (this.busyMs === 0) {
+        this.#tasks[0]!();
+        this.#tasks.shift();
+      }
+      if (this.#tasks.length > 0) this.#runWhenFree();
+    });
+  }
+}
