@@ -101,6 +101,7 @@ function thoroughPlan(): Plan {
       { title: 'Random merges', script: 'merges', args: ['1', '30000'] },
       { title: 'Every story in every order', script: 'stories' },
       { title: 'Stalls of the network', script: 'stalls' },
+      { title: 'An overloaded class', script: 'classroom', args: ['--laptops', '20', '--seeds', '1'] },
       { title: 'Random days', script: 'days', args: ['1', '500'] },
       { title: 'Kills of real members', script: 'crash', args: ['--kills', '200'], obstacle: lanObstacle },
       { title: 'Random faults of a LAN', script: 'torture', args: ['--minutes', '5'], obstacle: lanObstacle },

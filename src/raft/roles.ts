@@ -95,8 +95,8 @@ export function becomeLeader(core: Core): void {
     presenceCheckDue: false,
     presenceRound: null,
     nextTransferAtMs: core.nowMs,
-    resumedAtMs: core.nowMs,
     stalledAtMs: [],
+    timedEntry: { index: firstIndex, sinceMs: core.nowMs },
   };
   traceRole(core);
   appendToLog(core, [{ kind: 'no-op', index: firstIndex, term: core.term }]);

@@ -1,5 +1,6 @@
+import { quorumOf } from './configuration.ts';
 import { beginTransfer } from './transfer.ts';
-import type { Core } from './core.ts';
+import type { Core, Leader } from './core.ts';
 
 /**
  * A leader that is much slower than its followers hands over. Their timeouts have grown with its delays, so nobody else would
@@ -14,29 +15,41 @@ const stallsWithinMs = 30_000;
 /** Call this at the start of a step. A step long after its time shows that the processor was busy with other things. */
 export function noticePause(core: Core, wakeAtMs: number | null): void {
   const pauseMs = core.nowMs - (wakeAtMs ?? core.nowMs);
-  if (core.role.type !== 'leader' || !core.patience.matters(pauseMs)) return;
-  core.role.resumedAtMs = core.nowMs;
-  metOwnDelay(core, pauseMs);
+  if (!core.patience.matters(pauseMs)) return;
+  core.resumedAtMs = core.nowMs;
+  core.patience.met('own', pauseMs, core.nowMs);
+  countStall(core, pauseMs);
 }
 
 /** Call this before a write counts as durable. */
 export function noticeSync(core: Core): void {
-  metOwnDelay(core, core.nowMs - (core.effects.syncPendingSinceMs ?? core.nowMs));
+  const syncMs = core.nowMs - Math.max(core.effects.syncPendingSinceMs ?? core.nowMs, core.resumedAtMs);
+  core.patience.metSync(syncMs, core.nowMs);
+  countStall(core, syncMs);
 }
 
 export function handOverIfSlow(core: Core): void {
   const { role } = core;
-  if (role.type !== 'leader' || role.transfer !== null || role.stalledAtMs.length < stallsToHandOver) return;
+  if (role.type !== 'leader' || role.stalledAtMs.length === 0) return;
+  if (areFollowersSlow(core, role)) role.stalledAtMs = [];
+  if (role.transfer !== null || role.stalledAtMs.length < stallsToHandOver) return;
   role.stalledAtMs = [];
   beginTransfer(core, role, null, null);
 }
 
-function metOwnDelay({ role, patience, timing, nowMs }: Core, delayMs: number): void {
+/** Follows one entry at a time to the disks of a quorum. Answers to heartbeats would not show a slow disk. */
+function areFollowersSlow({ log, self, timing, nowMs, resumedAtMs }: Core, leader: Leader): boolean {
+  const storedIndex = quorumOf(log.configuration).agreed((voter) =>
+    voter === self ? Infinity : (leader.peers.get(voter)?.matchIndex ?? 0),
+  );
+  if (storedIndex >= leader.timedEntry.index) leader.timedEntry = { index: log.lastIndex, sinceMs: nowMs };
+  return nowMs - Math.max(leader.timedEntry.sinceMs, resumedAtMs) > 2 * timing.heartbeatMs;
+}
+
+function countStall({ role, patience, timing, nowMs }: Core, delayMs: number): void {
   if (!patience.matters(delayMs)) return;
-  patience.met('own', delayMs, nowMs);
   const usualMs = Math.max(timing.heartbeatMs, patience.delayMs('others', nowMs));
   if (role.type !== 'leader' || delayMs < muchSlower * usualMs) return;
-  // A pause also delays the sync that runs meanwhile. Both are one stall.
-  const earlier = role.stalledAtMs.filter((atMs) => nowMs - atMs < stallsWithinMs && nowMs - atMs >= delayMs / 2);
+  const earlier = role.stalledAtMs.filter((atMs) => nowMs - atMs < stallsWithinMs);
   role.stalledAtMs = [...earlier, nowMs];
 }

@@ -21,8 +21,10 @@ export function withRecalledLines(draft: StampedNote, recent: readonly StampedNo
       const heir = runs
         .slice()
         .find(({ id, count, stamp }) => id <= line.id && line.id < id + count && !sameStamp(stamp, line.stamp));
-      if (heir !== undefined)
-        return [{ ...line, above: lines[i - 1]?.id ?? null, until: heir.stamp, replacedBy: heir.edit }];
+      if (heir === undefined) continue;
+      // Another writer would have kept the text. Its stamp here protects the line from a false clock.
+      if (heir.stamp.writer !== line.stamp.writer) break;
+      return [{ ...line, above: lines[i - 1]?.id ?? null, until: heir.stamp, replacedBy: heir.edit }];
     }
     return [];
   });

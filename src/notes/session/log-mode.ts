@@ -48,8 +48,8 @@ export class LogMode {
     return state.waiting.renumber(command, notes.lastSequence(state.note, state.waiting.editor));
   }
 
-  /** The waiting edits are late, and are held instead of becoming a draft. */
-  hold(): void {
+  /** Call this before `guardEdits` if the edits were held. A draft has done the same at its start. */
+  rememberCloseness(): void {
     this.#state.closeness = this.#state.closenessOfWaiting();
   }
 

@@ -26,6 +26,8 @@ const gracefulPauseLimitMs = 2_000;
 const linePauseLimitMs = 4_000 + pauseLimitMs;
 /** A cut costs up to 5 s. A new shape can also need a link that has returned, which is dialed every 5 to 10 s. */
 const partialWaitLimitMs = 15_000;
+/** An election and a commit take about ten steps, and each can wait 1.8 s for a core. */
+const throttledPauseLimitMs = 25_000;
 /** A hostile member also changes lines. Then a merge waits for 20 s. */
 const hostileLinePauseLimitMs = 20_000 + pauseLimitMs;
 
@@ -84,6 +86,10 @@ async function inside(): Promise<void> {
     }
     if (figures.partial.longestWaitMs >= partialWaitLimitMs) {
       console.error('A laptop had a neighbour in common with all others, but could not commit for too long.');
+      process.exitCode = 1;
+    }
+    if (figures.longestThrottledPauseMs >= throttledPauseLimitMs) {
+      console.error('Throttled members committed nothing for too long.');
       process.exitCode = 1;
     }
     if (figures.minorities.repeatedLines > repeatedShareLimit * figures.minorities.lines) {

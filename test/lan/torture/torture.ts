@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MemberStatus } from '../../../src/api/contract.ts';
 import { expectSameNotes } from '../../member/support/notes.ts';
+import { throttle } from '../../member/support/throttle.ts';
 import { seededRandom } from '../../seeded-random.ts';
 import { Clients } from '../support/clients.ts';
 import { membersOf, type Lan, type Laptop } from '../support/lan.ts';
@@ -16,10 +17,18 @@ import { throwIfCrashed } from '../../process-watch.ts';
  * - `anything`: any faults, as long as one laptop is available.
  * - `minorities`: the laptops move between rooms without a majority, and keep writing.
  * - `partial`: all laptops run, but only some reach each other: a star, one link cut, a chain, or random links.
+ * - `throttled`: no connection breaks, but some members get a core only now and then.
  */
-export type RoundKind = FaultRoundKind | 'minorities' | 'partial';
+export type RoundKind = FaultRoundKind | 'minorities' | 'partial' | 'throttled';
 type FaultRoundKind = 'one by one' | 'a majority stays' | 'anything';
-export const roundKinds: readonly RoundKind[] = ['a majority stays', 'minorities', 'one by one', 'anything', 'partial'];
+export const roundKinds: readonly RoundKind[] = [
+  'a majority stays',
+  'minorities',
+  'one by one',
+  'anything',
+  'partial',
+  'throttled',
+];
 
 export interface TortureOptions {
   /** Decides the faults and their times. */
@@ -45,11 +54,13 @@ export interface TortureFigures {
   readonly longestWithoutLineMs: number;
   readonly minorities: MinorityFigures;
   readonly partial: PartialFigures;
+  readonly longestThrottledPauseMs: number;
 }
 
 const longestGapMs = 1_500;
 const shortestGapMs = 50;
 const recoveryMs = 60_000;
+const patienceFadesMs = 20_000;
 const reportedPauseMs = 1_000;
 
 /**
@@ -71,6 +82,7 @@ export async function torture(
   const longestPauseMs: Record<FaultRoundKind, number> = { 'one by one': 0, 'a majority stays': 0, anything: 0 };
   const endMs = performance.now() + totalMs;
   let [rounds, committed, persisted, longestWithoutLineMs] = [0, 0, 0, 0];
+  let longestThrottledPauseMs = 0;
   let longest: Pause | null = null;
   let minorities: MinorityFigures = { splits: 0, lines: 0, repeatedLines: 0, longestAgreementMs: 0 };
   let partial: PartialFigures = { shapes: 0, longestWaitMs: 0 };
@@ -108,6 +120,21 @@ export async function torture(
       log(`round ${rounds}, ${kind}, ${votes}: ${clients.committed} lines committed, ${direct}`);
       continue;
     }
+    if (kind === 'throttled') {
+      const watched = new WritePauses(laptops, clients, () => true);
+      const slow = shuffled(laptops, random).slice(Math.floor(random() * laptops.length));
+      await Promise.all(slow.map(({ member }) => throttle(member, 300 + 1_500 * random(), roundEndMs)));
+      const pauseMs = watched.stop().ofWrites?.durationMs ?? 0;
+      await allRecovered(laptops, observers);
+      await checkLines();
+      longestThrottledPauseMs = Math.max(longestThrottledPauseMs, pauseMs);
+      log(
+        `round ${rounds}, ${slow.length} ${kind}, ${votes}: ${clients.committed} lines committed, longest pause ${pauseMs} ms`,
+      );
+      // The next round expects the usual timeouts.
+      await delay(patienceFadesMs);
+      continue;
+    }
     const round = new Round(lan, laptops, random, counts);
     const pauses = new WritePauses(laptops, clients, (laptop) => round.isAvailable(laptop));
     if (kind === 'one by one') await round.oneByOne(roundEndMs, voters);
@@ -125,7 +152,18 @@ export async function torture(
     if (pause !== null && pauseMs > reportedPauseMs)
       log(`  ${JSON.stringify(pause)}, after ${round.eventsBefore(pause)}`);
   }
-  return { counts, rounds, committed, persisted, longestPauseMs, longest, longestWithoutLineMs, minorities, partial };
+  return {
+    counts,
+    rounds,
+    committed,
+    persisted,
+    longestPauseMs,
+    longest,
+    longestWithoutLineMs,
+    minorities,
+    partial,
+    longestThrottledPauseMs,
+  };
 }
 
 function sumOf(a: MinorityFigures, b: MinorityFigures): MinorityFigures {

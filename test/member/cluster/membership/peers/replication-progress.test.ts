@@ -45,7 +45,7 @@ it('leader and follower know what a member has while it is away, and when it has
 it('the figures of an earlier leader count only for entries that were committed', () => {
   const bo = asMemberId('Bo');
   const status = { term: 1, commitIndex: 5, peers: [] } as unknown as RaftStatus;
-  const peers = { broadcast: () => undefined, has: () => false, stretch: (ms: number) => ms };
+  const peers = { broadcast: () => undefined, has: () => false, pace: (ms: number) => ms };
   const progress = new ReplicationProgress(systemClock, { status: () => status }, peers, {
     updateCounters: () => undefined,
   });

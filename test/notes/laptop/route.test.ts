@@ -1,0 +1,14 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { routes } from '../../../src/notes/laptop/route.ts';
+
+it('the table of routes in the docs is that of the code', () => {
+  const page = readFileSync(new URL('../../../docs/merging.md', import.meta.url), 'utf8');
+  const table = page.split('\n\n').find((block) => block.startsWith('| standing'))!;
+  const rows = table.split('\n').slice(2);
+  const documented = rows.map((row) => {
+    const [, standing, , key, late, news] = row.split('|').map((cell) => cell.trim().replaceAll(' ', '-'));
+    return [standing, { key, late, news }];
+  });
+  expect(Object.fromEntries(documented)).toEqual(routes);
+});

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { oneSeed } from '../seeded-random.ts';
+import { playClass, type ClassRun } from './classroom/play-class.ts';
+
+const usual = { laptops: 3, language: 'English', layout: 'paragraph', isWatched: false } as const;
+
+it.each<Pick<ClassRun, 'load'> & Partial<ClassRun>>([
+  { load: 'bloat', isWatched: true },
+  { load: 'disk', language: 'Chinese' },
+  { load: 'onedisk', layout: 'lines' },
+  { load: 'leader' },
+  { load: 'disk', laptops: 10 },
+])('an overloaded class gets exactly what it has typed: %o', async (run) => {
+  const seed = oneSeed();
+  const { text, wanted } = await playClass({ ...usual, seed, ...run });
+  expect(text, `seed ${seed}`).toBe(wanted);
+});
+
+it('ten typists who fall into pairs get their text, or a mark', async () => {
+  const seed = oneSeed();
+  const { text, wanted, isMarked } = await playClass({ ...usual, laptops: 10, load: 'pairs', seed });
+  expect(text === wanted || isMarked, `seed ${seed}: ${text}`).toBe(true);
+});
