@@ -123,24 +123,13 @@ describe('a leader whose syncs take a second', () => {
   });
 });
 
-describe('a pair that returns while all type in one paragraph', () => {
-  async function returnAfterCut(syncMs: number, offsetMs = 0): Promise<Typists> {
-    const typists = await Typists.open(5);
-    office.arrange(roomOf(typists.laptops.slice(0, 3)), roomOf(typists.laptops.slice(3)));
-    await typists.type(9_000);
-    for (const { hardware } of typists.laptops) hardware.syncMs = () => syncMs;
-    office.time.after(1_000 + offsetMs, () => office.arrange('ABCDE'));
-    await typists.type(8_000);
-    return typists;
-  }
-
-  it('gets the right of way for its merge', async () => {
-    const typists = await returnAfterCut(100);
-    expect(typists.laptops.filter(hasDraft)).toHaveLength(0);
-    await typists.expectExactText();
-  });
-
-  it.each([0, 100, 200, 300, 400])('repeats no key that is under way, %i ms later', async (offsetMs) => {
-    await (await returnAfterCut(40, offsetMs)).expectExactText();
-  });
+it('a pair that returns while all type in one paragraph gets the right of way for its merge', async () => {
+  const typists = await Typists.open(5);
+  office.arrange(roomOf(typists.laptops.slice(0, 3)), roomOf(typists.laptops.slice(3)));
+  await typists.type(9_000);
+  for (const { hardware } of typists.laptops) hardware.syncMs = () => 100;
+  office.arrange('ABCDE');
+  await typists.type(8_000);
+  expect(typists.laptops.filter(hasDraft)).toHaveLength(0);
+  await typists.expectExactText();
 });

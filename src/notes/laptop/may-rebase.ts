@@ -7,13 +7,15 @@ import { routeOf, type Standing } from './route.ts';
 
 /** Returns false if the waiting edits of a note must become a draft, before the session gets the edits of another laptop. */
 export function mayRebase(
-  { note, log }: NoteSession,
+  { note, log, hasDraft }: NoteSession,
   standing: Standing,
   events: readonly NotesEvent[],
   rules: LevelRules,
 ): boolean {
   const route = routeOf(standing, 'news');
   if (route === 'draft') return false;
+  // Edits for the stand-in apply to the draft, which the log does not change.
+  if (route === 'hold') return hasDraft;
   const edits = events.filter((event) => event.type === 'note-edited').filter((edit) => edit.note === note);
   const meets = (kind: Disturbance): boolean => edits.some((edit) => log.isDisturbedBy(edit, kind));
   // Ana changes `10` to `15` and Bo to `20`, and neither has seen the other's change.

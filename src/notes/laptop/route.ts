@@ -29,7 +29,7 @@ interface Routes {
   /** An edit has waited for `lateAnswerMs`. */
   readonly late: 'hold' | 'draft';
   /** The log brings the edit of another laptop. The waiting edits are rebased, unless they become a draft. */
-  readonly news: 'draft-if-line-is-harmed' | 'draft-if-word-is-touched' | 'draft';
+  readonly news: 'draft-if-line-is-harmed' | 'draft-if-word-is-touched' | 'draft' | 'hold';
 }
 
 export const routes: Readonly<Record<Standing, Routes>> = {
@@ -40,7 +40,7 @@ export const routes: Readonly<Record<Standing, Routes>> = {
   interrupted: { key: 'hold', late: 'draft', news: 'draft-if-word-is-touched' },
   outdated: { key: 'hold', late: 'draft', news: 'draft' },
   cut: { key: 'draft', late: 'draft', news: 'draft' },
-  'among-neighbours': { key: 'send-to-stand-in', late: 'draft', news: 'draft' },
+  'among-neighbours': { key: 'send-to-stand-in', late: 'draft', news: 'hold' },
 };
 
 export function routeOf<Event extends keyof Routes>(standing: Standing, event: Event): Routes[Event] {

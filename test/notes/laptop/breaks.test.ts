@@ -198,3 +198,50 @@ describe('a shared draft', () => {
 it('the highest sequence numbers of a draft fit into a message', () => {
   expect(new OwnWriter(() => 1 - Number.EPSILON).newSequences() + 2 ** 32).toBeLessThan(2 ** 48);
 });
+
+describe('one author’s text at two ages is no conflict', () => {
+  it('if a neighbour commits the stand-in’s text from between two keys', () => {
+    const { office, a, b, c } = parted(['AB', 'CDE']);
+    type(c, 'food.', '\nAnd water.');
+    type(a, 'six.', '\nThe bu');
+    office.drain();
+    office.arrange('BCDE');
+    type(a, 'The bu', 's');
+    type(a, 'The bus', ' waits.\nRun.');
+    office.wait(5_000);
+    expect(b.text(note)).toContain('The bu ');
+    type(c, 'lake.', ' It is cold.');
+    move(office, everyone);
+    expect(committed(office)).toBe(
+      'We leave at six.\nThe bus waits.\nRun. The camp is at the lake. It is cold. Bring food.\nAnd water.',
+    );
+  });
+
+  it('if a key is on its way to the stand-in when the leader returns', () => {
+    const { office, a, b, c } = parted(['AB', 'CDE']);
+    type(c, 'food.', ' And water.');
+    type(b, 'lake.', ' It i');
+    office.drain();
+    type(b, 'It i', 's');
+    office.arrange(everyone);
+    b.hearsLeader = true;
+    b.local.reachChanged('leader');
+    type(b, 'It is', ' cold.\nBrr.');
+    type(a, 'six.', '\nBe early.');
+    office.wait(8_000);
+    expect(committed(office)).toBe(
+      'We leave at six.\nBe early. The camp is at the lake. It is cold.\nBrr. Bring food. And water.',
+    );
+  });
+});
+
+it('two nearly equal sentences in a split paragraph stay at their places, with a doubt', () => {
+  const { office, a, b } = parted(['ACDE']);
+  type(a, 'six.', '\nPlease pack warm socks for the night.\nThanks.');
+  type(b, 'lake.', ' Please pack warm socks for each night.\nSee you.');
+  move(office, everyone);
+  expect(committed(office)).toBe(
+    'We leave at six.\nPlease pack warm socks for the night.\nThanks. The camp is at the lake. Please pack warm socks for each night.\nSee you. Bring food.',
+  );
+  expect(a.notes.doubtsOf(note)).toHaveLength(1);
+});
