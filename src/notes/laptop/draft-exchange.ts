@@ -111,9 +111,10 @@ export class DraftExchange {
   }
 
   receivedVersion(from: EditorId, note: NoteId, version: StampedNote, options: VersionOptions): void {
-    const { parent, neighbours } = this.#neighbourhood;
+    const { parent, relay, neighbours } = this.#neighbourhood;
     const isChild = neighbours.isChild(from);
-    if (from !== parent && !isChild && neighbours.hasNoLeader(from)) return;
+    // A former parent may still answer, now with a committed note. A merge with it would be made again in the log.
+    if (from !== parent && from !== relay && !isChild) return;
     this.#drafts.distrust(note, version.clock);
     const own = this.#drafts.newest(note);
     if (from === parent) this.#follow(note, version, options);

@@ -217,6 +217,24 @@ describe('one author’s text at two ages is no conflict', () => {
     );
   });
 
+  it('if two people had begun their words alike, and one of the keys was in flight', () => {
+    const { office, a, b } = parted([everyone]);
+    type(a, 'six.', ' m');
+    type(b, 'lake.', ' ');
+    office.drain();
+    type(b, 'lake. ', 'm');
+    b.stepDisk();
+    b.stepDisk();
+    const [{ command }] = b.proposals as [(typeof b.proposals)[number]];
+    move(office, 'ACD', 'BE');
+    office.log.push({ command, member: 'B' });
+    type(b, 'lake. m', 'ilk');
+    type(a, 'six. m', 'aps');
+    office.wait(5_000);
+    move(office, everyone);
+    expect(committed(office)).toBe('We leave at six. maps The camp is at the lake. milk Bring food.');
+  });
+
   it('if a key is on its way to the stand-in when the leader returns', () => {
     const { office, a, b, c } = parted(['AB', 'CDE']);
     type(c, 'food.', ' And water.');

@@ -53,6 +53,7 @@ export function withoutExcused(missing: WordCounts, touched: TouchedLines, plain
     ...renamedTags(places, plain),
     ...places.flatMap(updatedLinks),
     ...places.flatMap(halfTypedWords),
+    ...places.flatMap((place) => finishedOnBothSides(place, missing)),
   ]);
   return new WordCounts([...missing.without(equalWords(touched, plain))].filter(([word]) => !excused.has(word)));
 }
@@ -104,4 +105,17 @@ function halfTypedWords(place: LinePlace): string[] {
     const finished = ` ${[...words[typist].without(words[otherSide(typist)]).keys()].join(' ')}`;
     return [...words[otherSide(typist)].without(words[typist]).keys()].filter((word) => finished.includes(` ${word}`));
   });
+}
+
+/** Two people in one line had both typed `ru` when the connection broke. Each side has finished one copy, and still has the other. */
+function finishedOnBothSides(place: LinePlace, missing: WordCounts): string[] {
+  if (!place.isChanged.every(Boolean)) return [];
+  const [base, words] = [WordCounts.in([place.base ?? '']), forBoth((side) => WordCounts.in([textOn(place, side)]))];
+  const added = forBoth((side) => [...words[side].without(base).keys()]);
+  // A key in flight can be one of the copies, which the base then lacks.
+  const hasKeyInFlight = place.baseDoubts.unanswered !== null;
+  const hasFinished = (side: Side, word: string): boolean =>
+    (hasKeyInFlight || words[side].of(word) < base.of(word)) &&
+    added[side].some((each) => each !== word && each.startsWith(word));
+  return [...missing.keys()].filter((word) => sides.every((side) => hasFinished(side, word)));
 }
