@@ -58,6 +58,7 @@ export function splitsLine(base: Text, theirs: ChangeSet, own: ChangeSet): boole
 
 /** Returns true if two people have added nearly the same sentence to one paragraph. */
 export function repeatsText(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
+  if (theirs.empty || own.empty) return false;
   const both = theirs.compose(own.map(theirs));
   const repeatsIn = (textAfter: typeof applyChanges): boolean =>
     repetitionsIn(textAfter(both, base), [textAfter(theirs, base), textAfter(own, base)]).length > 0;

@@ -235,6 +235,21 @@ describe('one author’s text at two ages is no conflict', () => {
     expect(committed(office)).toBe('We leave at six. maps The camp is at the lake. milk Bring food.');
   });
 
+  it('if the log has only a late key of the draft, which then needs no pause', () => {
+    const { office, b } = parted([everyone]);
+    type(b, 'lake.', ' M');
+    b.stepDisk();
+    b.stepDisk();
+    const [{ command }] = b.proposals as [(typeof b.proposals)[number]];
+    move(office, 'ACD', 'BE');
+    office.log.push({ command, member: 'B' });
+    type(b, 'lake. M', 'ilk.');
+    office.wait(5_000);
+    office.arrange(everyone);
+    office.wait(1_000);
+    expect(committed(office)).toBe('We leave at six. The camp is at the lake. Milk. Bring food.');
+  });
+
   it('if a key is on its way to the stand-in when the leader returns', () => {
     const { office, a, b, c } = parted(['AB', 'CDE']);
     type(c, 'food.', ' And water.');
