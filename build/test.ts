@@ -1,4 +1,4 @@
-/** `npm test`, `npm run test:slow` and `npm run test:thorough`: run their steps, stop at the first failed one, and end with a summary. */
+/** `npm test`, `npm run test:slow` and `npm run test:thorough`: run their steps, and end with a summary. They stop at the first failed step, unless with `--keep-going`. */
 import { randomInt } from 'node:crypto';
 import path from 'node:path';
 import { projectDirectory, run, runScript, ScriptError } from './project.ts';
@@ -14,8 +14,8 @@ import { hasFailed, summaryOf, type FinishedRun, type StepOutcome } from './test
 
 await runScript(async () => {
   const [name, ...rest] = process.argv.slice(2);
-  if ((name !== 'quick' && name !== 'slow' && name !== 'thorough') || rest.length > 0)
-    throw new ScriptError('This script takes no arguments. To run some tests: npm run test:unit -- FILE');
+  if ((name !== 'quick' && name !== 'slow' && name !== 'thorough') || rest.some((each) => each !== '--keep-going'))
+    throw new ScriptError('This script takes only --keep-going. To run some tests: npm run test:unit -- FILE');
   // Check this first, so that a missing package is reported now and not after ten minutes.
   await ensureSystemPackages((await findElectronRuntime()).executable, 'tests');
   if (name === 'slow' && process.platform === 'linux') await provideProgram(powerShell);
@@ -27,7 +27,7 @@ await runScript(async () => {
   const reportFile = path.join(projectDirectory, 'test-results', `${name}-run.jsonl`);
   beginReport(reportFile);
 
-  const steps = await runSteps(name);
+  const steps = await runSteps(name, rest.includes('--keep-going'));
   const leftOut = leftOutBy(name);
   const seed = process.env['RAFTPAD_SEED'];
   console.log(summaryOf({ steps, report: readReport(reportFile), seconds: process.uptime(), leftOut, seed }));
@@ -46,12 +46,16 @@ function titlesOf(name: RunName): string[] {
   return [...steps, beside ?? []].flat().map(({ title }) => title);
 }
 
-async function runSteps(name: RunName): Promise<StepOutcome[]> {
+async function runSteps(name: RunName, keepsGoing: boolean): Promise<StepOutcome[]> {
   const outcomes: StepOutcome[] = [];
   const runInOrder = async (steps: readonly Step[], isLive: boolean): Promise<void> => {
     for (const step of steps) {
       const startedMs = Date.now();
-      const status = await runStep(step, outcomes.some(hasFailed) ? 'an earlier step failed' : null, isLive);
+      const status = await runStep(
+        step,
+        !keepsGoing && outcomes.some(hasFailed) ? 'an earlier step failed' : null,
+        isLive,
+      );
       outcomes.push({ title: step.title, status, seconds: (Date.now() - startedMs) / 1000 });
     }
   };
