@@ -281,12 +281,14 @@ export class AppState {
     const t = i18n.messages;
     const title = this.notes.find(notes[0] ?? '')?.title || t.notes.untitled;
     const isUnfinished = notes.some((note) => this.shares.linksAwaiting(note).length > 0);
+    const knownLinks = this.shares.all.map(({ visit }) => visit);
     // The last note comes back first, so that they keep their order.
     const deleted = await changeEach([...notes].reverse(), (note) => this.notes.delete(note));
     const [only] = notes.length === 1 ? notes : [];
     const undo = async (): Promise<void> => {
-      // Visitors had the other notes a moment ago.
-      if (isUnfinished && !(await this.shares.allows({ type: 'restore-notes', notes: [...deleted] }))) return;
+      // Otherwise, the same visitors had the notes a moment ago.
+      const sharesMore = isUnfinished || this.shares.all.some(({ visit }) => !knownLinks.includes(visit));
+      if (sharesMore && !(await this.shares.allows({ type: 'restore-notes', notes: [...deleted] }))) return;
       await changeEach(deleted, (note) => this.connection.call('bin.restore', { note }));
       if (only !== undefined) this.openNote(only);
     };

@@ -222,12 +222,12 @@ function plainHandlers(member: Member): Handlers {
     'notes.edit': async ({ note, splices, ifTextHash, committed = false, timeoutMs }) => {
       const { documents } = soundParts();
       if (ifTextHash !== undefined) requireTextHash(documents.use(note).text, ifTextHash);
-      return { index: await documents.edit(note, splices, committed ? limitOf(timeoutMs) : null) };
+      return { index: await documents.edit(note, splices, committed ? limitOf(timeoutMs) : null, { shares: true }) };
     },
     'notes.append': async ({ note, text, committed = false, timeoutMs }) => {
       const { documents } = soundParts();
       const splice = appendingSplice(documents.use(note).text, text);
-      return { index: await documents.edit(note, [splice], committed ? limitOf(timeoutMs) : null) };
+      return { index: await documents.edit(note, [splice], committed ? limitOf(timeoutMs) : null, { shares: true }) };
     },
     'notes.open': ({ note }, client) => {
       const state = soundParts().documents.open(note);
@@ -295,7 +295,7 @@ function plainHandlers(member: Member): Handlers {
       return { notes: cluster.binLines(), index: cluster.parts.consensus.status().appliedIndex };
     },
     'bin.restore': async ({ note, timeoutMs }) => ({
-      index: await soundParts().documents.undelete(note, limitOf(timeoutMs)),
+      index: await soundParts().documents.undelete(note, limitOf(timeoutMs), { shares: true }),
     }),
     'bin.empty': async ({ upTo: seenIndex = Infinity, timeoutMs }) => {
       lifecycle.requireFullMember();

@@ -226,7 +226,14 @@ export interface VisitorPlace {
 }
 
 /** The most items in one `SharingNews`. */
-export const sharingLimits = { links: 100, visitors: 100, watched: 1_000, cursors: 1_000, decisions: 2_000 } as const;
+export const sharingLimits = {
+  links: 100,
+  visitors: 100,
+  watched: 1_000,
+  cursors: 1_000,
+  held: 1_000,
+  decisions: 2_000,
+} as const;
 
 /** News about links for visitors. `src/member/cluster/sharing/` explains them. */
 export interface SharingNews {
@@ -249,6 +256,8 @@ export interface SharingReport {
   readonly watched: readonly string[];
   /** The notes in which the member's cursor stands at the tag of a link. */
   readonly cursors: readonly { readonly visit: string; readonly note: string }[];
+  /** The notes that a link of the member gets only when a person shares them. */
+  readonly held: SharingReport['cursors'];
 }
 
 /** A link without its secret. */

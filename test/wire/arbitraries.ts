@@ -238,6 +238,7 @@ const sharingNews: fc.Arbitrary<SharingNews> = fc.record(
       links: few(announcedLink),
       watched: few(note),
       cursors: few(fc.record({ visit: note, note })),
+      held: few(fc.record({ visit: note, note })),
     }),
     decisions: few(fc.record({ visit: note, note, round: fc.nat(), isShared: fc.boolean() })),
     isCatchUp: fc.boolean(),

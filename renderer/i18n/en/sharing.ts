@@ -88,6 +88,9 @@ export const sharingEn = {
   waiting: {
     title: 'Visitors will get this note',
     hint: 'It waits until no cursor has been in the tag for ten seconds, on any laptop.',
+    heldTitle: 'Visitors get this note only if you share it',
+    heldHint: (byTag: boolean): string =>
+      `It was in the bin when the link was made${byTag ? ', or an older Raftpad reads its tags differently' : ''}.`,
     earlierLink: 'If Raftpad has found the tag only since its update, the note waits until you share it.',
     shareNow: 'Share now',
     remove: 'Remove the tag',

@@ -1,4 +1,4 @@
-<!-- Says who will get a note whose shared tag is not finished yet. Floats below the text, so that the text does not move. -->
+<!-- Says who will get a note that is not shared yet. Floats below the text, so that the text does not move. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -10,6 +10,7 @@
   const t = $derived(i18n.messages.sharing.waiting);
   const links = $derived(app.shares.linksAwaiting(note));
   const tags = $derived([...new Set(links.flatMap(({ scope }) => (scope.type === 'tag' ? scope.tag : [])))]);
+  const isHeld = $derived(links.every(({ held }) => held?.includes(note)));
   // On the way to `#workshop`, a note has `#work` for one key.
   const waits = new Steady(() => links.length > 0, 600);
 
@@ -28,13 +29,15 @@
   {#if waits.holds && links.length > 0}
     <div class="card" data-testid="waiting-share">
       <div class="words">
-        <b>{t.title}</b>
+        <b>{isHeld ? t.heldTitle : t.title}</b>
         <Audience {links} />
-        <p class="hint">{t.hint}</p>
+        <p class="hint">{isHeld ? t.heldHint(tags.length > 0) : t.hint}</p>
         {#if links.some((link) => 'isEarlier' in link)}<p class="hint">{t.earlierLink}</p>{/if}
       </div>
       <div class="buttons">
-        <button type="button" class="button" data-testid="remove-shared-tag" onclick={removeTags}>{t.remove}</button>
+        {#if tags.length > 0}
+          <button type="button" class="button" data-testid="remove-shared-tag" onclick={removeTags}>{t.remove}</button>
+        {/if}
         <button type="button" class="button soft" data-testid="share-now" onclick={shareNow}>{t.shareNow}</button>
       </div>
     </div>

@@ -67,13 +67,13 @@ export class SharesState {
   }
 
   linksOf(note: string): readonly AnyLink[] {
-    return this.all.filter((_, index) => {
+    return this.all.filter(({ waiting = [] }, index) => {
       const notes = this.#noteSets[index];
-      return notes === 'all' || notes?.has(note);
+      return notes === 'all' ? !waiting.includes(note) : notes?.has(note);
     });
   }
 
-  /** Returns the links that get the note when its tag is finished. */
+  /** Returns the links that get the note when its tag is finished, or when a person shares it. */
   linksAwaiting(note: string): readonly AnyLink[] {
     return this.all.filter(({ waiting }) => waiting?.includes(note));
   }

@@ -72,7 +72,7 @@ export const visitMethods = {
    * Fails with `refused` if the link has ended.
    */
   'visits.extend': z.object({ visit: visitId, duration: visitDuration.optional() }).strict(),
-  /** Shares notes that have a shared tag and still wait, with the links of all members. Ignores other notes. */
+  /** Shares notes that are `waiting`, with the links of all members. Ignores other notes. */
   'visits.shareNow': z.object({ notes }).strict(),
   /** Returns the notes that the links of all members would share in addition after a step. Changes nothing. */
   'visits.preview': z.object({ step: sharingStep }).strict(),
@@ -114,10 +114,12 @@ export interface VisitList {
 }
 
 export interface VisitContents {
-  /** The notes that the link shares now. */
+  /** The notes that the link shares now. `all` leaves out those that wait. */
   readonly notes: 'all' | readonly string[];
-  /** The notes that have the tag, but are not shared until it is finished. Absent if there is none. */
+  /** The notes that belong to the link, but are not shared yet, mostly because their tag is not finished. Absent if there is none. */
   readonly waiting?: readonly string[];
+  /** Those of the waiting notes that only a person can share, for example with `visits.shareNow`. Absent if there is none. */
+  readonly held?: readonly string[];
 }
 
 /** A link as the whole group knows it. A host of release 1aaf3fc tells only its tags: `access` and `expiresAtMs` are then null. */

@@ -20,7 +20,7 @@ const shareOptions = {
   list: {
     help: 'print the ID, rights, end, number of visitors, subject and address of each link, and name those of other laptops',
   },
-  now: { value: 'NOTE', help: 'share a note whose typed tag still waits' },
+  now: { value: 'NOTE', help: 'share a note that still waits for a link' },
   extend: { value: 'ID', help: 'move the end of this link by the time of --for. Its code stays the same' },
   end: { value: 'ID', help: 'end this link and disconnect its visitors. “all” ends every link' },
   ...memberOptions,
@@ -130,10 +130,15 @@ async function listLinks(member: RunningMember, terminal: Terminal): Promise<voi
     terminal.remark(`A link ends within five minutes. “raftpad share --extend ${visit}” gives it another hour.`);
   // Scripts pass each row to --end, which works only for the links of this laptop.
   for (const link of list.elsewhere ?? []) terminal.remark(await sentenceAbout(member, link));
-  const waiting = [...list.visits, ...(list.elsewhere ?? [])].flatMap((link) => link.waiting ?? []);
-  if (waiting.length === 0) return;
-  const titles = (await titlesOf(member, waiting)).join(', ');
-  terminal.remark(`Not shared until the tag is finished: ${titles}. “raftpad share --now NOTE” does not wait.`);
+  const links = [...list.visits, ...(list.elsewhere ?? [])];
+  const held = links.flatMap((link) => link.held ?? []);
+  const typed = links.flatMap((link) => link.waiting ?? []).filter((note) => !held.includes(note));
+  const named = async (notes: string[]): Promise<string> => (await titlesOf(member, notes)).join(', ');
+  if (typed.length > 0)
+    terminal.remark(
+      `Not shared until the tag is finished: ${await named(typed)}. “raftpad share --now NOTE” does not wait.`,
+    );
+  if (held.length > 0) terminal.remark(`Not shared without “raftpad share --now NOTE”: ${await named(held)}.`);
 }
 
 /** Returns, for example, `Ana shares #work to read, until 2026-03-14 10:00. Visitors: Mia.` */

@@ -136,8 +136,10 @@ export class LogApplier implements Replica {
       case 'note-deleted':
         if (isNews) this.#parts.guestDeletions.deleted(event.note, by);
         return noteListChanges.binChanged();
-      case 'note-purged':
       case 'note-restored':
+        if (isNews) this.#parts.sharing.held.restored(event.note);
+        return noteListChanges.binChanged();
+      case 'note-purged':
         return noteListChanges.binChanged();
       case 'note-returned':
         noteListChanges.binChanged();

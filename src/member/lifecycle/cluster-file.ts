@@ -16,12 +16,12 @@ export const newcomersFile = {
   }),
 };
 
+export const savedTime = z.object({ dateMs: z.number(), uptimeMs: z.number() });
+
 /** See `InviteAges`. */
 export const inviteAgesFile = {
   name: 'invites.json',
-  schema: z.object({
-    dateMs: z.number(),
-    uptimeMs: z.number(),
+  schema: savedTime.extend({
     ages: z.array(z.object({ invite: z.string(), ageMs: z.number().min(0) })).readonly(),
   }),
 };
@@ -66,19 +66,25 @@ const keptLink = z.object({
   expiresAtMs: z.number(),
   visitors: z.array(z.object({ visitor: z.string(), name: z.string(), note: z.string().nullable() })),
 });
+const notesOfLinks = z.array(z.object({ visit: z.string(), note: z.string() }));
 const keptReport = z.object({
   member: z.string().transform(asMemberId),
   version: z.number().int().min(0),
   appliedIndex: z.number().int().min(0),
   links: z.array(keptLink),
   watched: z.array(z.string()),
-  cursors: z.array(z.object({ visit: z.string(), note: z.string() })),
+  cursors: notesOfLinks,
+  held: notesOfLinks.default([]),
 });
 const decision = z.object({
   visit: z.string(),
   note: z.string(),
   round: z.number().int().min(0),
   isShared: z.boolean(),
+});
+const holds = z.object({
+  binned: z.array(z.object({ visit: z.string(), notes: z.array(z.string()) })),
+  mixed: z.array(z.string()),
 });
 
 /** See `SharingExchange`. */
@@ -87,7 +93,9 @@ export const sharingFile = {
   schema: z.object({
     reports: z.array(keptReport),
     decisions: z.array(decision),
-    agreed: z.array(decision.pick({ visit: true, note: true })).default([]),
+    agreed: notesOfLinks.default([]),
+    holds: holds.optional(),
+    savedAt: savedTime.optional(),
   }),
 };
 

@@ -16,6 +16,7 @@ import { listenNowhere, parseListenAddress } from '../../network/transport/addre
 import { isTagName } from '../../notes/markdown/grammar/tag-spelling.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';
 import type { Timer } from '../../system/clock.ts';
+import { Lifetime, Stopwatch, timeToSave } from '../../system/durations.ts';
 import { linkKeys, secretBytes } from '../../visit/link-keys.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import type { MemberParts } from '../lifecycle/current-cluster.ts';
@@ -26,7 +27,7 @@ import { fileError } from '../shared/file-errors.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 import { groupLines } from './links/group-lines.ts';
 import { allInterfaces, linkUrl, reachableAddresses } from './links/link-addresses.ts';
-import { readLinks, writeLinks, type VisitLink } from './links/links-file.ts';
+import { readLinks, resumedLink, writeLinks, type VisitLink } from './links/links-file.ts';
 import { SharedNotes } from './links/shared-notes.ts';
 import { previewStep } from './links/sharing-preview.ts';
 import type { ReceptionOptions } from './serving/reception.ts';
@@ -60,6 +61,8 @@ export class Visits {
   readonly #reporting: Throttle;
   #server: VisitPort | null = null;
   #savedPort: number | null = null;
+  /** The dates in the file. They change when the date of the laptop is set. */
+  #savedDates = '';
   #addresses: readonly string[] = [];
   #reported = JSON.stringify({ visits: [], port: null } satisfies VisitList);
   #timer: Timer | undefined;
@@ -92,16 +95,16 @@ export class Visits {
   }
 
   get hasLinkThatEndsSoon(): boolean {
-    return [...this.#links.values()].some((link) => this.#endsSoon(link));
+    return [...this.#links.values()].some(endsSoon);
   }
 
   /** Serves the links from before the start. */
   async resume(): Promise<void> {
     if (this.#options.listen === listenNowhere) return;
-    const { port, links: saved, hasDecisions = false } = await readLinks(this.#options.directory);
+    const { port, links: saved, savedAt, hasDecisions = false } = await readLinks(this.#options.directory);
     const origin = hasDecisions ? {} : ({ isEarlier: true } as const);
     const links = await Promise.all(
-      saved.map(async (link) => ({ ...link, ...origin, keys: await linkKeys(link.secret) })),
+      saved.map((link) => resumedLink({ ...link, ...origin }, savedAt, this.#options.clock)),
     );
     this.#savedPort = port;
     if (hasDecisions) for (const link of links) this.#links.set(link.keys.id, link);
@@ -115,6 +118,8 @@ export class Visits {
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#changes.idle();
+    // With the present date, the next start notices a clock that was set back to any earlier one.
+    if (this.#links.size > 0) await this.#changes.run(() => this.#save([...this.#links.values()])).catch(logError);
     await this.#closePort();
     this.#timer?.cancel();
     this.#expiryTimer?.cancel();
@@ -126,9 +131,8 @@ export class Visits {
     const { clock, random } = this.#options;
     const sharing = this.#sharing(wanted);
     const secret = random.bytes(secretBytes).toString('base64url');
-    const createdAtMs = clock.dateMs();
-    const times = { createdAtMs, expiresAtMs: createdAtMs + visitDurationsMs[duration] };
-    const link = { ...sharing, ...times, secret, access, photos: [], keys: await linkKeys(secret) };
+    const lifetime = new Lifetime(new Stopwatch(clock), visitDurationsMs[duration]);
+    const link = { ...sharing, lifetime, secret, access, photos: [], keys: await linkKeys(secret) };
     await this.#changes.run(async () => {
       if (this.#links.size >= maxLinks)
         throw new ApiError('refused', `This laptop has ${maxLinks} links already. End one, and share again.`);
@@ -153,11 +157,11 @@ export class Visits {
   async extend(id: string, duration: VisitDuration): Promise<VisitLine> {
     const extended = await this.#changes.run(async () => {
       const link = this.#running(id);
-      const latestMs = this.#options.clock.dateMs() + visitDurationsMs.week;
-      const expiresAtMs = Math.min(link.expiresAtMs + visitDurationsMs[duration], latestMs);
-      await this.#save([...this.#links.values()].map((each) => (each === link ? { ...link, expiresAtMs } : each)));
+      const roomMs = visitDurationsMs.week - link.lifetime.leftMs;
+      const lifetime = link.lifetime.extendedBy(Math.min(visitDurationsMs[duration], roomMs));
+      await this.#save([...this.#links.values()].map((each) => (each === link ? { ...link, lifetime } : each)));
       // The link may have ended while the disk was busy.
-      this.#running(id).expiresAtMs = expiresAtMs;
+      this.#running(id).lifetime = lifetime;
       await this.#settle();
       return link;
     });
@@ -201,6 +205,7 @@ export class Visits {
     const tagged = scope.type === 'tag' ? await sharing?.notesFor({ visit: keys.id, tag: scope.tag }) : undefined;
     this.#links.set(keys.id, link);
     this.#announce();
+    if (scope.type === 'tag' || scope.type === 'all') sharing?.held.linkMade(keys.id);
     sharing?.decisions.share({ visit: keys.id, waits: true }, tagged?.map(({ note }) => note) ?? []);
     await sharing?.exchange.save();
   }
@@ -209,21 +214,21 @@ export class Visits {
   async #adopt(links: readonly VisitLink[]): Promise<void> {
     this.#options.lifecycle.cluster?.parts.sharing.earlier.add(links.map(({ keys }) => keys.id));
     for (const link of links) await this.#add(link);
-    await this.#save([...links]).catch((error: unknown) => console.error(`raftpad: ${messageOf(error)}`));
+    await this.#save([...links]).catch(logError);
   }
 
   /** Tells the group about the links that share its notes. */
   #announce(parts = this.#options.lifecycle.cluster?.parts): void {
     if (parts === undefined || !this.#hasResumed) return;
     const links = [...this.#links.values()].flatMap((link) => {
-      const { keys, scope, access, expiresAtMs } = link;
+      const { keys, scope, access, lifetime } = link;
       if (scope.type === 'lab' || this.#isOver(link)) return [];
       const visitors = (this.#server?.visitorsOf(link) ?? []).map(({ visitor, name, note }) => ({
         visitor,
         name,
         note,
       }));
-      return { visit: keys.id, scope, access, expiresAtMs, visitors };
+      return { visit: keys.id, scope, access, lifetime, visitors };
     });
     parts.sharing.earlier.add([...this.#links.values()].flatMap(({ keys, isEarlier }) => (isEarlier ? keys.id : [])));
     parts.sharing.links.report({ links });
@@ -245,13 +250,8 @@ export class Visits {
     return this.#save([...this.#links.values()]).catch(() => this.#save([]));
   }
 
-  #isOver({ expiresAtMs, cluster }: VisitLink): boolean {
-    const { clock, record } = this.#options;
-    return expiresAtMs <= clock.dateMs() || (cluster !== null && cluster !== record.file.cluster?.id);
-  }
-
-  #endsSoon({ expiresAtMs }: VisitLink): boolean {
-    return expiresAtMs - this.#options.clock.dateMs() <= visitWarningMs;
+  #isOver({ lifetime, cluster }: VisitLink): boolean {
+    return lifetime.isOver || (cluster !== null && cluster !== this.#options.record.file.cluster?.id);
   }
 
   #running(id: string): VisitLink {
@@ -265,7 +265,7 @@ export class Visits {
   async #check(): Promise<void> {
     if (this.#isStopped) return;
     const over = [...this.#links.values()].filter((link) => this.#isOver(link));
-    if (over.length > 0) await this.#end(over).catch((error: unknown) => console.error(`raftpad: ${messageOf(error)}`));
+    if (over.length > 0) await this.#end(over).catch(logError);
     // The list shows a missing port, and the next check tries again.
     await this.#changes.run(() => this.#reopenPort().finally(() => this.#settle())).catch(() => undefined);
   }
@@ -273,7 +273,8 @@ export class Visits {
   async #reopenPort(): Promise<void> {
     if (this.#links.size === 0) return;
     await this.#openPort();
-    if (this.port !== this.#savedPort) await this.#save([...this.#links.values()]);
+    const links = [...this.#links.values()];
+    if (this.port !== this.#savedPort || datesOf(links) !== this.#savedDates) await this.#save(links);
   }
 
   async #openPort(): Promise<void> {
@@ -298,10 +299,14 @@ export class Visits {
 
   async #save(links: VisitLink[]): Promise<void> {
     const port = this.port ?? this.#savedPort;
-    await writeLinks(this.#options.directory, { port, links, hasDecisions: true }).catch((error: unknown) => {
+    const { clock, directory } = this.#options;
+    const [dates, savedAt] = [datesOf(links), timeToSave(clock)];
+    const dated = links.map((link) => ({ ...link, ...link.lifetime.dates }));
+    await writeLinks(directory, { port, links: dated, hasDecisions: true, savedAt }).catch((error: unknown) => {
       throw fileError(error, 'file-unwritable');
     });
     this.#savedPort = port;
+    this.#savedDates = dates;
   }
 
   /** Brings the port, the addresses and the next check in line with the links. */
@@ -312,8 +317,8 @@ export class Visits {
     this.#reporting.ask();
     this.#timer?.cancel();
     if (this.#links.size === 0 || this.#isStopped) return;
-    const leftMs = [...this.#links.values()].map(({ expiresAtMs }) => expiresAtMs - clock.dateMs());
-    this.#timer = clock.after(Math.max(0, Math.min(checkIntervalMs, ...leftMs)), () => void this.#check()).unref();
+    const leftMs = [...this.#links.values()].map(({ lifetime }) => lifetime.leftMs);
+    this.#timer = clock.after(Math.min(checkIntervalMs, ...leftMs), () => void this.#check()).unref();
   }
 
   async #groupLines(): Promise<GroupVisitLine[]> {
@@ -326,22 +331,22 @@ export class Visits {
   }
 
   #line(link: VisitLink, ofGroup: readonly GroupVisitLine[]): VisitLine {
-    const { keys, scope, access, createdAtMs, expiresAtMs } = link;
+    const { keys, scope, access, lifetime } = link;
     const { port } = this;
     const urls = port === null ? [] : this.#addresses.map((address) => linkUrl(link, address, port));
     const visitors = this.#server?.visitorsOf(link) ?? [];
     const none: VisitContents = { notes: scope.type === 'all' ? 'all' : [] };
-    const { notes, waiting } = ofGroup.find(({ visit }) => visit === keys.id) ?? none;
+    const { notes, waiting, held } = ofGroup.find(({ visit }) => visit === keys.id) ?? none;
     return {
       visit: keys.id,
       scope,
       access,
-      createdAtMs,
-      expiresAtMs,
-      ...(this.#endsSoon(link) && { endsSoon: true }),
+      ...lifetime.dates,
+      ...(endsSoon(link) && { endsSoon: true }),
       urls,
       notes,
       ...(waiting && { waiting }),
+      ...(held && { held }),
       ...(link.isEarlier && { isEarlier: true }),
       visitors,
     };
@@ -361,3 +366,7 @@ export class Visits {
     });
   }
 }
+
+const endsSoon = ({ lifetime }: VisitLink): boolean => lifetime.leftMs <= visitWarningMs;
+const datesOf = (links: readonly VisitLink[]): string => JSON.stringify(links.map(({ lifetime }) => lifetime.dates));
+const logError = (error: unknown): void => console.error(`raftpad: ${messageOf(error)}`);

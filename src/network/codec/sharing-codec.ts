@@ -10,8 +10,8 @@ import {
 } from '../types.ts';
 import { memberId } from './entry-codec.ts';
 
-const { links, visitors, watched, cursors, decisions } = sharingLimits;
-export const sharingWireLimits = { report: { links, links$: { visitors }, watched, cursors }, decisions };
+const { links, visitors, watched, cursors, held, decisions } = sharingLimits;
+export const sharingWireLimits = { report: { links, links$: { visitors }, watched, cursors, held }, decisions };
 /** In UTF-16 code units. */
 const lengths = { name: 80, tag: 400 } as const;
 
@@ -23,8 +23,8 @@ export function sharingFromWire({ report, decisions, isCatchUp = false }: raftpa
   return { ...(report && { report: reportFromWire(report) }), decisions: decisions.map(decisionFromWire), isCatchUp };
 }
 
-function reportToWire({ links, watched, cursors, ...report }: SharingReport): raftpad.SharingReport {
-  return { ...report, links: links.map(linkToWire), watched: [...watched], cursors: [...cursors] };
+function reportToWire({ links, watched, cursors, held, ...report }: SharingReport): raftpad.SharingReport {
+  return { ...report, links: links.map(linkToWire), watched: [...watched], cursors: [...cursors], held: [...held] };
 }
 
 function reportFromWire(wire: raftpad.SharingReport): SharingReport {
@@ -38,6 +38,7 @@ function reportFromWire(wire: raftpad.SharingReport): SharingReport {
       visit: id(visit, 'cursor.visit'),
       note: id(note, 'cursor.note'),
     })),
+    held: wire.held.map(({ visit, note }) => ({ visit: id(visit, 'held.visit'), note: id(note, 'held.note') })),
   };
 }
 

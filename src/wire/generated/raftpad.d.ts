@@ -806,6 +806,7 @@ export declare namespace raftpad {
         watched: string[];
         cursors: raftpad.SharingReport.Cursor[];
         appliedIndex?: number;
+        held: raftpad.SharingReport.Cursor[];
     }
     namespace SharingReport {
         interface Cursor {

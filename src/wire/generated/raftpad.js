@@ -5250,6 +5250,12 @@ export var raftpad;
                         w.uint32(48);
                         w.uint64Number(obj.appliedIndex);
                     }
+                    if (obj.held != null && obj.held.length > 0) {
+                        for (const value of obj.held) {
+                            w.uint32(58);
+                            raftpad.SharingReport.Cursor.codec().encode(value, w);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -5257,7 +5263,8 @@ export var raftpad;
                     const obj = {
                         links: [],
                         watched: [],
-                        cursors: []
+                        cursors: [],
+                        held: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -5298,6 +5305,15 @@ export var raftpad;
                             }
                             case 6: {
                                 obj.appliedIndex = reader.uint64Number();
+                                break;
+                            }
+                            case 7: {
+                                if (opts.limits?.held != null && obj.held.length === opts.limits.held) {
+                                    throw new MaxLengthError('Decode error - repeated field "held" had too many elements');
+                                }
+                                obj.held.push(raftpad.SharingReport.Cursor.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.held$
+                                }));
                                 break;
                             }
                             default: {

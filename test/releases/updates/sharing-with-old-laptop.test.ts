@@ -52,6 +52,14 @@ describeReleases(['0.4'], 'Shared tags in a group with a laptop of %s', (release
       expect(JSON.stringify(mia.messages)).not.toMatch(/Salaries|71,000/);
     });
 
+    await step('a tag that the laptop of Bo does not see waits for a person', async () => {
+      await share(ana, { type: 'tag', tag: 'guest' });
+      const notes = [await writeNote(bo, 'Complaints', '---\ntags: guest complaints\n---\n')];
+      await expect.poll(link).toMatchObject({ notes: [], held: notes });
+      await ana.call('visits.shareNow', { notes });
+      expect(await link()).toMatchObject({ notes });
+    });
+
     await step('Ana knows the tag that Bo shares', async () => {
       await share(bo, { type: 'tag', tag: 'client' });
       const elsewhere = async () => (await ana.call('visits.list', {})).elsewhere;

@@ -93,6 +93,12 @@ export class Laptop implements ProcessListener {
     this.#windows.clear();
   }
 
+  /** Changes the error of the date at once. */
+  setDate(errorMs: number): void {
+    this.dateErrorMs = errorMs;
+    if (this.#clock !== null) this.#clock.firstDateMs = this.#surroundings.firstDateMs + errorMs;
+  }
+
   closeLid(): void {
     this.#log('closes the lid');
     this.#clock?.sleep();

@@ -5,19 +5,19 @@ import type { VirtualTime } from './virtual-time.ts';
 /** The clock of one member process in virtual time. Its timers stand still while the lid is closed, and end with the process. */
 export class ProcessClock implements LaptopClock {
   readonly hardware: Hardware;
+  /** The date at virtual time 0. */
+  firstDateMs: number;
   readonly #time: VirtualTime;
-  readonly #firstDateMs: number;
   /** The virtual time at which `awakeMs` would have been 0 without any sleep. */
   #originMs: number;
   #asleepSinceMs: number | null = null;
   #waitingForWake: (() => void)[] = [];
   #hasEnded = false;
 
-  /** @param firstDateMs the date at virtual time 0 */
   constructor(time: VirtualTime, firstDateMs: number) {
     this.hardware = new Hardware(time);
     this.#time = time;
-    this.#firstDateMs = firstDateMs;
+    this.firstDateMs = firstDateMs;
     this.#originMs = time.nowMs;
   }
 
@@ -30,7 +30,7 @@ export class ProcessClock implements LaptopClock {
   }
 
   dateMs(): number {
-    return this.#firstDateMs + this.#time.nowMs;
+    return this.firstDateMs + this.#time.nowMs;
   }
 
   awakeMs(): number {

@@ -5,6 +5,7 @@ import { Random } from '../../../src/simulation/shared/random.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { Office } from '../support/office.ts';
 import { Reader } from './reader.ts';
+import { ReturningTag, waysBack } from './returning-tag.ts';
 import { Typist } from './typist.ts';
 
 export interface SharingDay {
@@ -31,7 +32,7 @@ const rooms = [['ABC'], ['ABC'], ['A', 'BC'], ['AB', 'C'], ['AC', 'B'], ['AC', '
 export async function playSharingDay(seed: number): Promise<SharingDay> {
   const office = await Office.open({ laptops: 3, seed });
   try {
-    return await new Day(office, new Random(seed)).play();
+    return await new Day(office, seed).play();
   } finally {
     await office.close();
   }
@@ -40,6 +41,8 @@ export async function playSharingDay(seed: number): Promise<SharingDay> {
 class Day {
   readonly #office: Office;
   readonly #random: Random;
+  /** Chooses the scene before the work. */
+  readonly #morning: Random;
   readonly #host: Laptop;
   readonly #notes: OwnedNote[] = [];
   readonly #secret = new Set<string>();
@@ -48,9 +51,10 @@ class Day {
   #readers: Reader[] = [];
   #wordCount = 0;
 
-  constructor(office: Office, random: Random) {
+  constructor(office: Office, seed: number) {
     this.#office = office;
-    this.#random = random;
+    this.#random = new Random(seed);
+    this.#morning = new Random(seed).fork();
     this.#host = office.laptops[0]!;
   }
 
@@ -73,6 +77,10 @@ class Day {
         this.#notes.push({ note, owner, isMeant, early: isMeant ? null : [title] });
       }
     }
+    const way = this.#morning.pick(waysBack);
+    const owner = this.#morning.pick(this.#office.laptops);
+    this.#office.trace.add(`${owner.name} meets: ${way}`);
+    const returning = await ReturningTag.prepare(this.#office, way, owner, this.#newWord(true));
     await this.#office.time.delay(200);
     const { visit } = await this.#host.call('visits.create', { scope: { type: 'tag', tag: 'work' } });
     this.#readers = ['Mia', 'Noor'].map((name) => new Reader(this.#host, visit, name));
@@ -81,6 +89,7 @@ class Day {
     this.#readers[1]!.opensNotes = false;
     await Promise.all(this.#readers.map((reader) => reader.connect()));
     await this.#office.time.delay(200);
+    await returning.play(this.#morning.pick([500, 3_000, 8_000]));
   }
 
   #watch(json: string): void {

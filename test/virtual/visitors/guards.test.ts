@@ -15,6 +15,7 @@ import { visitorHandlers } from '../../../src/member/visitors/rights/visitor-rig
 import { VisitorStatus } from '../../../src/member/visitors/rights/visitor-status.ts';
 import { VisitorView } from '../../../src/member/visitors/rights/visitor-view.ts';
 import type { MemberFile } from '../../../src/storage/types.ts';
+import { Lifetime, Stopwatch } from '../../../src/system/durations.ts';
 import type { LinkKeys } from '../../../src/visit/link-keys.ts';
 import { png } from '../../member/support/images.ts';
 import { insertion } from '../../member/visitors/support.ts';
@@ -29,13 +30,12 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
   const record = { file: { cluster: { id: 'office' } } as MemberFile };
   const shared = new SharedNotes(member.lifecycle, record);
   const scope = scopeOf?.(offer) ?? { type: 'tag', tag: 'work' };
-  const times = { createdAtMs: 0, expiresAtMs: Infinity };
   const link: VisitLink = {
     secret: '',
     cluster: 'office',
     scope,
     access,
-    ...times,
+    lifetime: new Lifetime(new Stopwatch(parts.clock), Infinity),
     photos: [],
     keys: { id: visit } as LinkKeys,
   };

@@ -154,7 +154,7 @@ export class NoteVersions {
         'The history has no space for the text that this version would replace. Nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',
       );
     }
-    return mends.restoring(note, () => documents.revise(note, splices, limit));
+    return mends.restoring(note, () => documents.revise(note, splices, limit, { shares: true }));
   }
 
   authors(note: NoteId, from: number, to: number): LineAuthors {

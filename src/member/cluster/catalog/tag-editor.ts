@@ -36,6 +36,8 @@ interface PlannedEdit {
   readonly steps?: readonly Splice[][];
   /** False for a tag that a person gives to chosen notes. */
   readonly isMechanical: boolean;
+  /** False for a removal, which nobody expects to give a note to visitors. */
+  readonly shares: boolean;
 }
 
 type EditOutcome =
@@ -130,11 +132,12 @@ export class TagEditor {
     const base = (documents.local(note) ?? notes.document(note))?.text ?? Text.empty;
     const changes = yield* tagChanges(base, edit);
     const steps = changes === null ? [] : yield* tagSteps(base, edit, changes);
-    return { note, base, changes, steps, isMechanical: edit.type === 'rename' || edit.type === 'remove' };
+    const isMechanical = edit.type === 'rename' || edit.type === 'remove';
+    return { note, base, changes, steps, isMechanical, shares: edit.type !== 'remove' };
   }
 
   /** Reads and changes the note in one turn, so that no keystroke comes between. */
-  async #apply({ note, base, changes, steps, isMechanical }: PlannedEdit): Promise<EditOutcome> {
+  async #apply({ note, base, changes, steps, isMechanical, shares }: PlannedEdit): Promise<EditOutcome> {
     const { documents } = this.#options;
     try {
       const before = documents.use(note).text;
@@ -142,12 +145,13 @@ export class TagEditor {
       const splices = changes === null ? [] : lateSplices(changes, base, before);
       if (splices.length === 0) return { type: 'skipped', note };
       const applied = ChangeSet.of(splices, before.length);
-      const atMs = this.#importedDate(note);
-      if (isMechanical) await documents.retag(note, steps && before.eq(base) ? steps : [splices], commitWaitMs, atMs);
-      else await documents.revise(note, splices, commitWaitMs, atMs);
+      const options = { atMs: this.#importedDate(note), shares };
+      if (isMechanical)
+        await documents.retag(note, steps && before.eq(base) ? steps : [splices], commitWaitMs, options);
+      else await documents.revise(note, splices, commitWaitMs, options);
       return {
         type: 'edited',
-        undo: { note, base: applied.apply(before), changes: applied.invert(before), isMechanical },
+        undo: { note, base: applied.apply(before), changes: applied.invert(before), isMechanical, shares: true },
       };
     } catch (error) {
       // A note that is deleted, full or not up to date must not hold up the others.

@@ -22,7 +22,8 @@ interface NoteWithText {
  */
 export class EarlierLinks {
   readonly #clock: LaptopClock;
-  /** The results of `hadTagBefore`, for each link. */
+  readonly #visits = new Set<string>();
+  /** The results of `hadTagBefore`, for each tag. */
   readonly #readings = new Map<string, WeakMap<Text, boolean>>();
   readonly #agreed = new Map<string, Set<NoteId>>();
 
@@ -32,7 +33,7 @@ export class EarlierLinks {
   }
 
   add(visits: readonly string[]): void {
-    for (const visit of visits) if (!this.#readings.has(visit)) this.#readings.set(visit, new WeakMap());
+    for (const visit of visits) this.#visits.add(visit);
   }
 
   /** Returns those of the notes with its tag that a link may share. For other links, these are all. */
@@ -40,14 +41,21 @@ export class EarlierLinks {
     link: Pick<TagLink, 'visit' | 'tag'>,
     notes: readonly Note[],
   ): Promise<readonly Note[]> {
-    const readings = this.#readings.get(link.visit);
-    if (readings === undefined) return notes;
-    await runInSlices(this.#clock, readInto(readings, notes, link.tag), sliceMs, {});
-    return notes.filter(({ note, text }) => readings.get(text) === true || this.#agreedFor(link.visit).has(note));
+    if (!this.#visits.has(link.visit)) return notes;
+    const found = await this.foundBefore(link.tag, notes);
+    return notes.filter((each) => found.has(each) || this.#agreedFor(link.visit).has(each.note));
+  }
+
+  /** Returns those of the notes with a tag in which that release finds the tag too. */
+  async foundBefore<Note extends NoteWithText>(tag: string, notes: readonly Note[]): Promise<Set<Note>> {
+    const readings = this.#readings.get(tag) ?? new WeakMap<Text, boolean>();
+    this.#readings.set(tag, readings);
+    await runInSlices(this.#clock, readInto(readings, notes, tag), sliceMs, {});
+    return new Set(notes.filter(({ text }) => readings.get(text) === true));
   }
 
   agree({ visit }: Pick<TagLink, 'visit'>, notes: readonly NoteId[]): void {
-    if (this.#readings.has(visit)) for (const note of notes) this.#agreedFor(visit).add(note);
+    if (this.#visits.has(visit)) for (const note of notes) this.#agreedFor(visit).add(note);
   }
 
   agreed(): AgreedNote[] {

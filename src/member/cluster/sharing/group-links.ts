@@ -1,9 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
 import { sharingLimits, type AnnouncedLink, type SharingReport } from '../../../network/types.ts';
 import { fitName } from '../../../notes/text/names.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
+import { Lifetime, Stopwatch, timeSince, timeToSave, type SavedTime } from '../../../system/durations.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { Presence } from '../editing/presence.ts';
@@ -20,15 +22,24 @@ export interface GroupLinksOptions {
   readonly presence: Pick<Presence, 'tagsOfOthers'>;
 }
 
-/** The end of the link refers to the clock of this laptop. */
-export type KeptLink = Omit<AnnouncedLink, 'expiresInMs'> & { readonly expiresAtMs: number };
-export type KeptReport = Omit<SharingReport, 'links'> & { readonly links: readonly KeptLink[] };
+type LinkTerms = Omit<AnnouncedLink, 'expiresInMs'>;
+type ReportWith<Link> = Omit<SharingReport, 'links'> & { readonly links: readonly Link[] };
+export type KeptLink = LinkTerms & { readonly lifetime: Lifetime };
+export type KeptReport = ReportWith<KeptLink>;
+/** The ends of the links refer to the date of this laptop. */
+type DatedReport = ReportWith<LinkTerms & { readonly expiresAtMs: number }>;
 
-/** A host of release 1aaf3fc names only its tags, so `access` and `expiresAtMs` are null. */
-export interface GroupLink extends Omit<KeptLink, 'access' | 'expiresAtMs'> {
+export interface SavedReports {
+  readonly reports: readonly DatedReport[];
+  /** Absent in a file of release 0.5. */
+  readonly savedAt?: SavedTime | undefined;
+}
+
+/** A host of release 1aaf3fc names only its tags, so `access` and `lifetime` are null. */
+export interface GroupLink extends Omit<LinkTerms, 'access'> {
   readonly host: MemberId;
   readonly access: KeptLink['access'] | null;
-  readonly expiresAtMs: number | null;
+  readonly lifetime: Lifetime | null;
 }
 
 export interface TagLink {
@@ -52,17 +63,17 @@ export class GroupLinks {
   /** The members whose report has arrived since the start. A saved one may lack the last moment before a crash. */
   readonly #heard = new Set<MemberId>();
 
-  constructor(options: GroupLinksOptions, saved: readonly KeptReport[]) {
+  constructor(options: GroupLinksOptions, saved: SavedReports | null) {
     this.#options = options;
-    this.#reports = new Map(saved.map((report) => [report.member, report]));
+    this.#reports = new Map(saved?.reports.map((report) => [report.member, resumed(report, saved, options.clock)]));
   }
 
   /** Returns the running links of all members, also of this one and of those that are away. */
   all(): GroupLink[] {
-    const { clock, self, trusted, connected } = this.#options;
+    const { self, trusted, connected } = this.#options;
     const reported = this.reports().flatMap(({ member: host, links }) =>
       links
-        .filter(({ expiresAtMs }) => expiresAtMs > clock.dateMs())
+        .filter(isRunning)
         .map((link) => ({ ...link, host, visitors: host === self || connected.has(host) ? link.visitors : [] })),
     );
     return [...reported, ...this.#ofEarlierReleases()].filter(
@@ -74,9 +85,17 @@ export class GroupLinks {
     return this.all().flatMap((link) => asTagLink(link) ?? []);
   }
 
+  forAllNotes(): Omit<TagLink, 'tag'>[] {
+    return this.all().flatMap(({ visit, host, scope }) => (scope.type === 'all' ? { visit, host, waits: true } : []));
+  }
+
+  /** Returns the notes that wait for a person: see `HeldNotes`. */
+  heldBy({ visit, host }: Pick<GroupLink, 'visit' | 'host'>): NoteId[] {
+    return this.reportOf(host).held.flatMap((each) => (each.visit === visit ? each.note : []));
+  }
+
   /** Also true for the link of a member that the log of this laptop does not name yet. */
   knows(visit: string): boolean {
-    const isRunning = (link: KeptLink): boolean => link.expiresAtMs > this.#options.clock.dateMs();
     return this.reports().some(({ links }) => links.some((link) => link.visit === visit && isRunning(link)));
   }
 
@@ -84,8 +103,22 @@ export class GroupLinks {
     return [...this.#reports.values()];
   }
 
+  toSave(): SavedReports {
+    return { reports: this.reports().map(withoutVisitors).map(dated), savedAt: timeToSave(this.#options.clock) };
+  }
+
   reportOf(member: MemberId): KeptReport {
-    return this.#reports.get(member) ?? { member, version: 0, appliedIndex: 0, links: [], watched: [], cursors: [] };
+    return (
+      this.#reports.get(member) ?? {
+        member,
+        version: 0,
+        appliedIndex: 0,
+        links: [],
+        watched: [],
+        cursors: [],
+        held: [],
+      }
+    );
   }
 
   /** The report of a laptop that is away still counts. */
@@ -106,13 +139,12 @@ export class GroupLinks {
   }
 
   /** Changes the report of this laptop. */
-  report(changes: Partial<Pick<KeptReport, 'links' | 'watched' | 'cursors'>>): void {
+  report(changes: Partial<Pick<KeptReport, 'links' | 'watched' | 'cursors' | 'held'>>): void {
     const { clock, self, consensus } = this.#options;
     const before = this.reportOf(self);
     const after = { ...before, ...changes };
-    if (JSON.stringify(after) === JSON.stringify(before)) return;
-    const isNewer = JSON.stringify(withoutVisitors(after)) !== JSON.stringify(withoutVisitors(before));
-    if (!isNewer) return this.#put(after, false);
+    if (isSame(after, before)) return;
+    if (isSame(withoutVisitors(after), withoutVisitors(before))) return this.#put(after, false);
     // With the date, the version also grows after the loss of the file.
     const version = Math.max(before.version + 1, Math.floor(clock.dateMs()));
     this.#put({ ...after, version, appliedIndex: consensus.status().appliedIndex }, true);
@@ -127,10 +159,12 @@ export class GroupLinks {
     if (version >= known) this.#heard.add(member);
     // On a new stream, a member has the last word about itself, even with a clock that went back.
     const isFirstHand = from === member && (isCatchUp || version === known);
-    if (version <= known && !isFirstHand) return;
+    // A date that was set while this member did not run may have ended a link too early.
+    const revives = version === known && report.links.some((link) => link.expiresInMs > 0 && !this.knows(link.visit));
+    if (version <= known && !isFirstHand && !revives) return;
     const links = report.links.map(({ expiresInMs, visitors, ...link }) => ({
       ...link,
-      expiresAtMs: clock.dateMs() + expiresInMs,
+      lifetime: new Lifetime(new Stopwatch(clock), expiresInMs),
       visitors: visitors.map((visitor) => ({ ...visitor, name: fitName(visitor.name, '?') })),
     }));
     this.#put({ ...report, links }, version !== known);
@@ -138,16 +172,13 @@ export class GroupLinks {
 
   /** Only a host tells who visits it. */
   forSending(report: KeptReport): SharingReport {
-    const { clock, self } = this.#options;
-    const { links } = report.member === self ? report : withoutVisitors(report);
+    const { links } = report.member === this.#options.self ? report : withoutVisitors(report);
     return {
       ...report,
-      links: links.map(({ expiresAtMs, ...link }) => ({
-        ...link,
-        expiresInMs: Math.max(0, Math.ceil(expiresAtMs - clock.dateMs())),
-      })),
+      links: links.map(({ lifetime, ...link }) => ({ ...link, expiresInMs: lifetime.leftMs })),
       watched: report.watched.slice(0, sharingLimits.watched),
       cursors: report.cursors.slice(0, sharingLimits.cursors),
+      held: report.held.slice(0, sharingLimits.held),
     };
   }
 
@@ -165,7 +196,7 @@ export class GroupLinks {
 
   #ofEarlierReleases(): GroupLink[] {
     const { notes, presence } = this.#options;
-    const terms = { access: null, expiresAtMs: null, visitors: [] };
+    const terms = { access: null, lifetime: null, visitors: [] };
     return [...presence.tagsOfOthers].flatMap(([host, tags]) => {
       if (tags.length === 0 || !notes.membersBelow(levelWithReports).includes(host)) return [];
       // The log learns of an update only with a majority.
@@ -186,6 +217,25 @@ export function asTagLink({ visit, host, scope, access }: GroupLink): TagLink | 
   return scope.type === 'tag' ? { visit, host, tag: scope.tag, waits: access !== null } : null;
 }
 
-export function withoutVisitors(report: KeptReport): KeptReport {
+function withoutVisitors(report: KeptReport): KeptReport {
   return { ...report, links: report.links.map((link) => ({ ...link, visitors: [] })) };
+}
+
+const isRunning = ({ lifetime }: KeptLink): boolean => !lifetime.isOver;
+const isSame = (a: KeptReport, b: KeptReport): boolean => isDeepStrictEqual(dated(a), dated(b));
+
+function dated(report: KeptReport): DatedReport {
+  const links = report.links.map(({ lifetime, ...link }) => ({ ...link, expiresAtMs: lifetime.dates.expiresAtMs }));
+  return { ...report, links };
+}
+
+/** After the clock was set back, a link is rather listed for too long than hidden while it is open. */
+function resumed(report: DatedReport, { savedAt }: SavedReports, clock: LaptopClock): KeptReport {
+  const then = savedAt ?? timeToSave(clock);
+  const watch = new Stopwatch(clock, timeSince(then, clock) ?? 0, then.dateMs);
+  const links = report.links.map(({ expiresAtMs, ...link }) => ({
+    ...link,
+    lifetime: new Lifetime(watch, expiresAtMs - then.dateMs),
+  }));
+  return { ...report, links };
 }

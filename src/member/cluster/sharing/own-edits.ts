@@ -38,7 +38,7 @@ interface HeldDecision {
  *
  * | the edit                                             | the note                              |
  * | ---------------------------------------------------- | ------------------------------------- |
- * | is a call that gives the note a whole tag            | is shared at once                     |
+ * | says that it `shares`, and gives a whole tag         | is shared at once                     |
  * | gives or takes the tag in another way, or retypes it | closes, and waits for `WaitingNotes`  |
  */
 export class OwnEdits {
@@ -52,7 +52,9 @@ export class OwnEdits {
   }
 
   edited(edit: OwnEdit): void {
-    const { links, presence, tagged } = this.#options;
+    const { links, decisions, presence, tagged } = this.#options;
+    const isRestored = edit.shares && edit.kind === 'revision' && edit.updates.length === 0;
+    if (isRestored) for (const link of links.forAllNotes()) decisions.share(link, [edit.session.note]);
     const tagLinks = links.forTags();
     if (tagLinks.length === 0) return;
     const cursor = edit.kind === 'typing' ? presence.ownCursor() : null;
@@ -76,6 +78,11 @@ export class OwnEdits {
       earlier.agree(link, withTag);
       this.#share(link, waiting);
       for (const note of waiting) shared.add(note);
+    }
+    for (const link of tag === undefined ? links.forAllNotes() : []) {
+      const held = links.heldBy(link).filter((note) => notes.includes(note));
+      decisions.share(link, held);
+      for (const note of held) shared.add(note);
     }
     return [...shared];
   }
@@ -108,7 +115,7 @@ export class OwnEdits {
 
   /** A script that sends `#wor` and then `k` types like a person. */
   async #givesWhole(edit: OwnEdit, link: TagLink, hadTag: boolean): Promise<boolean> {
-    if (edit.kind === 'typing') return false;
+    if (!edit.shares) return false;
     const note = { note: edit.session.note, text: edit.after };
     if ((await this.#options.earlier.allowed(link, [note])).length === 0) return false;
     if (edit.before.length === 0 || (edit.kind === 'revision' && !hadTag)) return true;

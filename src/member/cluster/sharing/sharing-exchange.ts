@@ -10,12 +10,13 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Decisions } from './decisions.ts';
 import type { AgreedNote, EarlierLinks } from './earlier-links.ts';
-import { withoutVisitors, type GroupLinks, type KeptReport } from './group-links.ts';
+import type { GroupLinks, KeptReport, SavedReports } from './group-links.ts';
+import type { HeldNotes, SavedHolds } from './held-notes.ts';
 
-export interface SavedSharing {
-  readonly reports: readonly KeptReport[];
+export interface SavedSharing extends SavedReports {
   readonly decisions: readonly SharingDecision[];
   readonly agreed: readonly AgreedNote[];
+  readonly holds?: SavedHolds | undefined;
 }
 
 export interface SharingExchangeOptions {
@@ -28,6 +29,7 @@ export interface SharingExchangeOptions {
   readonly links: GroupLinks;
   readonly decisions: Decisions;
   readonly earlier: EarlierLinks;
+  readonly held: HeldNotes;
   /** Never rejects. */
   readonly save: (saved: SavedSharing) => Promise<void>;
 }
@@ -47,13 +49,14 @@ export class SharingExchange {
   #isStopped = false;
 
   constructor(options: SharingExchangeOptions) {
-    const { clock, self, links, decisions } = options;
+    const { clock, self, links, decisions, held } = options;
     this.#options = options;
     this.#saving = new Throttle(clock, saveIntervalMs, () => void this.save());
     links.reported.listen(({ report, isNewer }) => {
       if (isNewer) this.#changed();
       if (isNewer || report.member === self) this.#sendReport(report);
     });
+    held.changed.listen(() => this.#changed());
     decisions.made.listen(({ decisions: made, origin }) => {
       this.#changed();
       // After a crash, the text of a closed note must not be here without the decision.
@@ -78,19 +81,21 @@ export class SharingExchange {
 
   /** Resolves when all changes so far are on the disk, or the disk has refused them. */
   save(): Promise<void> {
-    const { links, decisions, earlier, save } = this.#options;
+    const { links, decisions, earlier, held, save } = this.#options;
     return this.#writes.run(async () => {
       if (!this.#isUnsaved) return;
       this.#isUnsaved = false;
       decisions.keepOnly((visit) => links.knows(visit));
       const agreed = earlier.agreed().filter(({ visit }) => links.knows(visit));
-      await save({ reports: links.reports().map(withoutVisitors), decisions: decisions.all(), agreed });
+      await save({ ...links.toSave(), decisions: decisions.all(), agreed, holds: held.toSave() });
     });
   }
 
   stop(): Promise<void> {
     this.#isStopped = true;
     this.#saving.stop();
+    // The date may have been corrected since the ends of the links were saved.
+    this.#isUnsaved ||= this.#options.links.all().length > 0;
     return this.save();
   }
 

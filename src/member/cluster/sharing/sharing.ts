@@ -9,6 +9,7 @@ import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { Decisions } from './decisions.ts';
 import { EarlierLinks } from './earlier-links.ts';
 import { GroupLinks, type GroupLinksOptions, type TagLink } from './group-links.ts';
+import { HeldNotes } from './held-notes.ts';
 import { OwnCursor } from './own-cursor.ts';
 import { OwnEdits } from './own-edits.ts';
 import { SharingExchange, type SavedSharing, type SharingExchangeOptions } from './sharing-exchange.ts';
@@ -40,6 +41,7 @@ export class Sharing {
   readonly decisions: Decisions;
   readonly earlier: EarlierLinks;
   readonly tagged: TaggedNotes;
+  readonly held: HeldNotes;
   readonly ownEdits: OwnEdits;
   readonly exchange: SharingExchange;
   readonly #options: SharingOptions;
@@ -49,7 +51,7 @@ export class Sharing {
   constructor(options: SharingOptions, { saved, save }: SharingFile) {
     const { documents, presence, noteListChanges } = options;
     this.#options = options;
-    this.links = new GroupLinks(options, saved?.reports ?? []);
+    this.links = new GroupLinks(options, saved);
     this.decisions = new Decisions(saved?.decisions ?? []);
     this.earlier = new EarlierLinks(options.clock, saved?.agreed ?? []);
     this.tagged = new TaggedNotes(options);
@@ -60,10 +62,11 @@ export class Sharing {
       earlier: this.earlier,
       tagged: this.tagged,
     };
-    this.exchange = new SharingExchange({ ...parts, save });
+    this.held = new HeldNotes(parts, saved?.holds);
+    this.exchange = new SharingExchange({ ...parts, held: this.held, save });
     this.#cursor = new OwnCursor(parts);
     this.ownEdits = new OwnEdits({ ...parts, cursor: this.#cursor });
-    this.#watch = new TagWatch(parts);
+    this.#watch = new TagWatch({ ...parts, held: this.held });
 
     documents.editedHere.listen((edit) => this.ownEdits.edited(edit));
     documents.noteChanged.listen(() => this.ownEdits.release());

@@ -4,11 +4,13 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { Timer } from '../../../system/clock.ts';
 import { Throttle } from '../../shared/emitter.ts';
 import type { TagLink } from './group-links.ts';
+import type { HeldNotes } from './held-notes.ts';
 import type { TaggedNotes } from './tagged-notes.ts';
 import { WaitingNotes, type WaitingNotesOptions } from './waiting-notes.ts';
 
 export interface TagWatchOptions extends WaitingNotesOptions {
   readonly tagged: TaggedNotes;
+  readonly held: Pick<HeldNotes, 'look'>;
 }
 
 interface WatchedLink {
@@ -36,7 +38,7 @@ export class TagWatch {
 
   /** Call this after each change of the notes, the links or the decisions. */
   changed(): void {
-    const hasWork = this.#watched.size > 0 || this.#options.links.forTags().length > 0;
+    const hasWork = this.#watched.size > 0 || this.#options.links.all().length > 0;
     if (hasWork && this.#state !== 'stopped') this.#looking.ask();
   }
 
@@ -54,9 +56,10 @@ export class TagWatch {
   }
 
   async #lookAtLinks(): Promise<void> {
-    const { self, links, tagged } = this.#options;
+    const { self, links, tagged, held } = this.#options;
     const tagLinks = links.forTags().filter(({ waits }) => waits);
     const found = await tagged.withTags(tagLinks.map(({ tag }) => tag));
+    await held.look(found);
     const before = this.#watched;
     this.#watched = new Map();
     for (const link of tagLinks) {

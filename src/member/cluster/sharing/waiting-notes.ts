@@ -68,9 +68,10 @@ export class WaitingNotes {
 
   /** @param withTag all notes that have the tag */
   async look(withTag: readonly SearchableNote[]): Promise<void> {
-    const { clock, decisions, earlier } = this.#options;
+    const { clock, links, decisions, earlier } = this.#options;
     const tagged = await earlier.allowed(this.#link, withTag);
-    const waiting = tagged.filter(({ note }) => !decisions.isShared(this.#link, note));
+    const held = new Set(links.heldBy(this.#link));
+    const waiting = tagged.filter(({ note }) => !held.has(note) && !decisions.isShared(this.#link, note));
     const hasGap = clock.uptimeMs() - this.#lookedAtMs > longestGapMs;
     this.#lookedAtMs = clock.uptimeMs();
     this.#closeUntagged(new Set(tagged.map(({ note }) => note)));
@@ -79,7 +80,7 @@ export class WaitingNotes {
       const wait = this.#waitOf(note);
       if (!wait.hasAuthors && this.#isAnyoneAway()) await this.#addAuthors(wait, note, text);
       if (hasGap) wait.quietSinceMs = null;
-      wait.quietSinceMs = this.#isHeld(note, text, wait) ? null : (wait.quietSinceMs ?? clock.awakeMs());
+      wait.quietSinceMs = this.#mayBeUnfinished(note, text, wait) ? null : (wait.quietSinceMs ?? clock.awakeMs());
       waits.set(note, wait);
     }
     this.#waits = waits;
@@ -113,7 +114,7 @@ export class WaitingNotes {
    * Members that watch the link report their own cursors. Those of other people come from presence, which ends with the connection.
    * So the note also waits while a writer is away without a report that fits the text.
    */
-  #isHeld(note: NoteId, text: Text, { writers }: NoteWait): boolean {
+  #mayBeUnfinished(note: NoteId, text: Text, { writers }: NoteWait): boolean {
     const { self, presence, connected, links } = this.#options;
     const link = this.#link;
     const unreported = presence

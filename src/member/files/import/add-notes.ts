@@ -148,7 +148,7 @@ class NoteAdder {
     const beginning = notes.document(note)?.text.toString() ?? '';
     const from = text.startsWith(beginning) ? beginning.length : 0;
     const rest = { from, to: beginning.length, insert: text.slice(from) };
-    if (rest.insert !== '') await documents.edit(note, [rest], this.#options.timeoutMs, dateMs);
+    if (rest.insert !== '') await documents.edit(note, [rest], this.#options.timeoutMs, { atMs: dateMs, shares: true });
   }
 
   /** Links follow the new titles: `[[Plan]]` becomes `[[Plan (imported)]]`. A text that would get too long stays as it is. */

@@ -76,7 +76,7 @@ export class FoundTexts {
     const { documents } = cluster.parts;
     // An earlier attempt may have left the note empty, and a person may have written into it since.
     const isMissing = !documents.use(id).text.toString().includes(text);
-    await documents.edit(id, [{ from: 0, to: 0, insert: isMissing ? text : '' }], limit);
+    await documents.edit(id, [{ from: 0, to: 0, insert: isMissing ? text : '' }], limit, { shares: true });
     await this.#remove(id);
     return id;
   }

@@ -9,7 +9,8 @@ export async function groupLines({ self, sharing, directory, connected }: Cluste
   const links = sharing.links.all();
   const tagged = await sharing.tagged.withTags(links.flatMap((link) => asTagLink(link)?.tag ?? []));
   return links.map((link) => {
-    const { visit, host: member, scope, access, expiresAtMs, visitors } = link;
+    const { visit, host: member, scope, access, lifetime, visitors } = link;
+    const expiresAtMs = lifetime?.dates.expiresAtMs ?? null;
     const host = { member, name: directory.nameOf(member), connected: member === self || connected.has(member) };
     return { visit, host, scope, access, expiresAtMs, ...contentsOf(link, sharing, tagged), visitors };
   });
@@ -19,9 +20,10 @@ function contentsOf(link: GroupLink, sharing: Sharing, tagged: ReadonlyMap<strin
   const { scope } = link;
   if (scope.type === 'note') return { notes: sharing.tagged.textsOf([scope.note]).map(({ note }) => note) };
   const tagLink = asTagLink(link);
-  if (tagLink === null) return { notes: 'all' };
+  const held = sharing.links.heldBy(link).filter((note) => !sharing.decisions.isShared({ ...link, waits: true }, note));
+  if (tagLink === null) return { notes: 'all', ...(held.length > 0 && { waiting: held, held }) };
   const withTag = (tagged.get(tagLink.tag) ?? []).map(({ note }) => note).sort();
   const notes = withTag.filter((note) => sharing.decisions.isShared(tagLink, note));
   const waiting = withTag.filter((note) => !sharing.decisions.isShared(tagLink, note));
-  return { notes, ...(waiting.length > 0 && { waiting }) };
+  return { notes, ...(waiting.length > 0 && { waiting }), ...(held.length > 0 && { held }) };
 }

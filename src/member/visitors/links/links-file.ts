@@ -6,7 +6,10 @@ import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { removeTemporaries, writeFileDurably } from '../../../storage/files/durable-file.ts';
 import { readWhole } from '../../../storage/files/file-layer.ts';
-import { isSecret, type LinkKeys } from '../../../visit/link-keys.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import { Lifetime, Stopwatch, timeSince, type SavedTime } from '../../../system/durations.ts';
+import { isSecret, linkKeys, type LinkKeys } from '../../../visit/link-keys.ts';
+import { savedTime } from '../../lifecycle/cluster-file.ts';
 
 const fileName = 'visits.json';
 
@@ -30,15 +33,17 @@ const savedVisits = z.object({
   links: z.array(savedLink),
   /** Absent in a file of release 1aaf3fc, whose links share all notes with their tags. */
   hasDecisions: z.literal(true).optional(),
+  /** Absent up to release 0.5. */
+  savedAt: savedTime.optional(),
 });
 
-export type SavedLink = z.output<typeof savedLink>;
-export type SavedVisits = z.output<typeof savedVisits>;
+type SavedLink = z.output<typeof savedLink>;
+type SavedVisits = z.output<typeof savedVisits>;
 
-export interface VisitLink extends Readonly<SavedLink> {
+export interface VisitLink extends Readonly<Omit<SavedLink, 'createdAtMs' | 'expiresAtMs'>> {
   readonly keys: LinkKeys;
   /** The host can move the end. */
-  expiresAtMs: number;
+  lifetime: Lifetime;
 }
 
 type Directory = Pick<DataDirectory, 'path' | 'files'>;
@@ -54,6 +59,24 @@ export async function readLinks({ path, files }: Directory): Promise<SavedVisits
     if (errorCode(error) !== 'ENOENT') console.error(`raftpad: ${fileName} is unreadable, so its links have ended`);
     return { port: null, links: [] };
   }
+}
+
+/** A link ends if the clock was set back since `savedAt`, because any time may have passed. */
+export async function resumedLink(
+  saved: SavedLink,
+  savedAt: SavedTime | undefined,
+  clock: LaptopClock,
+): Promise<VisitLink> {
+  const { createdAtMs, expiresAtMs, ...link } = saved;
+  const then = savedAt ?? { dateMs: createdAtMs, uptimeMs: clock.uptimeMs() };
+  const durationMs = expiresAtMs - createdAtMs;
+  const passedMs = timeSince(then, clock);
+  const watch = new Stopwatch(
+    clock,
+    passedMs === null ? durationMs : then.dateMs - createdAtMs + passedMs,
+    createdAtMs,
+  );
+  return { ...link, lifetime: new Lifetime(watch, durationMs), keys: await linkKeys(link.secret) };
 }
 
 /** Removes the file with the last link. Throws system errors. */

@@ -55,7 +55,10 @@ export class SharedNotes {
   async #texts(link: VisitLink, candidates: readonly NoteId[] | undefined): Promise<readonly SearchableNote[]> {
     const { scope, keys } = link;
     const { sharing } = this.partsOf(link);
-    if (scope.type !== 'tag') return sharing.tagged.textsOf(narrowed(scope, candidates));
+    if (scope.type !== 'tag')
+      return sharing.tagged
+        .textsOf(narrowed(scope, candidates))
+        .filter(({ note }) => !sharing.held.wasInBin(keys.id, note));
     const withTag = await sharing.notesFor({ visit: keys.id, tag: scope.tag }, candidates);
     return withTag.filter(({ note }) => sharing.decisions.isShared({ visit: keys.id, waits: true }, note));
   }

@@ -64,8 +64,7 @@ export class VisitorView implements Client {
   /** Throws ApiError if the visit has ended, or if the laptop cannot show its notes now. */
   get parts(): ClusterParts {
     // After a sleep, the timer that ends the link comes some seconds late.
-    if (this.#hasEnded || this.link.expiresAtMs <= this.host.clock.dateMs())
-      throw new ApiError('not-for-visitors', 'This visit has ended.');
+    if (this.#hasEnded || this.link.lifetime.isOver) throw new ApiError('not-for-visitors', 'This visit has ended.');
     return this.host.shared.partsOf(this.link);
   }
 

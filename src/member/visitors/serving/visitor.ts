@@ -1,6 +1,7 @@
 import type { ErrorCode, RpcResponse, VisitorLine } from '../../../api/contract.ts';
 import { visitHeartbeatMs, visitLimits, type VisitorWelcome } from '../../../api/visits/visitor.ts';
 import { delay } from '../../../system/clock.ts';
+import type { Lifetime } from '../../../system/durations.ts';
 import type { ChannelEnd, ChannelMessage, VisitorBatch } from '../../../visit/channel.ts';
 import { answer, type Handlers } from '../../server/rpc.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -43,7 +44,7 @@ export class Visitor {
   #isBatchQueued = false;
   #batchAtMs = -Infinity;
   /** The end of the link that the visitor knows. */
-  #toldEndMs = 0;
+  #toldLifetime: Lifetime | null = null;
 
   constructor(host: VisitorHost, socket: VisitorSocket, identity: VisitorIdentity) {
     this.link = identity.link;
@@ -72,7 +73,7 @@ export class Visitor {
   /** Call this every `intervalMs`. */
   tick(intervalMs: number): void {
     const nowMs = this.#host.clock.awakeMs();
-    if (this.link.expiresAtMs !== this.#toldEndMs)
+    if (this.link.lifetime !== this.#toldLifetime)
       this.#send([{ jsonrpc: '2.0', method: 'extended', params: this.#tellEnd() }]);
     if (nowMs + intervalMs - this.#sentAtMs >= visitHeartbeatMs) this.#send([]);
     // A visitor who types gets batches with the answers.
@@ -92,8 +93,8 @@ export class Visitor {
 
   /** The clock of a visitor may be wrong, so the end is a duration. */
   #tellEnd(): Pick<VisitorWelcome, 'expiresInMs'> {
-    this.#toldEndMs = this.link.expiresAtMs;
-    return { expiresInMs: this.#toldEndMs - this.#host.clock.dateMs() };
+    this.#toldLifetime = this.link.lifetime;
+    return { expiresInMs: this.link.lifetime.leftMs };
   }
 
   #receive(message: ChannelMessage): void {

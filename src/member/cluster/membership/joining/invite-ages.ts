@@ -3,12 +3,11 @@ import { isOpen } from '../../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { limits } from '../../../../notes/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
+import { Stopwatch, timeSince, timeToSave, type SavedTime } from '../../../../system/durations.ts';
 import { Emitter } from '../../../shared/emitter.ts';
 
 /** The ages of invites at one moment, with the clocks of this laptop at that moment. */
-export interface SavedAges {
-  readonly dateMs: number;
-  readonly uptimeMs: number;
+export interface SavedAges extends SavedTime {
   readonly ages: readonly InviteAge[];
 }
 
@@ -19,18 +18,6 @@ export interface AgesFile {
   save(ages: SavedAges): Promise<void>;
 }
 
-/** The clocks of this laptop at the creation of an invite. */
-interface Creation {
-  readonly awakeMs: number;
-  readonly uptimeMs: number;
-  /** For people only. */
-  readonly dateMs: number;
-}
-
-/** Some systems round their uptime to seconds. */
-const uptimeStepMs = 1_000;
-/** A date that falls behind the uptime by less than this was corrected, not set back. */
-const correctionMs = 5_000;
 /** Smaller differences between two members come from the delays of their messages. */
 const sameAgeMs = 500;
 
@@ -48,7 +35,7 @@ export class InviteAges {
   readonly #notes: Pick<NotesState, 'invites'>;
   readonly #file: AgesFile;
   /** Also has invites that the log of this laptop lacks so far. */
-  readonly #creations = new Map<string, Creation>();
+  readonly #creations = new Map<string, Stopwatch>();
   /** Invites whose age comes from the disk or from a member, and was not passed on yet. */
   readonly #untold = new Set<string>();
   #written = Promise.resolve();
@@ -64,16 +51,12 @@ export class InviteAges {
 
   /** 0 for an unknown invite. */
   ageMs(invite: string): number {
-    const creation = this.#creations.get(invite);
-    if (creation === undefined) return 0;
-    const awakeMs = this.#clock.awakeMs() - creation.awakeMs;
-    // Only the uptime is sure to include sleep.
-    return Math.max(awakeMs, this.#clock.uptimeMs() - creation.uptimeMs - uptimeStepMs);
+    return this.#creations.get(invite)?.elapsedMs ?? 0;
   }
 
   /** Null: the invite had ended before this laptop heard of it. */
   createdAtMs(invite: string): number | null {
-    return this.#creations.get(invite)?.dateMs ?? null;
+    return this.#creations.get(invite)?.startedAtMs ?? null;
   }
 
   /** The ages that other members get. */
@@ -115,12 +98,7 @@ export class InviteAges {
   }
 
   #set(invite: string, ageMs: number): void {
-    const clock = this.#clock;
-    this.#creations.set(invite, {
-      awakeMs: clock.awakeMs() - ageMs,
-      uptimeMs: clock.uptimeMs() - ageMs,
-      dateMs: Math.round(clock.dateMs() - ageMs),
-    });
+    this.#creations.set(invite, new Stopwatch(this.#clock, ageMs));
   }
 
   #passOn(): void {
@@ -132,7 +110,7 @@ export class InviteAges {
   #save(): void {
     this.#forgetOldest();
     const ages = this.#agesOf([...this.#creations.keys()]);
-    this.#written = this.#file.save({ dateMs: this.#clock.dateMs(), uptimeMs: this.#clock.uptimeMs(), ages });
+    this.#written = this.#file.save({ ...timeToSave(this.#clock), ages });
   }
 
   #forgetOldest(): void {
@@ -158,12 +136,3 @@ export class InviteAges {
 
 /** No invite lasts longer. */
 const capped = (ageMs: number): number => Math.min(ageMs, limits.inviteMs);
-
-/** Returns the time since an earlier run saved its ages. Null: the clock was set back, so any time may have passed. */
-function timeSince(saved: SavedAges, clock: LaptopClock): number | null {
-  const uptimeMs = clock.uptimeMs();
-  const hasRebooted = uptimeMs + uptimeStepMs < saved.uptimeMs;
-  const leastMs = hasRebooted ? uptimeMs : uptimeMs - saved.uptimeMs;
-  const byDateMs = clock.dateMs() - saved.dateMs;
-  return byDateMs < leastMs - correctionMs ? null : Math.max(0, byDateMs, leastMs - uptimeStepMs);
-}

@@ -1,0 +1,103 @@
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import { Emitter } from '../../shared/emitter.ts';
+import type { Documents } from '../editing/documents.ts';
+import type { Decisions } from './decisions.ts';
+import type { EarlierLinks } from './earlier-links.ts';
+import type { GroupLinks, KeptLink } from './group-links.ts';
+import type { TaggedNotes } from './tagged-notes.ts';
+
+export interface HeldNotesOptions {
+  readonly self: MemberId;
+  readonly notes: Pick<NotesState, 'deletedNotes' | 'featureLevel'>;
+  readonly documents: Pick<Documents, 'deletedNotes' | 'isArriving'>;
+  readonly links: GroupLinks;
+  readonly decisions: Decisions;
+  readonly earlier: Pick<EarlierLinks, 'foundBefore'>;
+  readonly tagged: Pick<TaggedNotes, 'textsOf'>;
+}
+
+export interface SavedHolds {
+  /** For each link, the notes that were in the bin when it was made. */
+  readonly binned: readonly { readonly visit: string; readonly notes: readonly NoteId[] }[];
+  /** The links that have run with an older laptop in the group. Its drafts can still arrive after its update. */
+  readonly mixed: readonly string[];
+}
+
+/** Laptops below this feature level find fewer tags in properties. */
+const levelOfReading = 4;
+
+/**
+ * Finds the notes that a link of this laptop gets only when a person shares them, because nobody could expect them there:
+ *
+ * - The note was in the bin when the link was made, and the late change of a colleague has brought it back.
+ * - An older laptop does not see the tag: it reads `tags: client complaints` as `#client-complaints`.
+ */
+export class HeldNotes {
+  /** The result of `toSave` has changed. */
+  readonly changed = new Emitter<void>();
+  readonly #options: HeldNotesOptions;
+  readonly #binned: Map<string, Set<NoteId>>;
+  readonly #mixed: Set<string>;
+
+  constructor(options: HeldNotesOptions, saved: SavedHolds | undefined) {
+    this.#options = options;
+    this.#binned = new Map(saved?.binned.map(({ visit, notes }) => [visit, new Set(notes)]));
+    this.#mixed = new Set(saved?.mixed);
+    options.decisions.made.listen(({ decisions }) => {
+      for (const { visit, note, isShared } of decisions) if (isShared) this.#release(visit, note);
+    });
+  }
+
+  linkMade(visit: string): void {
+    const { notes, documents } = this.#options;
+    const committed = notes.deletedNotes().flatMap(({ note }) => (documents.isArriving(note) ? [] : note));
+    this.#binned.set(visit, new Set([...committed, ...documents.deletedNotes()]));
+    this.changed.emit();
+  }
+
+  /** A person has taken the note out of the bin, on a laptop of any release. */
+  restored(note: NoteId): void {
+    for (const visit of this.#binned.keys()) this.#release(visit, note);
+  }
+
+  wasInBin(visit: string, note: NoteId): boolean {
+    return this.#binned.get(visit)?.has(note) === true;
+  }
+
+  /** Updates `GroupLinks.heldBy` on all laptops. */
+  async look(byTag: ReadonlyMap<string, readonly SearchableNote[]>): Promise<void> {
+    const { self, links } = this.#options;
+    const held = [];
+    for (const link of links.reportOf(self).links)
+      for (const note of await this.#heldBy(link, byTag)) held.push({ visit: link.visit, note });
+    links.report({ held });
+  }
+
+  toSave(): SavedHolds {
+    const { links } = this.#options;
+    for (const ofLinks of [this.#binned, this.#mixed])
+      for (const visit of ofLinks.keys()) if (!links.knows(visit)) ofLinks.delete(visit);
+    const binned = Array.from(this.#binned, ([visit, notes]) => ({ visit, notes: [...notes] }));
+    return { binned, mixed: [...this.#mixed] };
+  }
+
+  async #heldBy({ visit, scope }: KeptLink, byTag: ReadonlyMap<string, readonly SearchableNote[]>): Promise<NoteId[]> {
+    const { notes, decisions, earlier, tagged } = this.#options;
+    if (scope.type === 'note') return [];
+    if (scope.type === 'all') return tagged.textsOf([...(this.#binned.get(visit) ?? [])]).map(({ note }) => note);
+    if (notes.featureLevel < levelOfReading && !this.#mixed.has(visit)) {
+      this.#mixed.add(visit);
+      this.changed.emit();
+    }
+    const waiting = byTag.get(scope.tag)?.filter(({ note }) => !decisions.isShared({ visit, waits: true }, note)) ?? [];
+    const seenByAll = this.#mixed.has(visit) ? await earlier.foundBefore(scope.tag, waiting) : new Set(waiting);
+    return waiting.flatMap((each) => (this.wasInBin(visit, each.note) || !seenByAll.has(each) ? each.note : [])).sort();
+  }
+
+  #release(visit: string, note: NoteId): void {
+    if (this.#binned.get(visit)?.delete(note) === true) this.changed.emit();
+  }
+}

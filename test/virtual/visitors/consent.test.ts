@@ -1,0 +1,140 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import type { VisitList } from '../../../src/api/contract.ts';
+import { methods, type Method } from '../../../src/api/methods.ts';
+import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
+import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
+import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
+import { writeNote } from '../../member/support/notes.ts';
+import { ownAddress } from '../../member/visitors/support.ts';
+import type { Laptop } from '../support/laptop.ts';
+import { Office } from '../support/office.ts';
+import { ReturningTag } from './returning-tag.ts';
+
+interface Row {
+  readonly sharesAtOnce: boolean;
+  /** Leaves one note with `#work`, and returns the link for this tag. */
+  readonly play: () => Promise<VisitList>;
+}
+type Step = (scene: { office: Office; call: Laptop['call']; note: string }) => Promise<unknown>;
+
+const scope = { type: 'tag', tag: 'work' } as const;
+const foundId = 'f'.repeat(32);
+const atOnce = (typed: string, step: Step): Row => ({ sharesAtOnce: true, play: () => afterTyping(typed, step) });
+const waits = (typed: string, step: Step): Row => ({ ...atOnce(typed, step), sharesAtOnce: false });
+
+/** The methods that can change the text of a note. docs/api.md lists those that share at once. */
+const rows: Partial<Record<Method, Row>> = {
+  'notes.edit': atOnce('Pay ', ({ call, note }) =>
+    call('notes.edit', { note, splices: [{ from: 4, to: 4, insert: '#work' }] }),
+  ),
+  'notes.append': atOnce('Pay', ({ call, note }) => call('notes.append', { note, text: '#work' })),
+  'tags.add': atOnce('Pay', ({ call, note }) => call('tags.add', { tag: 'work', notes: [note] })),
+  'tags.move': atOnce('#pay', ({ call, note }) =>
+    call('tags.move', { tag: 'pay', to: 'work', notes: [note], shareMore: true }),
+  ),
+  'tags.rename': atOnce('#pay', ({ call }) => call('tags.rename', { tag: 'pay', to: 'work', shareMore: true })),
+  'tags.undo': atOnce('#work', async ({ call }) => {
+    const { change } = await call('tags.remove', { tag: 'work' });
+    await call('tags.undo', { change });
+  }),
+  'history.restore': atOnce('Pay\n\n#work', async ({ call, note }) => {
+    const { versions } = await call('history.list', { note });
+    await call('tags.remove', { tag: 'work' });
+    await call('history.restore', { note, index: versions[0]!.index });
+  }),
+  'bin.restore': atOnce('#work', async ({ call, note }) => {
+    await call('notes.delete', { note });
+    await call('bin.restore', { note });
+  }),
+  'found.add': withFiles(({ member }) => member.call('found.add', { id: foundId })),
+  'notes.import': withFiles(async ({ member, folder }) => {
+    await writeFile(join(folder, 'Pay.md'), '#work');
+    await member.call('notes.import', { path: folder });
+  }),
+  'backup.import': withFiles(async ({ member, folder }) => {
+    const [note, path] = [await writeNote(member, 'Pay', '#work'), join(folder, 'pay.raftpad')];
+    await member.call('backup.save', { path });
+    await member.call('notes.delete', { note });
+    await member.call('backup.import', { path });
+  }),
+
+  'notes.push': waits('#work', () => Promise.resolve()),
+  'tasks.tick': waits('- [ ] Pay #work', async ({ call, note }) => {
+    const { tasks } = await call('tasks.list', { note });
+    await call('tasks.tick', { note, task: tasks[0]!.task });
+  }),
+  'tags.remove': waits('---\ntags: [pay, work]\n---\n', ({ call }) => call('tags.remove', { tag: 'pay' })),
+  'notes.rename': waits('[[Pay]] #work', async ({ call }) => {
+    const { note } = await call('notes.create', { title: 'Pay' });
+    await call('notes.rename', { note, title: 'Pay #work' });
+  }),
+  'doubts.settle': waits('Pay', async ({ office }) => {
+    const scene = await ReturningTag.prepare(office, 'doubt', office.laptops[0]!, 'We would take 9,000.');
+    await scene.meet();
+    await scene.takeOldSide();
+  }),
+};
+
+/** These write no text into a group that has links. */
+const others = `
+  approve backup.inspect backup.restore backup.restoreCopied backup.save backup.startAnew bin.empty bin.list
+  cancelJoin cancelRejoin cancelTest copies.delete copies.list copies.open copies.read create createInvite dismiss
+  doubts.list files.add files.check files.list files.read files.space files.stopWaiting found.discard found.list
+  found.read handOver history.authors history.list history.read images.add images.addPiece images.check images.list
+  inbox.list inbox.see inbox.setDone joinByInvite leave links.targets log mentions.list metrics mirror.check
+  mirror.start mirror.stop nearby network notes.backlinks notes.cancelImport notes.close notes.create notes.delete
+  notes.export notes.insertedSince notes.list notes.open notes.pin notes.previewImport notes.read presence.show
+  readInvite recover refuse registers.compareAndSet registers.get registers.set rejoin remove removeGuests requestJoin
+  revokeInvite search setName setVotes sleep status subscribe tags.list tags.notes tags.tree tasks.list testPeer
+  unplug unsent.read unsent.write visits.create visits.end visits.extend visits.list visits.preview
+  visits.previewRename visits.shareNow wake`;
+
+it('each method of the API says whether it shares a note at once', () => {
+  expect([...Object.keys(rows), ...others.trim().split(/\s+/)].sort()).toEqual(Object.keys(methods).sort());
+});
+
+it.each(Object.entries(rows))('%s shares as its row says', async (_method, { sharesAtOnce, play }) => {
+  const { notes, waiting = [] } = (await play()).visits[0]!;
+  expect([notes.length, waiting.length]).toEqual(sharesAtOnce ? [1, 0] : [0, 1]);
+});
+
+async function afterTyping(insert: string, step: Step): Promise<VisitList> {
+  const office = await Office.open({ laptops: 3 });
+  onTestFinished(() => office.close());
+  const { time } = office;
+  const ana = office.laptops[0]!;
+  const note = await office.createNote('');
+  await time.finish(ana.call('visits.create', { scope }));
+  (await time.finish(ana.open(note))).replace({ from: 0, to: 0, insert });
+  await time.pass(1_000);
+  await time.finish(step({ office, note, call: ana.call.bind(ana) }));
+  await time.pass(2_000);
+  return time.finish(ana.call('visits.list', {}));
+}
+
+/** Files need a real member. */
+function withFiles(step: (scene: { member: MemberProcess; folder: string }) => Promise<unknown>): Row {
+  async function play(): Promise<VisitList> {
+    const laptops = new Laptops();
+    onTestFinished(() => laptops.close());
+    const member = (await laptops.clusterOf([{ name: 'Ana', listen: ownAddress() }]))[0]!;
+    await member.end('SIGTERM');
+    const found = await FoundTextStore.open(join(member.dataDirectory, 'found'), nodeFiles);
+    await found.put({
+      id: foundId,
+      note: foundId,
+      title: '',
+      text: '#work',
+      isWhole: true,
+      clusterName: 'Camp',
+      atMs: 1,
+    });
+    await member.start();
+    await member.call('visits.create', { scope });
+    await step({ member, folder: await laptops.folder() });
+    return member.call('visits.list', {});
+  }
+  return { sharesAtOnce: true, play };
+}

@@ -1,0 +1,39 @@
+import { describe, expect, it, vi } from 'vitest';
+import { Reader } from './reader.ts';
+import { ReturningTag } from './returning-tag.ts';
+import { sharedWork } from './scene.ts';
+
+describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link for $type', (scope) => {
+  it('gets a note that was deleted before it, and returns by a merge, only from a person', async () => {
+    const { office, time, ana, chen, mia, call, restart } = await sharedWork();
+    const tender = await time.finish(ReturningTag.prepare(office, 'bin', ana, 'We would take 9,000.'));
+    const { visit } = await call(ana, 'visits.create', { scope });
+    await restart(ana);
+    const noor = new Reader(ana, visit, 'Noor');
+    await time.finish(noor.connect());
+    await time.finish(tender.meet());
+    await time.pass(30_000);
+    // The link of Mia is older than the deletion.
+    expect([mia.hasSeen('9,000'), noor.hasSeen('Tender')]).toEqual([true, false]);
+    const notes = [tender.note];
+    expect((await call(chen, 'visits.list', {})).elsewhere![1]).toMatchObject({ waiting: notes, held: notes });
+
+    expect(await call(chen, 'visits.shareNow', { notes })).toEqual({ shared: notes });
+    await time.pass(1_000);
+    expect(noor.hasSeen('9,000')).toBe(true);
+    expect((await call(ana, 'visits.list', {})).visits[0]).not.toHaveProperty('held');
+  });
+
+  it.each(['the host alone', 'an older laptop'])('gets a note that a person restores on %s', async (where) => {
+    const { office, time, ana, bo, offer, call } = await sharedWork();
+    await call(ana, 'notes.delete', { note: offer });
+    const noor = new Reader(ana, (await call(ana, 'visits.create', { scope })).visit, 'Noor');
+    await time.finish(noor.connect());
+    const isAlone = where === 'the host alone';
+    if (isAlone) office.arrange('BC');
+    else vi.spyOn(bo.member.lifecycle.requireNotes().parts.sharing.ownEdits, 'edited').mockReturnValue();
+    await call(isAlone ? ana : bo, 'bin.restore', { note: offer, timeoutMs: 100 });
+    await time.pass(isAlone ? 1_000 : 13_000);
+    expect(noor.titles).toContain('Offer');
+  });
+});
