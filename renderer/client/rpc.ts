@@ -28,8 +28,10 @@ export interface Port {
  * - `page-too-long`: the notes do not fit into one exported or printed document.
  * - `attachment-missing`: a note cannot be copied to another group, because this laptop lacks one of its files.
  * - `too-many-notes`: `too-large`, because the group has the highest number of notes.
+ * - `backup-in-the-way`: `other-backup`, for a file that can be set aside.
  */
-export type FailureCode = ErrorCode | 'too-many-notes' | 'disconnected' | 'page-too-long' | 'attachment-missing';
+export type FailureCode =
+  ErrorCode | 'too-many-notes' | 'backup-in-the-way' | 'disconnected' | 'page-too-long' | 'attachment-missing';
 
 /** A call that the member answered with an error, or could not answer. `message` is English, for logs. */
 export class MemberError extends Error {
@@ -158,7 +160,8 @@ export class MemberConnection implements Member {
     if (response.error === undefined) call.resolve(response.result);
     else {
       const { data, message = '' } = response.error;
-      call.reject(new MemberError(data?.limit === 'notes' ? 'too-many-notes' : (data?.code ?? 'internal'), message));
+      const code = data?.canSetAside ? 'backup-in-the-way' : (data?.code ?? 'internal');
+      call.reject(new MemberError(data?.limit === 'notes' ? 'too-many-notes' : code, message));
     }
   }
 }
@@ -176,7 +179,7 @@ interface Response {
   readonly result?: unknown;
   readonly error?: {
     readonly message?: string;
-    readonly data?: { readonly code?: ErrorCode; readonly limit?: 'notes' };
+    readonly data?: { readonly code?: ErrorCode; readonly limit?: 'notes'; readonly canSetAside?: true };
   };
 }
 

@@ -44,7 +44,12 @@ export type RpcResponse =
       readonly error: {
         readonly code: number;
         readonly message: string;
-        readonly data: { readonly code: ErrorCode; readonly limit?: 'notes'; readonly unchanged?: true };
+        readonly data: {
+          readonly code: ErrorCode;
+          readonly limit?: 'notes';
+          readonly unchanged?: true;
+          readonly canSetAside?: true;
+        };
       };
     };
 

@@ -23,6 +23,13 @@ export class NoteLimitError extends ApiError {
   }
 }
 
+/** The answer has `data.canSetAside`: `backup.save` would succeed with `setAside`. */
+export class BackupInTheWayError extends ApiError {
+  constructor(message: string) {
+    super('other-backup', message);
+  }
+}
+
 export const noClusterError = (): ApiError =>
   new ApiError('not-a-member', 'This laptop is in no cluster. Create one, or join one.');
 

@@ -98,6 +98,28 @@ describe('a member without a window', () => {
     expect(atOnce.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
   });
 
+  it('goes on with a nightly backup whose file was cut short or restored, and keeps that file', async () => {
+    const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
+    const [shell, disk] = [Shell.of(shelf), await laptops.folder()];
+    const [file, later] = [path.join(disk, 'nightly.raftpad'), path.join(disk, 'later.raftpad')];
+    async function expectKeptAs(name: string): Promise<void> {
+      const [before, keptAs] = [await readFile(file), path.join(disk, name)];
+      expect(await shell.run('backup', file)).toMatchObject(failure(77, '--yes'));
+      expect(JSON.parse(await shell.output('backup', file, '--yes', '--json'))).toMatchObject({ path: file, keptAs });
+      expect(await readFile(keptAs)).toEqual(before);
+      expect(await shelf.call('backup.save', { path: file, setAside: true })).not.toHaveProperty('keptAs');
+    }
+    await shelf.call('backup.save', { path: file });
+    await writeFile(file, (await readFile(file)).subarray(0, 100));
+    await expectKeptAs('nightly kept.raftpad');
+
+    await writeNote(shelf, 'Only in the former group');
+    await shelf.call('backup.save', { path: later });
+    await shelf.call('backup.restore', { path: file, leave: {} });
+    await expectKeptAs('nightly kept (2).raftpad');
+    await expect(shelf.call('backup.save', { path: later, setAside: true })).rejects.toThrow('another group');
+  });
+
   it('asks on a terminal before it leaves its group for a backup', { tags: 'linux' }, async () => {
     const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
     const shell = Shell.of(shelf);

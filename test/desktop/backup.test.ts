@@ -1,5 +1,6 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
@@ -29,13 +30,20 @@ describe('a backup', () => {
   const outcome = (app: DesktopApp, text: string): Promise<void> =>
     app.get('backup-outcome').filter({ hasText: text }).waitFor();
 
-  it('is saved to the chosen file', async () => {
+  it('is saved to the chosen file, and sets a damaged one aside after a question', async () => {
     const chosen = desktop.file('chosen.raftpad');
     await ana.get('nav-settings').click();
     await ana.chooseInDialogs(chosen);
     await ana.get('save-backup').click();
     await outcome(ana, 'Saved 1 note');
     expect((await readFile(chosen)).subarray(0, 8).toString()).toBe('RAFTBKUP');
+
+    await writeFile(chosen, 'RAFTBKUP');
+    await ana.get('save-backup').click();
+    await ana.get('confirm-dialog').waitFor();
+    await checkScreen(ana, 'backup-in-the-way');
+    await ana.get('confirm-button').press('Enter');
+    await outcome(ana, 'chosen kept.raftpad');
   });
 
   it('can be restored as a new cluster with another name', async () => {

@@ -68,6 +68,7 @@ export const failuresEn = {
   'not-a-backup': 'This file is not a Raftpad backup. Choose another one.',
   'backup-damaged': 'This backup is damaged. Nothing was imported. Use another backup if you have one.',
   'backup-newer': 'This backup is from a newer Raftpad. Update Raftpad here, then try again.',
+  'backup-in-the-way': 'That file is damaged, or this group was restored from it.',
   'other-backup':
     'That file is a different backup, for example of another group, and stays as it is. Choose another name.',
   'file-unreadable': 'This file could not be read. Choose it again.',

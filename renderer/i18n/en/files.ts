@@ -11,6 +11,12 @@ export const filesEn = {
     import: 'Import from a backup…',
     export: 'Export as text files…',
     saved: (file: string, notes: number): string => `Saved ${count(notes, 'note', 'notes')} as ${file}.`,
+    setAside: {
+      title: 'Keep the earlier file under another name?',
+      text: (name: string): string => `It stays in its folder, and the new backup gets the name “${name}”.`,
+      confirm: 'Keep it and save',
+      done: (name: string): string => `The earlier file is now “${name}”.`,
+    },
     savedWaiting: 'Your latest changes are not in it, because most laptops do not have them yet.',
     imported: (notes: number): string => `${count(notes, 'note was', 'notes were')} imported.`,
     skipped: (notes: number): string => `${count(notes, 'note was', 'notes were')} here already.`,

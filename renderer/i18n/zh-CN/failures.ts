@@ -65,6 +65,7 @@ export const failuresZhCN: typeof failuresEn = {
   'not-a-backup': '这个文件不是 Raftpad 的备份。请另选一个。',
   'backup-damaged': '这个备份已损坏，没有导入任何内容。如有其他备份，请改用那一个。',
   'backup-newer': '这个备份来自较新的 Raftpad。请更新这里的 Raftpad，然后再试。',
+  'backup-in-the-way': '那个文件已损坏，或者本小组正是从它恢复的。',
   'other-backup': '那个文件是另一份备份（例如其他小组的），它保持不变。请换一个文件名。',
   'file-unreadable': '这个文件无法读取。请重新选择。',
   'too-many-files': '这个文件夹的文件太多，没有导入任何内容。请选择较小的文件夹。',

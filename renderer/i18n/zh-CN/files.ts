@@ -9,6 +9,12 @@ export const filesZhCN: typeof filesEn = {
     import: '从备份导入…',
     export: '导出为文本文件…',
     saved: (file, notes) => `已把 ${number(notes)} 篇笔记保存为 ${file}。`,
+    setAside: {
+      title: '把原来的文件改名保留？',
+      text: (name) => `它会留在原文件夹里，新的备份将使用“${name}”这个名字。`,
+      confirm: '保留并保存',
+      done: (name) => `原来的文件现在叫“${name}”。`,
+    },
     savedWaiting: '你最近的修改不在备份里，因为多数电脑还没有收到。',
     imported: (notes) => `导入了 ${number(notes)} 篇笔记。`,
     skipped: (notes) => `${number(notes)} 篇这里已经有了。`,

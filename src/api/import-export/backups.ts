@@ -9,8 +9,11 @@ export const backupMethods = {
    * Writes the committed notes into one file. Replaces an existing file, except for another group's backup. Needs no majority.
    * `copy`: as in `notes.export`.
    * `local`: also writes the drafts and waiting changes of the present cluster, as if they were committed.
+   * `setAside`: keeps a damaged backup, or the one from which this group was restored, under another name instead of failing.
    */
-  'backup.save': z.object({ path, copy: copyId.optional(), local: z.boolean().optional() }).strict(),
+  'backup.save': z
+    .object({ path, copy: copyId.optional(), local: z.boolean().optional(), setAside: z.boolean().optional() })
+    .strict(),
   /** Checks every byte of a backup and describes its contents. */
   'backup.inspect': z.object({ path }).strict(),
   /**
@@ -46,8 +49,17 @@ export interface BackupResults {
   /**
    * `index`: the last entry in the backup. `waiting`: the number of edits that no majority has, and
    * that are not in the backup. `missingImages`: the number of images in the notes that this laptop does not have.
+   * `keptAs`: the new path of a file that was set aside.
    */
-  'backup.save': { path: string; bytes: number; notes: number; index: number; waiting: number; missingImages: number };
+  'backup.save': {
+    path: string;
+    bytes: number;
+    notes: number;
+    index: number;
+    waiting: number;
+    missingImages: number;
+    keptAs?: string;
+  };
   'backup.inspect': BackupLine;
   'backup.restore': Record<string, never>;
   'backup.import': { imported: number; skipped: number } & NewlyShared;

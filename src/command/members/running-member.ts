@@ -113,9 +113,9 @@ export class RunningMember {
     this.#calls.delete(message.id);
     if (this.#calls.size === 0) this.#socket.unref();
     if ('result' in message) return call?.resolve(message.result);
-    const { code, unchanged } = message.error.data;
+    const { code, unchanged, canSetAside } = message.error.data;
     const reason = unchanged ? 'tryAgain' : reasonOf(code);
-    const failure = new CommandFailure(reason, message.error.message, { code });
+    const failure = new CommandFailure(reason, message.error.message, { code, ...(canSetAside && { canSetAside }) });
     // An error without an ID is about the whole connection.
     if (message.id === null) this.#failAll(() => failure);
     else call?.reject(failure);

@@ -94,7 +94,8 @@ export const backup = subcommand({
   description:
     'Saves all notes with their history and attachments in one file, and prints its path. Needs no majority.\n' +
     'If PATH is a folder, the file gets the name of the group and the date. It replaces a backup of the same group from\n' +
-    'that day. The backup of another group always stays: in a folder, the new file then gets a number.',
+    'that day. The backup of another group always stays: in a folder, the new file then gets a number.\n' +
+    'With --yes, a damaged file at PATH, or the one from which the group was restored, is kept under another name.',
   examples: ['raftpad backup /media/stick', 'raftpad backup camp.raftpad'],
   options: { ...yesOption, ...memberOptions },
   async run({ operands: [given = ''], options, terminal }) {
@@ -107,8 +108,9 @@ export const backup = subcommand({
     const name = `${safeFileName(groupNameOf(status) ?? '') || 'Raftpad'} ${localTime(Date.now()).slice(0, 10)}`;
     const result = await (isFolder
       ? saveInFolder(member, terminal, path.join(target, name))
-      : saveAs(member, terminal, target));
+      : saveOrSetAside(member, terminal, target, options.yes));
     reportWritten(result.path, result, terminal);
+    if (result.keptAs !== undefined) terminal.remark(`The earlier file is kept as ${result.keptAs}.`);
     warnOfProblems(status, terminal);
     return 'done';
   },
@@ -148,9 +150,31 @@ async function saveInFolder(member: RunningMember, terminal: Terminal, stem: str
   }
 }
 
-async function saveAs(member: RunningMember, terminal: Terminal, file: string): Promise<Results['backup.save']> {
+/** Tries without `setAside` first, which a member of an earlier release refuses. */
+async function saveOrSetAside(
+  member: RunningMember,
+  terminal: Terminal,
+  file: string,
+  isConfirmed: boolean,
+): Promise<Results['backup.save']> {
+  try {
+    return await saveAs(member, terminal, file);
+  } catch (error) {
+    if (!(error instanceof CommandFailure) || error.details['canSetAside'] !== true) throw error;
+    const consequence = `${file} is damaged, or this group was restored from it. The backup keeps it under another name.`;
+    await terminal.confirm(consequence, isConfirmed, error.details);
+    return await saveAs(member, terminal, file, true);
+  }
+}
+
+async function saveAs(
+  member: RunningMember,
+  terminal: Terminal,
+  file: string,
+  setAside?: true,
+): Promise<Results['backup.save']> {
   const stampBefore = stampOf(file);
-  const result = await callWithFile(member, terminal, 'backup.save', { path: file, local: true });
+  const result = await callWithFile(member, terminal, 'backup.save', { path: file, local: true, setAside });
   if (stampOf(file) === stampBefore) throw unseenFailure(file);
   return result;
 }

@@ -68,10 +68,10 @@ export class Terminal {
    *
    * @throws CommandFailure unless the answer is yes
    */
-  async confirm(consequence: string, isConfirmed: boolean): Promise<void> {
+  async confirm(consequence: string, isConfirmed: boolean, details?: CommandFailure['details']): Promise<void> {
     if (isConfirmed) return;
     if (!process.stdin.isTTY || !process.stderr.isTTY)
-      throw new CommandFailure('refused', `${consequence}\nNothing was changed. Add --yes to do this.`);
+      throw new CommandFailure('refused', `${consequence}\nNothing was changed. Add --yes to do this.`, details);
     this.remark(consequence);
     process.stderr.write('Go on? [y/N] ');
     const { createInterface } = await import('node:readline');

@@ -1,27 +1,67 @@
 /** Decides which file a backup may replace. The name of a file proves nothing, because many groups are called "Private". */
 import { link, lstat, rm } from 'node:fs/promises';
+import { join, parse } from 'node:path';
+import { numbered } from '../../api/files/file-names.ts';
 import { renameFile } from '../../storage/files/rename.ts';
-import { ApiError } from '../errors.ts';
+import { ApiError, BackupInTheWayError } from '../errors.ts';
+import { isRestoredFrom } from '../lifecycle/cluster-id.ts';
 import { openBackup, type BackupSource } from '../lifecycle/save-backup.ts';
 
 type NewBackup = Pick<BackupSource, 'cluster' | 'missing'>;
 
-/**
- * Returns the step that gives a written backup the name `path`.
- *
- * @throws ApiError `other-backup`, now or from that step
- */
-export async function placeFor(path: string, backup: NewBackup): Promise<(written: string) => Promise<void>> {
-  if (await isFile(path)) {
-    await requireReplaceable(path, backup);
-    return (written) => renameFile(written, path);
+interface ReasonToKeep {
+  readonly words: string;
+  /** True if the file would otherwise stop the nightly backups of its own group for ever. */
+  readonly canSetAside?: true;
+}
+
+export class BackupPlace {
+  /** The new name of the file that was in the way. */
+  keptAs: string | null = null;
+  readonly #path: string;
+  readonly #backup: NewBackup;
+  readonly #maySetAside: boolean;
+  #present: 'nothing' | 'replaceable' | 'in-the-way' = 'nothing';
+
+  constructor(path: string, backup: NewBackup, maySetAside: boolean) {
+    this.#path = path;
+    this.#backup = backup;
+    this.#maySetAside = maySetAside;
   }
-  return async (written) => {
-    // Two laptops may save to one network disk at the same minute of each night.
-    if (await tookFreeName(written, path)) return await rm(written);
-    if (await isFile(path)) await requireReplaceable(path, backup);
-    await renameFile(written, path);
-  };
+
+  /** Call this before the backup is written. Throws ApiError `other-backup`. */
+  async check(): Promise<void> {
+    if (!(await isFile(this.#path))) return;
+    const reason = await reasonToKeep(this.#path, this.#backup);
+    this.#present = reason === null ? 'replaceable' : 'in-the-way';
+    if (reason === null) return;
+    const problem = `${this.#path} ${reason.words}. Nothing was changed.`;
+    if (!reason.canSetAside) throw new ApiError('other-backup', `${problem} Choose another name, or move that file.`);
+    if (!this.#maySetAside) throw new BackupInTheWayError(`${problem} Choose another name, or pass \`setAside\`.`);
+  }
+
+  /** Gives a written backup its name. Throws like `check`. */
+  async take(written: string): Promise<void> {
+    if (this.#present === 'nothing') {
+      // Two laptops may save to one network disk at the same minute of each night.
+      if (await tookFreeName(written, this.#path)) return await rm(written);
+      await this.check();
+    }
+    if (this.#present === 'in-the-way') this.keptAs = await setAside(this.#path);
+    await renameFile(written, this.#path);
+  }
+}
+
+/** Gives a file the first free name like `nightly kept (2).raftpad`, and returns that path. */
+async function setAside(path: string): Promise<string> {
+  const { dir, name, ext } = parse(path);
+  for (let count = 1; ; count += 1) {
+    const aside = join(dir, numbered(`${name} kept`, count) + ext);
+    if (await tookFreeName(path, aside)) return aside;
+    if ((await lstat(aside).catch(() => null)) !== null) continue;
+    await renameFile(path, aside);
+    return aside;
+  }
 }
 
 /** Unlike a rename, a link never replaces a file. Also returns false on a disk without links, such as a stick with FAT. */
@@ -36,21 +76,20 @@ async function isFile(path: string): Promise<boolean> {
   return (await lstat(path).catch(() => null))?.isFile() === true;
 }
 
-async function requireReplaceable(path: string, backup: NewBackup): Promise<void> {
-  const reason = await reasonToKeep(path, backup);
-  if (reason !== null)
-    throw new ApiError('other-backup', `${path} ${reason}. Nothing was changed. Choose another name.`);
-}
-
-async function reasonToKeep(path: string, { cluster, missing }: NewBackup): Promise<string | null> {
+async function reasonToKeep(path: string, { cluster, missing }: NewBackup): Promise<ReasonToKeep | null> {
   try {
     const { description: present } = await openBackup(path);
+    if (isRestoredFrom(cluster.id, present))
+      return { words: 'is the backup from which this group was restored', canSetAside: true };
     if (present.clusterId !== cluster.id)
-      return `is the backup of another group, “${present.clusterName}”, saved by ${present.savedBy}`;
-    return missing !== null && present.missing === null ? 'is complete, and the notes here are damaged' : null;
+      return { words: `is the backup of another group, “${present.clusterName}”, saved by ${present.savedBy}` };
+    return missing !== null && present.missing === null
+      ? { words: 'is complete, and the notes here are damaged' }
+      : null;
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
+    if (error.code === 'backup-damaged') return { words: 'is cut short or damaged', canSetAside: true };
     // A backup of another account is unreadable, and so is one of a newer Raftpad.
-    return error.code === 'not-a-backup' ? null : 'cannot be read, and may be the backup of another group';
+    return error.code === 'not-a-backup' ? null : { words: 'cannot be read, and may be the backup of another group' };
   }
 }

@@ -12,7 +12,7 @@ import { requireOutside } from './shared/user-files.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
 import type { FileWork } from './shared/file-work.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
-import { placeFor } from './backup-place.ts';
+import { BackupPlace } from './backup-place.ts';
 import { startFromOwnCopy } from './own-cluster.ts';
 import { withLocalChanges } from './local-backup.ts';
 import type { Imported } from './import/add-notes.ts';
@@ -46,15 +46,17 @@ export class Backups {
     this.#options = options;
   }
 
-  save(path: string, copy: string | undefined, isLocal: boolean): Promise<Results['backup.save']> {
+  save(path: string, copy: string | undefined, isLocal: boolean, setAside = false): Promise<Results['backup.save']> {
     return this.#options.work.run('saving', async () => {
       const committed = await notesSource(this.#options, copy);
       await requireOutside(this.#options.directory.path, path);
-      const place = await placeFor(path, committed);
+      const place = new BackupPlace(path, committed, setAside);
+      await place.check();
       const { cluster } = this.#options.lifecycle;
       const addsLocal = isLocal && committed.notes === cluster?.parts.notes;
       const source = addsLocal ? await withLocalChanges(committed, cluster.parts) : committed;
-      return await saveBackup(source, path, this.#options.record.file.name, place);
+      const saved = await saveBackup(source, path, this.#options.record.file.name, (written) => place.take(written));
+      return { ...saved, ...(place.keptAs !== null && { keptAs: place.keptAs }) };
     });
   }
 
@@ -72,8 +74,9 @@ export class Backups {
       const { file, description } = await openBackup(path);
       const newName = clusterName ?? description.clusterName;
       const bootstrap = bootstrapFromNotes(await this.#notesIn(file), file, newName);
-      if (departure === undefined || record.file.cluster === null) await lifecycle.create(newName, name, bootstrap);
-      else await lifecycle.replace({ clusterName: newName, name, bootstrap }, departure);
+      if (departure === undefined || record.file.cluster === null)
+        await lifecycle.create(newName, name, bootstrap, description);
+      else await lifecycle.replace({ clusterName: newName, name, bootstrap, origin: description }, departure);
     });
   }
 

@@ -5,6 +5,7 @@ import { unchangedError } from '../disk/disk-trial.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { requireName } from '../shared/names.ts';
 import type { ClusterBootstrap } from './cluster-bootstrap.ts';
+import { newClusterId, type ClusterOrigin } from './cluster-id.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import type { Leaving } from './leaving.ts';
 import { bootstrapFromBackup } from './repair/read-only-notes.ts';
@@ -15,6 +16,8 @@ export interface NewCluster {
   /** A new name for this laptop. */
   readonly name: string | undefined;
   readonly bootstrap: ClusterBootstrap;
+  /** The backup that a person restores. */
+  readonly origin?: ClusterOrigin | undefined;
 }
 
 type Anew = NonNullable<MemberFile['anew']>;
@@ -103,14 +106,14 @@ export class Founding {
     });
   }
 
-  async #enterStaged({ clusterName, name }: NewCluster): Promise<Cluster> {
+  async #enterStaged({ clusterName, name, origin }: NewCluster): Promise<Cluster> {
     const { directory, record, network, random } = this.#parts;
     try {
       await this.#leaving.clearAway();
       await adoptStaged(directory);
       await record.save({
         ...(name === undefined ? {} : { name }),
-        cluster: { id: random.bytes(16).toString('hex'), name: clusterName, introduction: null },
+        cluster: { id: newClusterId(random, origin), name: clusterName, introduction: null },
         epoch: 0,
         recovery: undefined,
         removed: null,

@@ -146,10 +146,15 @@ export class Lifecycle implements ClusterEntry {
   }
 
   /** Creates a cluster with this laptop as its only member. Throws ApiError. */
-  create(clusterName: string, name: string | undefined, bootstrap = emptyBootstrap()): Promise<void> {
+  create(
+    clusterName: string,
+    name: string | undefined,
+    bootstrap = emptyBootstrap(),
+    origin?: NewCluster['origin'],
+  ): Promise<void> {
     return this.current.transitions.run(async () => {
       this.requireNoCluster();
-      await this.#founding.found({ clusterName, name, bootstrap }, () => Promise.resolve(this.joining.end()));
+      await this.#founding.found({ clusterName, name, bootstrap, origin }, () => Promise.resolve(this.joining.end()));
     });
   }
 

@@ -10,7 +10,7 @@ import {
   type RpcResponse,
 } from '../../api/contract.ts';
 import type { FileUse } from './chosen-files.ts';
-import { ApiError, NoteLimitError, messageOf } from '../errors.ts';
+import { ApiError, BackupInTheWayError, NoteLimitError, messageOf } from '../errors.ts';
 import { ReadTimeoutError } from '../shared/time-limits.ts';
 
 /** The parameters after validation, with trimmed strings. */
@@ -176,6 +176,7 @@ export function failure(id: RpcResponse['id'], error: unknown, number?: number):
         code: known.code,
         ...(known instanceof NoteLimitError && { limit: 'notes' as const }),
         ...(known instanceof ReadTimeoutError && { unchanged: true as const }),
+        ...(known instanceof BackupInTheWayError && { canSetAside: true as const }),
       },
     },
   };

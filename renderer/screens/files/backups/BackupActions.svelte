@@ -1,11 +1,13 @@
 <!-- Saves a backup, imports from one, and exports text files. -->
 <script lang="ts">
   import type { Results } from '../../../../src/api/contract.ts';
+  import { MemberError } from '../../../client/rpc.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { backupName } from './backup-name.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import ImportDialog from './ImportDialog.svelte';
 
@@ -29,6 +31,8 @@
   let done = $state.raw<Done | null>(null);
   /** The backup from which the person wants to import. */
   let chosen = $state.raw<ChosenBackup | null>(null);
+  /** The chosen file, while the person decides whether to set it aside. */
+  let inTheWay = $state.raw<{ readonly path: string; readonly name: string } | null>(null);
 
   /** Asks for a file or folder, and passes it on. */
   function withFile(
@@ -42,10 +46,18 @@
     });
   }
 
-  const save = (): void =>
-    withFile('save-backup', async (path, name) => {
-      done = { type: 'saved', name, result: await app.connection.call('backup.save', { path, local: true, ...of }) };
-    });
+  async function saveAs(path: string, name: string, setAside = false): Promise<void> {
+    try {
+      const result = await app.connection.call('backup.save', { path, local: true, setAside, ...of });
+      done = { type: 'saved', name, result };
+      inTheWay = null;
+    } catch (error) {
+      if (!(error instanceof MemberError) || error.code !== 'backup-in-the-way') throw error;
+      inTheWay = { path, name };
+    }
+  }
+
+  const save = (): void => withFile('save-backup', saveAs);
   const exportNotes = (): void =>
     withFile('export-notes', async (path) => {
       const params = { path, untitled: t.notes.untitled, ...of };
@@ -60,9 +72,10 @@
   function words(what: Done): string {
     switch (what.type) {
       case 'saved': {
-        const { notes, waiting, missingImages } = what.result;
+        const { notes, waiting, missingImages, keptAs } = what.result;
         const missing = missingImages > 0 ? ` ${t.images.notInBackup(missingImages)}` : '';
-        const saved = t.backup.saved(what.name, notes) + missing;
+        const kept = keptAs === undefined ? '' : ` ${t.backup.setAside.done(keptAs.replace(/^.*[/\\]/, ''))}`;
+        const saved = t.backup.saved(what.name, notes) + kept + missing;
         if (waiting === 0) return saved;
         return `${saved} ${copy === undefined ? t.backup.savedWaiting : t.copies.savedWaiting(waiting)}`;
       }
@@ -95,6 +108,20 @@
   {#if work.failure !== null}<span class="error">{t.failures[work.failure]}</span>
   {:else if done !== null}{words(done)}{/if}
 </div>
+
+{#if inTheWay !== null}
+  {@const { path, name } = inTheWay}
+  <ConfirmDialog
+    title={t.backup.setAside.title}
+    confirmLabel={t.backup.setAside.confirm}
+    action={work}
+    danger={false}
+    onconfirm={() => void work.run(() => saveAs(path, name, true))}
+    onclose={() => (inTheWay = null)}
+  >
+    <p>{t.failures['backup-in-the-way']} {t.backup.setAside.text(name)}</p>
+  </ConfirmDialog>
+{/if}
 
 {#if chosen !== null}
   <ImportDialog
