@@ -70,7 +70,7 @@ function plainHandlers(member: Member): Handlers {
       return {};
     },
     nearby: () => member.nearby(),
-    network: () => member.networkReports.report(member.visits.port),
+    network: () => member.networkReports.report(member.visits.port, lifecycle.readyCluster?.parts.progress.behind()),
     testPeer: (params) => {
       if (member.unplugging.untilMs !== null) {
         throw new ApiError(

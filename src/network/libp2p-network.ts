@@ -2,6 +2,7 @@ import './transport/polyfills.ts';
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import type { MemberId } from '../raft/types.ts';
 import { NetworkDiagnosis } from './diagnosis/network-diagnosis.ts';
+import { EchoProtocol } from './diagnosis/echo-protocol.ts';
 import { ReachProtocol } from './diagnosis/reach-protocol.ts';
 import { PeerDiscovery } from './discovery/peer-discovery.ts';
 import { InviteProtocol } from './invite/invite-protocol.ts';
@@ -45,6 +46,7 @@ class LibP2PNetwork implements Network {
   readonly #links: PeerLinks;
   readonly #snapshots: SnapshotProtocol;
   readonly #reach: ReachProtocol;
+  readonly #echo: EchoProtocol;
   readonly #trace: RequestProtocol;
   readonly #images: RequestProtocol;
   readonly #interfaces: InterfaceWatch;
@@ -65,6 +67,7 @@ class LibP2PNetwork implements Network {
     this.#links = new PeerLinks(host, this.#discovery, options.peers, notices);
     this.#snapshots = new SnapshotProtocol(host, this.#discovery, options.requests, notices);
     this.#reach = new ReachProtocol(host, this.#discovery, notices);
+    this.#echo = new EchoProtocol(host, notices);
     const serve = (service: RequestService): RequestProtocol =>
       new RequestProtocol(host, this.#discovery, service, notices);
     const { requests } = options;
@@ -90,6 +93,7 @@ class LibP2PNetwork implements Network {
       this.#links,
       this.#snapshots,
       this.#reach,
+      this.#echo,
       this.#trace,
       this.#images,
     ];

@@ -9,6 +9,7 @@ export const protocols = {
   raft: '/raftpad/raft/1',
   snapshot: '/raftpad/snapshot/1',
   reach: '/raftpad/reach/1',
+  echo: '/raftpad/echo/1',
   trace: '/raftpad/trace/1',
   image: '/raftpad/image/1',
   neighbours: '/raftpad/neighbours/1',

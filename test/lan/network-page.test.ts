@@ -142,3 +142,15 @@ test('the report says when a member was last heard, and a test distinguishes a c
   expect(closedApp?.verdict).toBe('refused');
   expect(['no-answer', 'no-route']).toContain(asleep?.verdict);
 });
+
+test('a network that drops only full packets is named by the test and by the diagnosis', async () => {
+  lan = await Lan.open();
+  const [ana, bo] = (await lan.cluster('Ana', 'Bo')) as [Laptop, Laptop];
+  await setFirewall(bo.machine, 'meta length > 1200 drop');
+  const [{ verdict }, { findings }] = await Promise.all([
+    ana.member.call('testPeer', { member: bo.id }),
+    reportWith(bo, 'hinders large-packets-lost'),
+  ]);
+  expect(verdict).toBe('large-packets-lost');
+  expect(findings.map(({ type }) => type)).not.toContain('all-well');
+});

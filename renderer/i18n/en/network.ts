@@ -15,6 +15,8 @@ const ago = (ms: number): string => {
   return `${count(Math.round(ms / 3_600_000), 'hour', 'hours')} ago`;
 };
 
+const smallerPackets = 'Try a phone’s hotspot, or lower the MTU of the VPN or Wi-Fi, for example to 1200.';
+
 /** A sentence that says what was found, and what it means and what to do. */
 export interface FindingWords {
   readonly title: string;
@@ -134,6 +136,16 @@ export const networkEn = {
               ? 'A router in between changes addresses. This laptop can still connect to the others.'
               : 'This laptop’s firewall blocks Raftpad. Allow it once, in a terminal:',
         };
+      case 'large-packets-lost':
+        return {
+          title: 'This network loses large packets',
+          text: `Longer texts do not pass between this laptop and ${list(finding.names)}. ${smallerPackets}`,
+        };
+      case 'falling-behind':
+        return {
+          title: verb(finding.names, 'lacks the latest changes', 'lack the latest changes'),
+          text: 'They may still be on their way. If this stays, test the connection below.',
+        };
       case 'behind-router':
         return {
           title: 'This laptop is behind a router',
@@ -233,6 +245,12 @@ export const networkEn = {
     foreign: 'Its version of Raftpad does not work with this one',
     newer: 'It has a newer Raftpad',
     silent: 'Raftpad did not answer there',
+    largePackets: {
+      running: 'Sending 8 kB each way…',
+      passed: '8 kB arrived each way',
+      lost: 'Small packets arrived, but 8 kB did not',
+      untested: 'It could not test large packets',
+    },
     dialingBack: 'Testing the other direction…',
     dialBack: (outcome: ReachOutcome, ms: number): string => {
       switch (outcome) {
@@ -268,6 +286,7 @@ export const networkEn = {
     'works-incoming-only':
       'It has connected to this laptop, which is enough. A router or a firewall there blocks the other direction.',
     'works-through-member': 'This laptop cannot reach it directly. The two work together through another laptop.',
+    'large-packets-lost': `The network loses large packets, so longer texts do not arrive. ${smallerPackets}`,
     'no-address': 'Its address is not known. That laptop shows it in its settings.',
     refused: 'Raftpad is closed there, or a firewall there blocks it.',
     'no-answer': 'The laptop is closed or on another network, or a firewall blocks the connection.',

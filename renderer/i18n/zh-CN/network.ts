@@ -9,6 +9,8 @@ const ago = (ms: number): string => {
   return `${number(Math.round(ms / 3_600_000))} 小时前`;
 };
 
+const smallerPackets = '请改用手机热点，或调低 VPN 或 Wi-Fi 的 MTU，例如调到 1200。';
+
 export const networkZhCN: typeof networkEn = {
   title: '找到其他人',
   open: '找到其他人',
@@ -94,6 +96,16 @@ export const networkZhCN: typeof networkEn = {
             finding.outcome === 'other-peer'
               ? '中间有路由器改换了地址。这台电脑仍然可以连接其他人。'
               : '这台电脑的防火墙挡住了 Raftpad。请在终端里允许一次：',
+        };
+      case 'large-packets-lost':
+        return {
+          title: '这个网络会丢失大数据包',
+          text: `较长的文字无法在这台电脑与 ${list(finding.names)} 之间传送。${smallerPackets}`,
+        };
+      case 'falling-behind':
+        return {
+          title: `${list(finding.names)} 还没有收到最新的修改`,
+          text: '修改可能还在传送中。如果一直如此，请在下方测试连接。',
         };
       case 'behind-router':
         return {
@@ -190,6 +202,12 @@ export const networkZhCN: typeof networkEn = {
     foreign: '它的 Raftpad 版本与这里的不能一起使用',
     newer: '它的 Raftpad 较新',
     silent: '那边的 Raftpad 没有回应',
+    largePackets: {
+      running: '正在双向发送 8 kB…',
+      passed: '8 kB 已双向送达',
+      lost: '小数据包能送达，但 8 kB 没有送达',
+      untested: '对方无法测试大数据包',
+    },
     dialingBack: '正在测试另一个方向…',
     dialBack: (outcome, ms) => {
       switch (outcome) {
@@ -223,6 +241,7 @@ export const networkZhCN: typeof networkEn = {
     'works-behind-router': '连接正常。这台电脑在路由器后面，所以总是由它发起连接。',
     'works-incoming-only': '它已连上这台电脑，这就够了。那边的路由器或防火墙挡住了另一个方向。',
     'works-through-member': '这台电脑不能直接连上它。两台电脑经由另一台电脑协作。',
+    'large-packets-lost': `网络会丢失大数据包，所以较长的文字无法送达。${smallerPackets}`,
     'no-address': '不知道它的地址。那台电脑在自己的设置里会显示。',
     refused: '那边没有打开 Raftpad，或被那边的防火墙挡住了。',
     'no-answer': '那台电脑关着，或在另一个网络里，或被防火墙挡住了。',

@@ -11,7 +11,7 @@ export const networkMethods = {
    */
   network: none,
   /**
-   * Tests the connection to a laptop. Sends a `peerTest` event after each step, and resolves within about 20 s. Simultaneous
+   * Tests the connection to a laptop. Sends a `peerTest` event after each step, and resolves within about 30 s. Simultaneous
    * calls for the same laptop share one test.
    */
   testPeer: z.union([
@@ -124,6 +124,8 @@ export interface PeerLine {
   readonly failedAgoMs: number | null;
   /** The last attempt of the laptop to connect to this one. */
   readonly reach: { readonly outcome: ReachOutcome; readonly tookMs: number; readonly agoMs: number } | null;
+  /** Present if small packets pass between the two laptops, and full ones do not. */
+  readonly losesLargePackets?: true;
 }
 
 export interface FirewallLine {
@@ -177,6 +179,10 @@ export type FindingKind =
       readonly port: number;
       readonly outcome: ReachOutcome;
     }
+  /** The network drops full packets between this laptop and these ones. A lower MTU helps. */
+  | { readonly type: 'large-packets-lost'; readonly names: readonly string[] }
+  /** These laptops are connected, but have lacked changes for some seconds. This laptop may be one of them. */
+  | { readonly type: 'falling-behind'; readonly names: readonly string[] }
   /** A router hides this laptop from these ones, as at home. This laptop connects to them, which is enough. */
   | { readonly type: 'behind-router'; readonly names: readonly string[] }
   | {
@@ -253,7 +259,9 @@ export type PeerTestStepLine =
   | {
       readonly type: 'dial-back';
       readonly result: { readonly outcome: ReachOutcome; readonly tookMs: number } | null;
-    };
+    }
+  /** Sends 8 KiB each way. `untested`: the other laptop has release 0.5 or an earlier one, or has refused. */
+  | { readonly type: 'large-packets'; readonly result: { readonly outcome: 'passed' | 'lost' | 'untested' } | null };
 
 export type PeerTestVerdict =
   | 'works'
@@ -265,6 +273,8 @@ export type PeerTestVerdict =
   | 'works-incoming-only'
   /** This laptop cannot connect to the other one, and another member carries their connection. */
   | 'works-through-member'
+  /** Only small packets pass. */
+  | 'large-packets-lost'
   | 'no-address'
   | 'refused'
   | 'no-answer'

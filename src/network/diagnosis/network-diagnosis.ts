@@ -11,6 +11,7 @@ import type { Host } from '../transport/host.ts';
 import { isOwnAddress } from '../transport/interface-watch.ts';
 import { interfaceFacts } from '../transport/interfaces.ts';
 import type { InterfaceFacts } from '../transport/interfaces.ts';
+import { askForEcho, type EchoOutcome } from './echo-protocol.ts';
 import { mdnsGroup, MulticastProbe } from './multicast-probe.ts';
 import type { MulticastState } from './multicast-probe.ts';
 import { testPeer } from './peer-test.ts';
@@ -68,6 +69,7 @@ export interface PeerFacts {
   readonly foreign: VersionMismatch | null;
   /** Result of the last request to dial back. */
   readonly reach: (Reach & { readonly agoMs: number }) | null;
+  readonly losesLargePackets?: true;
 }
 
 export interface Diagnosis {
@@ -104,6 +106,8 @@ export class NetworkDiagnosis implements Diagnosis {
   readonly #parts: DiagnosisParts;
   readonly #probe: MulticastProbe;
   readonly #reaches = new Map<MemberId, { readonly reach: Reach | null; readonly atMs: number }>();
+  /** The peers whose last echo was lost, and when. */
+  readonly #lostEchoes = new Map<MemberId, number>();
   #startedAtMs: number | null = null;
   #interfaces = '';
   #askedAtMs = -Infinity;
@@ -148,7 +152,7 @@ export class NetworkDiagnosis implements Diagnosis {
     return testPeer(target, parts, {
       signal,
       onSteps: (steps) => {
-        if ('peer' in target) this.#recordDialBack(target.peer, steps.at(-1));
+        if ('peer' in target) this.#record(target.peer, steps.at(-1));
         onSteps(steps);
       },
     });
@@ -196,11 +200,13 @@ export class NetworkDiagnosis implements Diagnosis {
     const asked = connected.filter((peer) => nowMs - (this.#reaches.get(peer)?.atMs ?? -Infinity) < dialBackAgainMs);
     for (const peer of connected.filter((each) => !asked.includes(each)).slice(0, maxDialBacks - asked.length)) {
       void this.#requestDialBack(peer, port);
+      void this.#requestEcho(peer);
     }
   }
 
   /** Keeps the result of a test. */
-  #recordDialBack(peer: MemberId, step: PeerTestStep | undefined): void {
+  #record(peer: MemberId, step: PeerTestStep | undefined): void {
+    if (step?.type === 'large-packets' && step.result !== null) this.#recordEcho(peer, step.result.outcome);
     if (step?.type !== 'dial-back' || step.result === null || step.result.outcome === 'busy') return;
     this.#reaches.set(peer, { reach: step.result, atMs: performance.now() });
   }
@@ -216,6 +222,20 @@ export class NetworkDiagnosis implements Diagnosis {
       // The observation ended.
       this.#reaches.delete(peer);
     }
+  }
+
+  async #requestEcho(peer: MemberId): Promise<void> {
+    const { host, discovery } = this.#parts;
+    const { signal } = this.#observing;
+    const connection = await host.connectDedicated(peer, discovery.presentAddresses(peer), signal).catch(() => null);
+    if (connection === null) return;
+    this.#recordEcho(peer, await askForEcho(connection, signal));
+    connection.abort(new Error('done'));
+  }
+
+  #recordEcho(peer: MemberId, outcome: EchoOutcome): void {
+    if (outcome === 'lost') this.#lostEchoes.set(peer, performance.now());
+    if (outcome === 'passed') this.#lostEchoes.delete(peer);
   }
 
   /** Members first. */
@@ -238,6 +258,7 @@ export class NetworkDiagnosis implements Diagnosis {
     const members = new Set(this.#parts.discovery.members);
     members.delete(this.#parts.host.self);
     for (const peer of this.#reaches.keys()) if (!this.#known().has(peer)) this.#reaches.delete(peer);
+    for (const [peer, atMs] of this.#lostEchoes) if (nowMs - atMs > 2 * dialBackAgainMs) this.#lostEchoes.delete(peer);
     return [...this.#known()]
       .filter((peer) => peer !== this.#parts.host.self)
       .map((peer) => this.#peer(peer, nowMs))
@@ -271,6 +292,7 @@ export class NetworkDiagnosis implements Diagnosis {
       failedAgoMs: connection === null ? ago(contact.failedAtMs, nowMs) : null,
       foreign: discovery.contacts.versionMismatch(peer),
       reach: asked === undefined || asked.reach === null ? null : { ...asked.reach, agoMs: nowMs - asked.atMs },
+      ...(this.#lostEchoes.has(peer) && { losesLargePackets: true }),
     };
   }
 }

@@ -7,6 +7,8 @@ import { bestFirst } from '../transport/address-order.ts';
 import { dialableAddresses, listenMultiaddr, parseAddress } from '../transport/addresses.ts';
 import { probePort } from './dial-probe.ts';
 import type { DialResult } from './dial-probe.ts';
+import { askForEcho, type EchoOutcome } from './echo-protocol.ts';
+import { lookupMsFor } from '../transport/dialing.ts';
 import { IncompatibleVersionError, UnreachableError } from '../errors.ts';
 import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { Host } from '../transport/host.ts';
@@ -31,7 +33,8 @@ export type PeerTestStep =
   | { readonly type: 'dial'; readonly address: string; readonly result: DialResult | null }
   | { readonly type: 'handshake'; readonly address: string; readonly result: Handshake | null }
   | { readonly type: 'hello'; readonly result: Greeting | null }
-  | { readonly type: 'dial-back'; readonly result: Reach | null };
+  | { readonly type: 'dial-back'; readonly result: Reach | null }
+  | { readonly type: 'large-packets'; readonly result: { readonly outcome: EchoOutcome } | null };
 
 export type Handshake =
   /** The expected peer. Any peer, if the target is an address. */
@@ -74,7 +77,7 @@ const handshakeTimeoutMs = 3_000;
 const maxAddresses = 8;
 
 /**
- * Tests the way to one peer: its addresses, their TCP ports, the identity of the peer, its hello, and the way back.
+ * Tests the way to one peer: its addresses, their TCP ports, the identity of the peer, its hello, the way back, and large packets.
  *
  * @throws BadAddressError, and the reason of `signal`
  */
@@ -110,7 +113,11 @@ class PeerTest {
     const tested = await this.#handshakes(answering);
     try {
       const connection = tested ?? open;
-      if (connection !== null && (await this.#sayHello(connection))) await this.#dialBack(connection);
+      if (connection === null) return;
+      if (await this.#sayHello(connection)) {
+        await this.#dialBack(connection);
+        await this.#sendLargePackets(connection);
+      } else if (tested !== null && tested.status !== 'open') await this.#explainSilence(tested);
     } finally {
       if (tested !== null) this.#release(tested);
     }
@@ -143,7 +150,10 @@ class PeerTest {
   async #dialAll(places: readonly TestedPlace[]): Promise<readonly TestedPlace[]> {
     const dials = places.map(async (place) => {
       const at = this.#step({ type: 'dial', address: textOf(place), result: null });
-      const result = await probePort(place, { timeoutMs: dialTimeoutMs, signal: this.#signal });
+      const result = await probePort(place, {
+        timeoutMs: dialTimeoutMs + lookupMsFor(place.host),
+        signal: this.#signal,
+      });
       this.#step({ type: 'dial', address: textOf(place), result }, at);
       return result.outcome === 'connected' ? { place, tookMs: result.tookMs } : null;
     });
@@ -174,7 +184,7 @@ class PeerTest {
 
   /** Dials without the expected PeerId. Otherwise libp2p would not tell which other peer answers. */
   async #connect({ host, port }: TestedPlace): Promise<Connection | null> {
-    const timed = timeout(this.#signal, handshakeTimeoutMs);
+    const timed = timeout(this.#signal, handshakeTimeoutMs + lookupMsFor(host));
     try {
       return await this.#parts.host.dialDedicated(listenMultiaddr(host, port), timed.signal);
     } catch (error) {
@@ -214,6 +224,22 @@ class PeerTest {
       this.#throwIfCancelled();
       throw error;
     }
+  }
+
+  async #sendLargePackets(connection: Connection): Promise<void> {
+    const at = this.#step({ type: 'large-packets', result: null });
+    const outcome = await askForEcho(connection, this.#signal);
+    this.#throwIfCancelled();
+    if (outcome === 'lost') connection.abort(new Error('large packets are lost'));
+    this.#step({ type: 'large-packets', result: { outcome } }, at);
+  }
+
+  /** A hello with many addresses fills a packet too. */
+  async #explainSilence(closed: Connection): Promise<void> {
+    const place = placeOf(closed.remoteAddr.toString());
+    const connection = place && (await this.#connect(place));
+    if (connection !== null)
+      await this.#sendLargePackets(connection).finally(() => connection.abort(new Error('done')));
   }
 
   /** Adds a step, or replaces the step at `at`. Returns its position. */

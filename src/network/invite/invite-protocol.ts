@@ -26,7 +26,8 @@ import { networkLimits, protocols } from '../types.ts';
 import type { HeldInvitation, InviteAnswer, InviteRegistry, LocalMember } from '../types.ts';
 
 /** For connecting and the challenge. Short, because the newcomer tries other members if this one sleeps. */
-const connectTimeoutMs = 4_000;
+/** Includes the lookup of a host name. */
+const connectTimeoutMs = 5_000;
 /** A little longer than a member waits for its cluster. */
 const admissionTimeoutMs = 25_000;
 

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { reasonOf, UnreachableError } from '../errors.ts';
 import { timeout } from '../shared/timeout.ts';
 
@@ -12,6 +13,9 @@ export const shortDial: DialTimeouts = { eachMs: [1_000], totalMs: 5_000 };
 
 /** For dials that a person waits for. TCP sends a lost packet again after a second, and a busy laptop takes longer. */
 export const longDial: DialTimeouts = { eachMs: [1_000, 4_000], totalMs: 9_000 };
+
+/** Returns the extra time for dialing a host. The name servers of hotels and VPNs can take seconds. */
+export const lookupMsFor = (host: string | null): number => (host === null || isIP(host) !== 0 ? 0 : 4_000);
 
 /** The time for the handshake once TCP has connected. A busy laptop would only get busier if the dial began again. */
 const handshakeMs = 4_000;
@@ -42,16 +46,23 @@ export class DialRace<Address, Connection> {
   readonly #waiting: Address[];
   readonly #dial: DialOne<Address, Connection>;
   readonly #timeouts: DialTimeouts;
+  readonly #lookupMsOf: (address: Address) => number;
   readonly #running = new Set<DialAttempt>();
   readonly #reasons = new Set<string>();
   #pause: NodeJS.Timeout | undefined;
   #finish: (connection: Connection | null) => void = () => undefined;
 
   /** @param addresses best first */
-  constructor(addresses: readonly Address[], dial: DialOne<Address, Connection>, timeouts: DialTimeouts) {
+  constructor(
+    addresses: readonly Address[],
+    dial: DialOne<Address, Connection>,
+    timeouts: DialTimeouts,
+    lookupMsOf: (address: Address) => number = () => 0,
+  ) {
     this.#waiting = [...addresses];
     this.#dial = dial;
     this.#timeouts = timeouts;
+    this.#lookupMsOf = lookupMsOf;
   }
 
   /**
@@ -110,7 +121,7 @@ export class DialRace<Address, Connection> {
 
   async #dialInRounds(address: Address, attempt: DialAttempt): Promise<Connection | null> {
     for (const limitMs of this.#timeouts.eachMs) {
-      const timed = timeout(attempt.cancel.signal, limitMs);
+      const timed = timeout(attempt.cancel.signal, limitMs + this.#lookupMsOf(address));
       try {
         return await this.#dial(address, timed.signal, () => {
           attempt.isReached = true;

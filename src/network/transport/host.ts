@@ -20,7 +20,7 @@ import {
   parseListenAddress,
 } from './addresses.ts';
 import type { ListenAddress } from './addresses.ts';
-import { DialRace, longDial, shortDial, type DialTimeouts } from './dialing.ts';
+import { DialRace, longDial, lookupMsFor, shortDial, type DialTimeouts } from './dialing.ts';
 import { ListenError, reasonOf, UnreachableError } from '../errors.ts';
 import { ConnectionLimiter, connectionLimits } from './connection-limiter.ts';
 import type { InterfaceChange } from './interface-watch.ts';
@@ -334,7 +334,7 @@ class LibP2PHost implements Host {
       if (signal.aborted && use === 'dedicated') connection.abort(new Error('no longer needed'));
       return connection;
     };
-    return new DialRace(addresses, dial, timeouts);
+    return new DialRace(addresses, dial, timeouts, (address) => lookupMsFor(hostOf(address)));
   }
 
   /**

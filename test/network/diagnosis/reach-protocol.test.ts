@@ -62,6 +62,7 @@ test('a test of a reachable member completes every step, and the member dials ba
       'handshake proved',
       'hello answered',
       'dial-back connected',
+      'large-packets passed',
     ]);
     expect(steps[0]).toMatchObject({ isConnected: true, addresses: [placeOf(other)] });
     expect(steps[3]).toMatchObject({ result: { appVersion: '1.0.0' } });
@@ -77,6 +78,7 @@ test('an address can be tested without a known PeerId', async () => {
     'handshake proved',
     'hello answered',
     'dial-back connected',
+    'large-packets passed',
   ]);
   expect(steps[2]).toMatchObject({ result: { peer: b.self } });
 });
@@ -121,7 +123,7 @@ test('too many requests to dial back are answered with busy', async () => {
   const last: string[] = [];
   for (let round = 0; round < 6; round++) {
     const steps = await run(a, { address: placeOf(b) });
-    last.push(outcomes(steps).at(-1) ?? '');
+    last.push(outcomes(steps).at(-2) ?? '');
   }
   expect(last.slice(0, 4)).toEqual(Array.from({ length: 4 }, () => 'dial-back connected'));
   expect(last).toContain('dial-back busy');

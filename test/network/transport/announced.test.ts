@@ -54,9 +54,9 @@ test('it neither shows the request of a stranger, nor dials a stranger back', as
   shelf.onJoin = () => Promise.resolve({ type: 'refused', by: 'Ana' });
   const answer = await bo.network.join(await bo.network.hello(address, never), 'c', () => undefined, never);
   expect(answer).toEqual({ type: 'unavailable', reason: 'busy' });
-  let lastStep: unknown;
-  await bo.network.diagnosis.test({ address }, { signal: never, onSteps: (steps) => (lastStep = steps.at(-1)) });
-  expect(lastStep).toMatchObject({ type: 'dial-back', result: { outcome: 'busy' } });
+  let wayBack: unknown;
+  await bo.network.diagnosis.test({ address }, { signal: never, onSteps: (steps) => (wayBack = steps.at(-2)) });
+  expect(wayBack).toMatchObject({ type: 'dial-back', result: { outcome: 'busy' } });
 });
 
 test('a member gets in while silent strangers hold every place for handshakes', { tags: 'linux' }, async () => {

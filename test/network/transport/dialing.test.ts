@@ -1,6 +1,7 @@
+import dns from 'node:dns';
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { reasonOf } from '../../../src/network/errors.ts';
 import { DialRace, shortDial } from '../../../src/network/transport/dialing.ts';
 import { startPair, stopAllApps } from '../support/apps.ts';
@@ -37,6 +38,26 @@ test('an address that timed out is dialed again with a longer timeout', async ()
   const found = await a.network.hello(`127.0.0.1:${slow.port}`, never);
   expect(found.peer).toBe(b.self);
   expect(slow.dials()).toBe(2);
+});
+
+test('a host name whose lookup takes three seconds is dialed and tested', async () => {
+  const [a, b] = await startPair();
+  const [, , , , port] = b.network.addresses()[0]!.split('/');
+  const { lookup } = dns;
+  const slowly = (_name: string, ...rest: unknown[]) =>
+    setTimeout(() => Reflect.apply(lookup, dns, ['127.0.0.1', ...rest]), 3_000);
+  const spy = vi.spyOn(dns, 'lookup').mockImplementation(slowly);
+  onTestFinished(() => spy.mockRestore());
+  const testOfName = async (): Promise<unknown> => {
+    let handshake: unknown;
+    await a.network.diagnosis.test(
+      { address: `localhost:${port}` },
+      { signal: never, onSteps: (steps) => (handshake = steps[2]) },
+    );
+    return handshake;
+  };
+  await expect.poll(testOfName, { timeout: 40_000 }).toMatchObject({ result: { outcome: 'proved' } });
+  expect(spy).toHaveBeenCalled();
 });
 
 test('a member is reached behind many addresses that accept a connection and stay silent', async () => {

@@ -335,6 +335,7 @@ test.each([
   ['join', protocols.join, 2],
   ['invite', protocols.invite, 2],
   ['reach', protocols.reach, 2],
+  ['echo', protocols.echo, 2],
 ])('%s allows few streams on one connection', async (_name, protocol, limit) => {
   const app = await startApp();
   const mallory = await HostilePeer.start();

@@ -45,6 +45,11 @@
             : { mark: 'good', text: t.steps.sameVersion(appVersion) },
         ];
       }
+      case 'large-packets': {
+        const outcome = step.result?.outcome ?? 'running';
+        const marks = { running: null, passed: 'good', lost: 'bad', untested: 'neutral' } as const;
+        return [{ mark: marks[outcome], text: t.steps.largePackets[outcome] }];
+      }
       case 'dial-back': {
         if (step.result === null) return [{ mark: null, text: t.steps.dialingBack }];
         const { outcome, tookMs } = step.result;

@@ -38,6 +38,8 @@ function linksOf({ type, weight }: NetworkFinding): Situation['links'] {
 const beyondThisLaptop: readonly NetworkFinding['type'][] = [
   'nobody-heard',
   'peers-do-not-answer',
+  'large-packets-lost',
+  'falling-behind',
   'foreign-peers',
   'newer-peers',
 ];

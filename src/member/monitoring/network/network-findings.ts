@@ -15,10 +15,15 @@ export type ReportFacts = Omit<NetworkReport, 'findings' | 'firewalls'>;
 const announcedLatelyMs = 15_000;
 const triedLatelyMs = 60_000;
 
-/** Explains why this laptop does not find other ones, most serious reason first. */
-export function networkFindings(facts: ReportFacts, ownVersion: string): readonly NetworkFinding[] {
+/** Explains why this laptop does not find other ones, most serious reason first. `behind`: the names of the laptops that lack changes. */
+export function networkFindings(
+  facts: ReportFacts,
+  ownVersion: string,
+  behind: readonly string[] = [],
+): readonly NetworkFinding[] {
   const found = [
     ...aboutListening(facts),
+    ...aboutDelivery(facts, behind),
     ...aboutMulticast(facts),
     ...aboutOthers(facts),
     ...aboutVpns(facts),
@@ -121,6 +126,12 @@ function announcedLately({ announcedAgoMs }: ReportFacts): boolean {
 
 // Other laptops
 
+function aboutDelivery({ peers }: ReportFacts, behind: readonly string[]): NetworkFinding[] {
+  const names = peers.filter(({ losesLargePackets }) => losesLargePackets).map(nameOf);
+  if (names.length > 0) return [{ weight: 'hinders', type: 'large-packets-lost', names }];
+  return behind.length > 0 ? [{ weight: 'hinders', type: 'falling-behind', names: behind }] : [];
+}
+
 function aboutOthers({ peers, port }: ReportFacts): NetworkFinding[] {
   const found: NetworkFinding[] = [];
   const silent = peers.filter(
@@ -191,6 +202,8 @@ const namesOf = (interfaces: readonly InterfaceLine[]): readonly string[] => int
 const nameOf = ({ name }: PeerLine): string => name;
 
 export function peerTestVerdict(steps: readonly PeerTestStepLine[]): PeerTestVerdict {
+  if (steps.some((step) => step.type === 'large-packets' && step.result?.outcome === 'lost'))
+    return 'large-packets-lost';
   const handshakes = steps.flatMap((step) => (step.type === 'handshake' && step.result !== null ? [step.result] : []));
   const isProved = handshakes.some(({ outcome }) => outcome === 'proved');
   const isCarried = steps.some((step) => step.type === 'addresses' && step.isCarried === true);

@@ -40,13 +40,17 @@ export class NetworkReports {
     this.#members = members;
   }
 
-  /** @param visitorPort the port for browsers, or null if nothing is shared */
-  report(visitorPort: number | null = null): NetworkReport {
+  /**
+   * @param visitorPort the port for browsers, or null if nothing is shared
+   * @param behind see `ReplicationProgress.behind`
+   */
+  report(visitorPort: number | null = null, behind: readonly string[] = []): NetworkReport {
+    const lagging = this.#members().flatMap(({ member, name }) => (behind.includes(member) ? name : []));
     const facts = this.#facts(this.#network.diagnosis.facts());
     const port = facts.port.number ?? defaultPort;
     return {
       ...facts,
-      findings: networkFindings(facts, appVersion),
+      findings: networkFindings(facts, appVersion, lagging),
       firewalls: firewallCommands(
         visitorPort === null ? [port] : [port, visitorPort],
         facts.platform,
@@ -151,6 +155,7 @@ function stepLine(step: PeerTestStep): PeerTestStepLine {
   switch (step.type) {
     case 'addresses':
     case 'dial':
+    case 'large-packets':
       return step;
     case 'handshake': {
       if (step.result === null || step.result.outcome === 'not-raftpad') return { ...step, result: step.result };

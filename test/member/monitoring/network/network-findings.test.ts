@@ -179,6 +179,12 @@ describe('A network report explains why no laptop is found', () => {
     expect(findings.map(({ weight, type }) => `${weight} ${type}`)).toEqual(found);
   });
 
+  test('not all is well while a laptop falls behind', () => {
+    expect(networkFindings(well, '1.0.0', ['Bo'])).toEqual([
+      { weight: 'hinders', type: 'falling-behind', names: ['Bo'] },
+    ]);
+  });
+
   test('a report that is fine counts the members that are missing', () => {
     const [fine] = networkFindings({ ...well, peers: [peer('Bo'), peer('Chen', gone)] }, '1.0.0');
     expect(fine).toMatchObject({ type: 'all-well', connected: 1, away: 1 });

@@ -11,9 +11,11 @@ import type { ConnectedPeers } from './connected-peers.ts';
 type ProgressFrame = Extract<PeerFrame, { type: 'progress' }>;
 
 const intervalMs = 200;
+const behindAfterMs = 5_000;
 
 /** The match index of every member, for the status. Only the leader knows it, and tells the others. */
 export class ReplicationProgress {
+  readonly #clock: LaptopClock;
   readonly #consensus: Pick<Consensus, 'status'>;
   readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'pace'>;
   readonly #events: Pick<ClusterEvents, 'updateCounters'>;
@@ -21,6 +23,8 @@ export class ReplicationProgress {
   /** The last message of a leader, with the term and the commit index of this member at that time. */
   #told = { matches: [] as ProgressFrame['matches'], term: 0, commitIndex: 0 };
   #mustTell = false;
+  /** For each member that lacks entries: the last entry of the group when that was noticed. */
+  readonly #lags = new Map<MemberId, { readonly index: number; readonly sinceMs: number }>();
 
   constructor(
     clock: LaptopClock,
@@ -33,6 +37,7 @@ export class ReplicationProgress {
       () => this.#peers.pace(intervalMs),
       () => this.#broadcast(),
     );
+    this.#clock = clock;
     this.#consensus = consensus;
     this.#peers = peers;
     this.#events = events;
@@ -55,7 +60,25 @@ export class ReplicationProgress {
 
   received({ matches }: ProgressFrame): void {
     const { term, commitIndex } = this.#consensus.status();
+    const before = new Map(term === this.#told.term ? this.#lags : []);
     this.#told = { matches, term, commitIndex };
+    const latest = { index: Math.max(...matches.map(({ matchIndex }) => matchIndex)), sinceMs: this.#clock.awakeMs() };
+    this.#lags.clear();
+    for (const { member, matchIndex } of matches) {
+      const lag = [before.get(member), latest].find((each) => each !== undefined && matchIndex < each.index);
+      if (lag !== undefined) this.#lags.set(member, lag);
+    }
+  }
+
+  /** Returns the connected members, including this one, that have lacked an entry for some seconds. */
+  behind(): MemberId[] {
+    const { self, leader, lastIndex } = this.#consensus.status();
+    const nowMs = this.#clock.awakeMs();
+    return [...this.#lags].flatMap(([member, { index, sinceMs }]) => {
+      // Without a leader, the numbers of the others are old.
+      const lacksEntry = member === self ? lastIndex < index : leader !== null && this.#peers.has(member);
+      return lacksEntry && nowMs - sinceMs >= behindAfterMs ? member : [];
+    });
   }
 
   stop(): void {

@@ -54,3 +54,20 @@ it('the figures of an earlier leader count only for entries that were committed'
   expect(progress.matchIndexOf(bo, status)).toBe(9);
   expect(progress.matchIndexOf(bo, { ...status, term: asTerm(2) })).toBe(5);
 });
+
+it('a member is behind when it has lacked one entry for seconds, and not while it merely follows', () => {
+  const [ana, bo, chen] = [asMemberId('Ana'), asMemberId('Bo'), asMemberId('Chen')];
+  const status = { self: ana, leader: ana, term: 1 } as unknown as RaftStatus;
+  const peers = { broadcast: () => undefined, has: () => true, stretch: (ms: number) => ms };
+  let second = 0;
+  const clock = { ...systemClock, awakeMs: () => second * 1_000 };
+  const progress = new ReplicationProgress(clock, { status: () => status }, peers, { updateCounters: () => undefined });
+  const tell = (...indexes: number[]): void => {
+    const matches = [ana, bo, chen].map((member, at) => ({ member, matchIndex: asLogIndex(indexes[at]!) }));
+    progress.received({ type: 'progress', matches });
+  };
+  for (; second < 8; second++) tell(second + 2, second + 1, 1);
+  expect(progress.behind()).toEqual([chen]);
+  tell(9, 9, 9);
+  expect(progress.behind()).toEqual([]);
+});

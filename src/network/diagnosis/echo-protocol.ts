@@ -1,0 +1,71 @@
+import type { Connection, Stream } from '@libp2p/interface';
+import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
+import type { Notices } from '../shared/notices.ts';
+import { RateLimit } from '../shared/rate-limit.ts';
+import { timeout } from '../shared/timeout.ts';
+import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
+import type { Host } from '../transport/host.ts';
+import { networkLimits, protocols } from '../types.ts';
+
+/** `untested`: the peer has an earlier release, or has refused. */
+export type EchoOutcome = 'passed' | 'lost' | 'untested';
+
+const echoBytes = networkLimits.publicFrameBytes;
+const timeoutMs = 6_000;
+/** An earlier failure is a refusal. A later one may be the keep-alive, which ends a connection that is stuck. */
+const lostAfterMs = 4_000;
+
+/**
+ * `/raftpad/echo/1`: a peer sends one frame back. Some hotels and VPNs drop only full packets, so that greetings and heartbeats pass, and
+ * a page of text never does. Anyone may ask, because the answer is no larger than the request, and reveals nothing.
+ */
+export class EchoProtocol {
+  readonly #host: Host;
+  readonly #notices: Notices;
+  readonly #perPeer = new RateLimit({ burst: 8, perSecond: 1 });
+
+  constructor(host: Host, notices: Notices) {
+    this.#host = host;
+    this.#notices = notices;
+  }
+
+  async start(): Promise<void> {
+    const handler = (stream: Stream, { remotePeer }: Connection): void =>
+      void this.#answer(stream, remotePeer.toString());
+    await this.#host.libp2p.handle(protocols.echo, handler, { maxInboundStreams: 2, maxOutboundStreams: 4 });
+  }
+
+  async #answer(stream: Stream, peer: string): Promise<void> {
+    const timed = timeout(null, timeoutMs);
+    try {
+      if (!this.#perPeer.take(peer, performance.now())) throw new UnreachableError('too many echoes');
+      const frame = await readFrame(stream, echoBytes, timed.signal);
+      if (frame.length < echoBytes) throw new ProtocolError('the frame is too short');
+      writeFrame(stream, frame);
+      await stream.close({ signal: timed.signal });
+    } catch (error) {
+      if (error instanceof ProtocolError) this.#notices.raise('bad-frame', peer, `echo: ${error.message}`);
+      stream.abort(new Error(reasonOf(error)));
+    } finally {
+      timed.clear();
+    }
+  }
+}
+
+/** A lost packet blocks its whole connection, so prefer a dedicated one. Never rejects. */
+export async function askForEcho(connection: Connection, signal: AbortSignal): Promise<EchoOutcome> {
+  const timed = timeout(signal, timeoutMs);
+  let sentAtMs = Infinity;
+  try {
+    // The opening of the stream proves that small packets pass.
+    const stream = await connection.newStream(protocols.echo, { signal: timed.signal });
+    timed.restart(timeoutMs);
+    sentAtMs = performance.now();
+    const answer = await exchangeLastFrames(stream, new Uint8Array(echoBytes), echoBytes, timed.signal);
+    return answer.length === echoBytes ? 'passed' : 'untested';
+  } catch {
+    return !signal.aborted && performance.now() - sentAtMs >= lostAfterMs ? 'lost' : 'untested';
+  } finally {
+    timed.clear();
+  }
+}
