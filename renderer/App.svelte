@@ -59,6 +59,12 @@
   });
   const isProjecting = $derived(app.projector.isOn);
   $effect(() => app.projector.report());
+  // The times in the list depend on the date of this laptop, which may have been corrected.
+  let listedDay = i18n.today;
+  $effect(() => {
+    if (listedDay !== i18n.today) untrack(() => void app.notes.load());
+    listedDay = i18n.today;
+  });
   $effect.pre(() => {
     // The last message may name a note.
     if (isProjecting) app.toast.close();

@@ -275,7 +275,7 @@ export class MemberProcess {
   #crashed(code: number, reasonFromMember: string | null): void {
     const messages = this.#options.messages();
     const reason = reasonFromMember ?? messages.exitCode(code);
-    const delayMs = code === exitUsage ? null : this.#restarts.delayAfterCrash(Date.now());
+    const delayMs = code === exitUsage ? null : this.#restarts.delayAfterCrash(performance.now());
     if (delayMs === null) {
       this.#setState({ type: 'failed', detail: messages.memberFailed(reason) });
       return;

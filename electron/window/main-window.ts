@@ -142,7 +142,7 @@ export class MainWindow {
       groups.shownMember.disconnect(page);
       if (reason === 'clean-exit' || window.isDestroyed()) return;
       onCrash(reason === 'oom');
-      if (restarts.delayAfterCrash(Date.now()) === null) closing.begin('window');
+      if (restarts.delayAfterCrash(performance.now()) === null) closing.begin('window');
       else page.reload();
     });
   }

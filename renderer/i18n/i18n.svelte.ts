@@ -123,7 +123,9 @@ class I18n {
   /** Returns “today”, “yesterday” or the date. */
   day(atMs: number): string {
     const days = dayNumber(atMs) - this.#today;
-    return days < -1 ? this.#date.format(atMs) : this.#relative.format(Math.min(0, days), 'day');
+    return days < -1 || (days > 0 && this.#isFuture(atMs))
+      ? this.#date.format(atMs)
+      : this.#relative.format(Math.min(0, days), 'day');
   }
 
   /** For example 14:30:05.250. */
@@ -134,6 +136,7 @@ class I18n {
   /** A short form for lists: the time of today, the weekday of the last week, else the date. */
   shortTime(atMs: number): string {
     const days = this.#today - dayNumber(atMs);
+    if (days < 0 && this.#isFuture(atMs)) return this.#shortDate.format(atMs);
     if (days <= 0) return this.#timeOfDay.format(atMs);
     if (days < 7) return this.#weekday.format(atMs);
     const isThisYear = new Date(atMs).getFullYear() === new Date().getFullYear();
@@ -142,7 +145,17 @@ class I18n {
 
   /** True for the last minute, which people call “just now”. */
   isJustNow(atMs: number): boolean {
-    return this.#nowMs - atMs < minuteMs;
+    return this.#nowMs - atMs < minuteMs && !this.#isFuture(atMs);
+  }
+
+  /** True if the day of this time is over. */
+  isPastDay(atMs: number): boolean {
+    return dayNumber(atMs) < this.#today;
+  }
+
+  /** A clock is wrong, so only the full date is true. */
+  #isFuture(atMs: number): boolean {
+    return atMs > Date.now() + minuteMs;
   }
 
   /** Names a few people, and counts the others. */

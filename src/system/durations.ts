@@ -69,6 +69,24 @@ export class Lifetime {
   }
 }
 
+/** Notices a date that is set forward. Nothing has aged by such a jump. */
+export class SkippedTime {
+  readonly #watch: Stopwatch;
+  #startedAtMs: number;
+
+  constructor(clock: LaptopClock) {
+    this.#watch = new Stopwatch(clock);
+    this.#startedAtMs = this.#watch.startedAtMs;
+  }
+
+  /** Returns the time that the date has skipped since the last call. */
+  takeMs(): number {
+    const beforeMs = this.#startedAtMs;
+    this.#startedAtMs = this.#watch.startedAtMs;
+    return Math.max(0, this.#startedAtMs - beforeMs);
+  }
+}
+
 export function timeToSave(clock: LaptopClock): SavedTime {
   return { dateMs: clock.dateMs(), uptimeMs: clock.uptimeMs() };
 }

@@ -1,5 +1,5 @@
 import type { Events, NoteLine } from '../../../src/api/contract.ts';
-import { inListOrder } from '../../../src/api/notes/note-order.ts';
+import { inListOrder, withTimes } from '../../../src/api/notes/note-order.ts';
 
 export type ListChange = Extract<Events['notes'], { type: 'changed' }>;
 
@@ -10,7 +10,9 @@ export function isBulk(event: Events['notes']): boolean {
 
 /** For people, a renamed tag is no change: its notes keep their places, dates and authors, and none becomes unread. */
 export function asWritten(line: NoteLine): NoteLine {
-  return line.beforeRetag === undefined ? line : { ...line, changedByVisitor: undefined, ...line.beforeRetag };
+  return line.beforeRetag === undefined
+    ? line
+    : { ...line, changedByVisitor: undefined, isClockAhead: undefined, ...line.beforeRetag };
 }
 
 export function linesByNote(lines: readonly NoteLine[]): ReadonlyMap<string, NoteLine> {
@@ -44,22 +46,24 @@ export interface NoteGroup {
 
 /**
  * Groups the first `count` notes: the pinned ones, those of today, and all earlier ones. The log decides the order, and clocks may be
- * wrong, so a note's time is never in the future and never before that of the note below. Imported notes keep their dates.
+ * wrong, so a note never stands below one that was changed before. Each shows its own time. Imported notes stand at their dates.
  */
 export function groupNotes(lines: readonly NoteLine[], nowMs: number, count: number): NoteGroup[] {
   let belowMs = 0;
-  const rows = [...lines].reverse().map((line) => {
-    if (line.dated === true) return { line, atMs: Math.min(line.changedAtMs, nowMs) };
-    const atMs = Math.max(belowMs, Math.min(line.changedAtMs, nowMs));
-    // A waiting change has no place in the log yet. Its note moves up alone.
-    if (!line.waiting) belowMs = atMs;
-    return { line, atMs };
-  });
-  rows.reverse().sort((a, b) => Number(b.line.pinned) - Number(a.line.pinned) || b.atMs - a.atMs);
+  const rows = withTimes(lines)
+    .reverse()
+    .map(({ line, atMs }) => {
+      if (line.dated === true) return { line, atMs, placeMs: atMs };
+      const placeMs = Math.max(belowMs, atMs);
+      // A waiting change has no place in the log yet. Its note moves up alone.
+      if (!line.waiting) belowMs = placeMs;
+      return { line, atMs, placeMs };
+    });
+  rows.reverse().sort((a, b) => Number(b.line.pinned) - Number(a.line.pinned) || b.placeMs - a.placeMs);
   const todayMs = new Date(nowMs).setHours(0, 0, 0, 0);
   const groups: NoteGroup[] = [];
   for (const row of rows.slice(0, count)) {
-    const heading = row.line.pinned ? 'pinned' : row.atMs >= todayMs ? 'today' : 'earlier';
+    const heading = row.line.pinned ? 'pinned' : row.placeMs >= todayMs ? 'today' : 'earlier';
     const last = groups.at(-1);
     if (last?.heading === heading) last.rows.push(row);
     else groups.push({ heading, rows: [row] });

@@ -125,8 +125,13 @@ export interface ChangeLine {
   readonly changedByMember: string;
   /** Present if a visitor of that member made the change: see `AuthorLine.visitor`. */
   readonly changedByVisitor?: string | undefined;
-  /** The time of the last change on the clock of that member, and at most the present time here. 0: not known. */
+  /**
+   * The time of the last change on the clock of that member. It is at most the present time here, unless the changes of most members
+   * prove that this laptop's clock is behind. 0: not known.
+   */
   readonly changedAtMs: number;
+  /** Present if the clock of that member was ahead. `changedAtMs` is then merely the present time. */
+  readonly isClockAhead?: true | undefined;
 }
 
 /** A note in the list of notes. */

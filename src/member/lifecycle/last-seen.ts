@@ -6,6 +6,7 @@ import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { readWhole } from '../../storage/files/file-layer.ts';
 import type { LaptopClock } from '../../system/clock.ts';
+import { SkippedTime } from '../../system/durations.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import { messageOf } from '../errors.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
@@ -28,6 +29,7 @@ export class LastSeen {
   readonly #clock: LaptopClock;
   readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
   readonly #writes = new SerialQueue();
+  readonly #skipped: SkippedTime;
   #sightings: Sightings = {};
   #savedAtMs = 0;
   #stopWatching = (): void => undefined;
@@ -35,6 +37,7 @@ export class LastSeen {
   constructor(clock: LaptopClock, directory: Pick<DataDirectory, 'path' | 'files'>) {
     this.#clock = clock;
     this.#directory = directory;
+    this.#skipped = new SkippedTime(clock);
   }
 
   /** Without a readable file, the two weeks begin again. */
@@ -71,13 +74,21 @@ export class LastSeen {
   }
 
   unseen(members: readonly MemberLine[]): MemberStatus['unseen'] {
+    this.#followDate();
     return members.flatMap(({ member, connected }) => {
       const sinceMs = this.#sightings[member]?.atMs ?? Infinity;
       return !connected && this.#clock.dateMs() - sinceMs >= unseenAfterMs ? [{ member, sinceMs }] : [];
     });
   }
 
+  /** A date that is set makes nobody unseen, and hides nobody for a year. */
+  #followDate(): void {
+    const [skippedMs, nowMs] = [this.#skipped.takeMs(), this.#clock.dateMs()];
+    for (const sighting of Object.values(this.#sightings)) sighting.atMs = Math.min(sighting.atMs + skippedMs, nowMs);
+  }
+
   #look({ self, consensus, connected }: ClusterParts): void {
+    this.#followDate();
     const nowMs = this.#clock.dateMs();
     const sequences = new Map(consensus.snapshotMetadata()?.sessions);
     const before = this.#sightings;

@@ -40,7 +40,11 @@
         })),
   );
   const current = $derived(choices.find(({ value }) => value === chosen) ?? choices[0]);
-  const title = $derived(typed ?? titleFromTemplate(current?.name ?? '', { now: new Date(), language: i18n.language }));
+  const title = $derived.by(() => {
+    // The date in the title changes at midnight.
+    void i18n.today;
+    return typed ?? titleFromTemplate(current?.name ?? '', { now: new Date(), language: i18n.language });
+  });
 
   $effect(() => form?.querySelector<HTMLElement>(':checked')?.focus());
 

@@ -49,7 +49,7 @@
       <bdi>{line.title || t.notes.untitled}</bdi>
     </small>
     {#if dayEndMs !== null}
-      {@const isOverdue = dayEndMs < Date.now()}
+      {@const isOverdue = i18n.isPastDay(dayEndMs)}
       <time datetime={due} class:overdue={isOverdue}
         >{i18n.date(dayEndMs)}{isOverdue ? ` · ${t.forMe.overdue}` : ''}</time
       >

@@ -35,7 +35,7 @@ export class InboxArrivals {
   latest: NewMention | null = null;
   readonly #options: InboxArrivalsOptions;
   /** The marks of lines that have just left their note, oldest first. */
-  #lost: { readonly mark: InboxMark; readonly atMs: number }[] = [];
+  #lost: { readonly mark: InboxMark; readonly uptimeMs: number }[] = [];
 
   constructor(options: InboxArrivalsOptions) {
     this.#options = options;
@@ -52,7 +52,8 @@ export class InboxArrivals {
       if (mark !== undefined) marks.set({ ...mark, key });
     }
     for (const line of lost) this.#lose(note, line, after);
-    this.#lost = this.#lost.filter(({ atMs }) => clock.dateMs() - atMs < returnMs).slice(-mostLostLines);
+    const nowMs = clock.uptimeMs();
+    this.#lost = this.#lost.filter(({ uptimeMs }) => nowMs - uptimeMs < returnMs).slice(-mostLostLines);
     const unknown = added.filter(({ key }) => !this.#recognize(note, key));
     if (unknown.length > 0) this.#markAsNew(note, unknown.filter(({ isTicked }) => !isTicked).slice(-mostNewLines));
     for (const { key, isTicked } of after) {
@@ -69,13 +70,12 @@ export class InboxArrivals {
   /** Nothing tells which of two equal lines was deleted. If only one of them was done, the open one stays. */
   #lose(note: NoteId, { key, words, signature }: OwnLine, remaining: readonly OwnLine[]): void {
     const { clock, marks } = this.#options;
-    const atMs = clock.dateMs();
-    const mark = marks.take(note, key) ?? firstMark(note, key, atMs);
+    const mark = marks.take(note, key) ?? firstMark(note, key, clock.dateMs());
     const twin = remaining.find((line) => line.words === words && line.signature === signature);
     const twinMark = twin && marks.get(note, twin.key);
     const changesPlaces = twinMark?.isDone === true && !mark.isDone;
     if (changesPlaces) marks.set({ ...mark, key: twinMark.key });
-    this.#lost.push({ mark: changesPlaces ? { ...twinMark, key } : mark, atMs });
+    this.#lost.push({ mark: changesPlaces ? { ...twinMark, key } : mark, uptimeMs: clock.uptimeMs() });
   }
 
   /** Gives a line that has returned its mark back. False: the line has never had one. */

@@ -1,10 +1,10 @@
 import type { BinLine } from '../../../api/contract.ts';
 import { moveMark } from '../../../notes/state/bin.ts';
 import { previewOf } from '../../../notes/state/note.ts';
-import { pastTime, type NoteListOptions } from './note-list.ts';
+import type { NoteListOptions } from './note-list.ts';
 
 /** Lists the notes in the bin, with the waiting changes of this laptop. The last deleted note comes first. */
-export function binLines({ self, notes, documents, directory }: NoteListOptions): BinLine[] {
+export function binLines({ self, notes, documents, directory, times }: NoteListOptions): BinLine[] {
   const waiting = documents.deletedNotes().flatMap((note) => {
     const local = documents.local(note);
     const title = local?.title ?? notes.document(note)?.title;
@@ -18,6 +18,6 @@ export function binLines({ self, notes, documents, directory }: NoteListOptions)
     ...each,
     deletedBy: directory.nameOf(each.deletedBy),
     deletedByMember: each.deletedBy,
-    deletedAtMs: pastTime(each.deletedAtMs),
+    deletedAtMs: times.shown(each.deletedAtMs),
   }));
 }

@@ -6,7 +6,8 @@ import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Agenda, OwnLine } from './agenda.ts';
-import { firstMark, type InboxMarks } from './inbox-marks.ts';
+import type { ChangeTimes } from './change-times.ts';
+import { firstMark, type InboxMark, type InboxMarks } from './inbox-marks.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import type { MentionWatch } from './mention-watch.ts';
 import type { LastEdits, NoteVersions } from './note-versions.ts';
@@ -14,6 +15,7 @@ import { TimedNotes } from './timed-notes.ts';
 
 export interface InboxOptions extends TextSources {
   readonly clock: LaptopClock;
+  readonly times: ChangeTimes;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly versions: Pick<NoteVersions, 'lastEdits'>;
   readonly marks: InboxMarks;
@@ -92,12 +94,14 @@ export class Inbox {
       const lastEdits = versions.lastEdits(note);
       for (const { key, line } of lines.filter(({ isTicked }) => !isTicked)) {
         const mark = marks.get(note, key);
-        const isNew = mark !== undefined && (mark.seenAtMs ?? Infinity) >= newSinceMs;
+        const seenAtMs = mark === undefined ? -Infinity : mark.seenAtMs;
+        // A line that was seen in the future was seen before a correction of the clock.
+        const isNew = seenAtMs === null || (seenAtMs >= newSinceMs && seenAtMs <= clock.dateMs());
         const { by, visitor, atMs } = mark?.origin ?? originInText(line, lastEdits);
         const origin = {
           by: by && group.presentName(by),
           ...(visitor !== undefined && { visitor }),
-          atMs: atMs && Math.min(atMs, clock.dateMs()),
+          atMs: atMs && this.#shownTime(atMs, mark),
         };
         if ('task' in line) all.tasks.push({ ...line, isNew, origin });
         else
@@ -105,6 +109,13 @@ export class Inbox {
       }
       yield;
     }
+  }
+
+  /** A line from a clock that is ahead would stay above all later ones. It is at least as old as the first look at it. */
+  #shownTime(atMs: number, mark: InboxMark | undefined): number | null {
+    const { times } = this.#options;
+    if (!times.isAhead(atMs) || mark?.seenAtMs === null) return times.shown(atMs);
+    return mark === undefined || mark.seenAtMs === 0 ? null : times.shown(mark.seenAtMs);
   }
 }
 

@@ -130,9 +130,9 @@ export class NoteDoubts {
   }
 
   #sideLine({ editor, atMs, text }: DoubtSide): DoubtSideLine {
-    const { clock, directory } = this.#options;
+    const { times, directory } = this.#options;
     const by = editor === null ? null : { member: editor, name: directory.nameOf(editor) };
-    return { by, atMs: Math.min(atMs, clock.dateMs()), text };
+    return { by, atMs: times.shown(atMs), text };
   }
 }
 

@@ -8,6 +8,7 @@ import type { MemberId } from '../../../raft/types.ts';
 import { systemClock, type LaptopClock } from '../../../system/clock.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Consensus } from '../../raft/consensus.ts';
+import { ChangeTimes } from './change-times.ts';
 import { commentHashes } from './comment-hashes.ts';
 import type { Documents, LocalNote } from '../editing/documents.ts';
 
@@ -15,6 +16,7 @@ export type NoteFilter = (note: Pick<NoteLine, 'note' | 'title'>) => boolean;
 
 export interface NoteListOptions {
   readonly clock: LaptopClock;
+  readonly times: ChangeTimes;
   readonly self: MemberId;
   readonly notes: NotesState;
   readonly documents: Documents;
@@ -32,20 +34,20 @@ export class NoteList {
 
   /** The last changed note comes first. `isWanted` saves the work for all other notes. */
   lines(isWanted: NoteFilter = () => true): NoteLine[] {
-    const { notes, documents } = this.#options;
+    const { notes, documents, times } = this.#options;
     const arriving = documents
       .arrivingNotes()
       .map((note) => this.line(note))
       .filter((line) => line !== null && isWanted(line));
-    const others = notes
-      .notes((note, title) => isWanted({ note, title: documents.local(note)?.title ?? title }))
-      .map((summary) => this.line(summary.note, summary));
+    const summaries = notes.notes((note, title) => isWanted({ note, title: documents.local(note)?.title ?? title }));
+    for (const { changedBy, changedAtMs } of summaries) times.learn(changedBy, changedAtMs);
+    const others = summaries.map((summary) => this.line(summary.note, summary));
     return inListOrder([...arriving.reverse(), ...others].filter((line) => line !== null));
   }
 
   /** Null: the note does not exist. */
   line(note: NoteId, summary = this.#options.notes.summary(note)): NoteLine | null {
-    const { self, notes, documents, directory } = this.#options;
+    const { self, notes, documents, directory, times } = this.#options;
     const local = documents.local(note);
     const known = summary ?? (local !== null && documents.isArriving(note) ? this.#newSummary(note, local.text) : null);
     if (known === null || local?.isDeleted === true) return null;
@@ -54,10 +56,11 @@ export class NoteList {
       title: local?.title ?? known.title,
       pinned: local?.pinned ?? known.pinned,
     };
+    times.learn(shown.changedBy, shown.changedAtMs);
     const text = (local ?? notes.document(note))?.text;
     const comments = text === undefined ? [] : commentHashes(text, () => directory.nameOf(self));
     const line = {
-      ...noteLine(shown, (member) => directory.nameOf(member), documents.isWaiting(note)),
+      ...noteLine(shown, (member) => directory.nameOf(member), documents.isWaiting(note), times),
       ...(comments.length > 0 && { comments }),
     };
     if (local?.hasDraft !== true) return line;
@@ -97,29 +100,30 @@ function withLastChange(summary: NoteSummary, local: LocalNote | null): NoteSumm
   return { ...summary, changedAtMs, changedBy: editor, changedByVisitor: visitor, beforeRetag };
 }
 
-export function noteLine(summary: NoteSummary, nameOf: (member: string) => string, waiting: boolean): NoteLine {
+export function noteLine(
+  summary: NoteSummary,
+  nameOf: (member: string) => string,
+  waiting: boolean,
+  times = new ChangeTimes(systemClock),
+): NoteLine {
   const { beforeRetag, ...rest } = summary;
   return {
     ...rest,
-    ...changeLine(summary, nameOf),
-    ...(beforeRetag !== undefined && { beforeRetag: changeLine(beforeRetag, nameOf) }),
+    ...changeLine(summary, nameOf, times),
+    ...(beforeRetag !== undefined && { beforeRetag: changeLine(beforeRetag, nameOf, times) }),
     waiting,
     draftHolders: null,
   };
 }
 
-function changeLine(change: LatestChange, nameOf: (member: string) => string): ChangeLine {
+function changeLine(change: LatestChange, nameOf: (member: string) => string, times: ChangeTimes): ChangeLine {
   const { changedIndex, changedBy, changedByVisitor, changedAtMs } = change;
   return {
     changedIndex,
     changedBy: nameOf(changedBy),
     changedByMember: changedBy,
     ...(changedByVisitor !== undefined && { changedByVisitor }),
-    changedAtMs: pastTime(changedAtMs),
+    changedAtMs: times.shown(changedAtMs),
+    ...(times.isAhead(changedAtMs) && { isClockAhead: true }),
   };
-}
-
-/** Returns a time of another laptop, whose clock may be ahead, without showing a future time. */
-export function pastTime(atMs: number): number {
-  return Math.min(atMs, systemClock.dateMs());
 }

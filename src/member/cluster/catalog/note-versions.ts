@@ -60,7 +60,7 @@ export class NoteVersions {
     return {
       index,
       authors: authors.map((id) => this.#authorLine(authorWithId(id))),
-      atMs: Math.min(edits.at(-1)?.atMs ?? 0, this.#options.clock.dateMs()),
+      atMs: this.#options.times.shown(edits.at(-1)?.atMs ?? 0),
       what:
         isFirst && before.length === 0
           ? { type: 'began' }
@@ -77,7 +77,7 @@ export class NoteVersions {
   async #listCommitted(note: NoteId): Promise<VersionLine[]> {
     if (this.#options.documents.local(note)?.isNew === true) return [];
     const past = this.#pastOf(note);
-    const nowMs = this.#options.clock.dateMs();
+    const { times } = this.#options;
     const lines: VersionLine[] = [];
     let oldestText = past.text;
     // A change of tags and a visitor's first edit begin a revision like a restoration. Only an older version with the same text proves one.
@@ -91,7 +91,7 @@ export class NoteVersions {
           .flatMap(({ editor }) => past.editors[editor] ?? [])
           .map((id) => this.#authorLine(authorWithId(id))),
         // A future time is wrong. The revision happened before the next one.
-        atMs: atMs <= nowMs ? atMs : (lines.at(-1)?.atMs ?? nowMs),
+        atMs: times.shown(times.isAhead(atMs) ? (lines.at(-1)?.atMs ?? atMs) : atMs),
         what: { type: 'changed', ...describeRevision(step) },
       });
       if (kind === 'restore') restorations.set(index, step.after);

@@ -1,4 +1,5 @@
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
+import { SkippedTime } from '../../../system/durations.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Divergence } from '../divergence/divergence.ts';
 import { ApiError, messageOf } from '../../errors.ts';
@@ -23,11 +24,13 @@ const readTimeoutMs = 30_000;
 export class ImageCleanup {
   readonly #options: ImageCleanupOptions;
   readonly #usage: Pick<ImageUsage, 'used'>;
+  readonly #skipped: SkippedTime;
   #timer: Timer | undefined;
 
   constructor(options: ImageCleanupOptions, usage: Pick<ImageUsage, 'used'>) {
     this.#options = options;
     this.#usage = usage;
+    this.#skipped = new SkippedTime(options.clock);
   }
 
   start(delayMs = firstDelayMs): void {
@@ -65,10 +68,11 @@ export class ImageCleanup {
 
   async #markUnused(nowMs: number): Promise<void> {
     const { attachments } = this.#options;
+    const skippedMs = this.#skipped.takeMs();
     const stored = attachments.all();
     const used = await this.#usage.used(stored.map(({ name }) => name));
     for (const { name, unusedSinceMs: before } of stored) {
-      const unusedSinceMs = used.has(name) ? null : Math.min(before ?? nowMs, nowMs);
+      const unusedSinceMs = used.has(name) ? null : Math.min((before ?? nowMs) + skippedMs, nowMs);
       if (unusedSinceMs !== before) attachments.mark(name, { unusedSinceMs });
     }
   }

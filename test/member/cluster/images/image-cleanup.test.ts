@@ -113,3 +113,15 @@ it('a scan of 5,000 notes (50 MB) lets other work run, and the next scan reads o
   expect(reads).toHaveBeenCalledTimes(1);
   reads.mockRestore();
 });
+
+it('a clock that is set forward by a year does not end the week of an unused image', async () => {
+  let dateMs = dayMs;
+  const clock = { ...systemClock, dateMs: () => dateMs };
+  const attachments = new AttachmentStore('/attachments', disk);
+  const sound = { divergence: { hasDiverged: false }, events: { isOver: false } };
+  const cleanup = new ImageCleanup({ clock, attachments, consensus: { read }, ...sound }, usage);
+  await cleanup.run(dateMs);
+  dateMs += 365 * dayMs;
+  await cleanup.run(dateMs).finally(() => attachments.close());
+  expect([await survives(372), await survives(374)]).toEqual([true, false]);
+});

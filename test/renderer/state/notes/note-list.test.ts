@@ -43,15 +43,11 @@ const groupsOn14th = (...lines: NoteLine[]): string[] =>
     ].join(' '),
   );
 
-it('the day of a note is never later than today, and never before that of the note below', () => {
-  const groups = groupsOn14th(
-    changedOn('ahead', 20),
-    changedOn('behind', 1),
-    changedOn('a', 12),
-    changedOn('b', 11),
-    line('c', 0),
-  );
-  expect(groups).toEqual(['today ahead:14', 'earlier behind:12 a:12 b:11 c']);
+it('a wrong clock changes neither the order, nor the day of another note', () => {
+  const ahead = { ...changedOn('ahead', 14), isClockAhead: true } as const;
+  const groups = groupsOn14th(changedOn('behind', 1), changedOn('a', 12), ahead, changedOn('b', 11), line('c', 0));
+  expect(groups).toEqual(['earlier behind:1 a:12 ahead:12 b:11 c']);
+  expect(groupsOn14th(ahead, changedOn('behind', 1), changedOn('a', 14))).toEqual(['today ahead:14 behind:1 a:14']);
 });
 
 it('an imported note stands at its own date, and changes the day of no other note', () => {
