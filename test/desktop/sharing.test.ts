@@ -1,6 +1,9 @@
 import jsQR from 'jsqr';
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { notesEn } from '../../renderer/i18n/en/notes.ts';
+import { notesZhCN } from '../../renderer/i18n/zh-CN/notes.ts';
+import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { writeFolder } from '../member/support/folders.ts';
 import { writeNote } from '../member/support/notes.ts';
@@ -51,6 +54,29 @@ describe('a host who shares with browsers', () => {
     const bytes = new Uint8ClampedArray(Buffer.from(pixels, 'base64'));
     return jsQR(bytes, width, bytes.length / 4 / width)?.data;
   }
+
+  it('sees the word “visitor” wherever a long name is cut', async () => {
+    const [name, time] = ['Maria Fernanda Gonzalez de la Fuente', '2026-03-14T09:00:00Z'];
+    const signed = [notesEn, notesZhCN].map(({ presence }) =>
+      writeComment('Yes', { name: presence.visitor(name), time, thread: 'abcd' }),
+    );
+    const note = await writeNote(member, 'Tents', `{==Tents==}${signed.join('')}\n\n\n`);
+    const { visit, urls } = await member.call('visits.create', { scope: { type: 'note', note }, access: 'write' });
+    await app.openNote('Tents');
+    const editor = await (await VisitorClient.enter(urls[0]!, { name })).open(note);
+    editor.cursor = editor.text.length;
+    await editor.type('Pay today');
+    await editor.show();
+    await app.page.getByText(/^Visitor · Edited/).waitFor();
+    await app.get('editor').getByText('Tents').click();
+    const wholeMarks = `[...document.querySelectorAll(':is(.cm-person, [data-testid=comment]) bdi')]
+      .filter((name) => name.scrollWidth > name.clientWidth && name.parentNode.scrollWidth <= name.parentNode.clientWidth)
+      .map((name) => name.nextSibling.data.trim()).sort()`;
+    await expect.poll(() => app.page.evaluate(wholeMarks)).toEqual(['(visitor)', '(visitor)', '（网页访客）']);
+    await captureScreen(app, 'visitor-long-name');
+    await member.call('visits.end', { visit });
+    await member.call('notes.delete', { note });
+  });
 
   it('shares a note, a tag and the lab, and ends each link', story, async () => {
     await step('the code of a note has its link, and the dialog says what is not protected', async () => {

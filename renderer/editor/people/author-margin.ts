@@ -14,7 +14,7 @@ export interface AuthorMark {
   /** Set if others have the same colour. */
   readonly initials: string | undefined;
   readonly isKnown: boolean;
-  /** The margin may cut the name behind its first words, so a visitor has a look of its own. */
+  /** A narrow margin shows no name, so a visitor has a look of its own. */
   readonly isVisitor: boolean;
 }
 

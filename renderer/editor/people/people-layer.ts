@@ -4,6 +4,7 @@ import type { Extension } from '@codemirror/state';
 import { EditorView, layer, RectangleMarker, ViewPlugin } from '@codemirror/view';
 import type { LayerMarker, ViewUpdate } from '@codemirror/view';
 import { initialOf } from '../../ui/people/initials.ts';
+import { nameAndMark } from '../../ui/people/visitor-mark.ts';
 import { flagsOf, nameHeight, nameWidth, shortWidth, type Flag } from './flags.ts';
 import { people, peopleOf, type ShownCursor } from './people.ts';
 
@@ -103,8 +104,10 @@ class CursorMarker implements LayerMarker {
     element.dataset['testid'] = 'person-cursor';
     element.dataset['initials'] = initials;
     const flag = element.appendChild(document.createElement('span'));
-    flag.textContent = name;
+    const [textContent, mark] = nameAndMark(name);
+    flag.append(Object.assign(document.createElement('bdi'), { textContent }), mark);
     element.className = `cm-person cm-person-${color}`;
+    element.classList.toggle('cm-person-visitor', mark !== '');
     this.#place(element);
     showName(element);
     return element;
@@ -180,11 +183,11 @@ const theme = EditorView.theme({
     background: 'var(--person)',
     color: 'var(--raised)',
     font: '600 11px/1.4 var(--sans)',
-    whiteSpace: 'nowrap',
-    overflow: 'hidden',
-    textOverflow: 'ellipsis',
+    display: 'flex',
+    whiteSpace: 'pre',
     visibility: 'hidden',
   },
+  '.cm-person bdi': { overflow: 'hidden', textOverflow: 'ellipsis' },
   // Fits between two lines.
   '.cm-person::before': {
     content: 'attr(data-initials)',
@@ -199,6 +202,12 @@ const theme = EditorView.theme({
     textAlign: 'center',
     whiteSpace: 'nowrap',
     visibility: 'hidden',
+  },
+  // Initials have no room for a word, so they look like the face of a visitor.
+  '.cm-person-visitor::before': {
+    background: 'var(--raised)',
+    color: 'var(--ink-2)',
+    outline: '1px solid var(--ink-3)',
   },
   // `visible` would show a name through the version of the history that covers the text.
   '.cm-person-named:not(.cm-person-short) > span, .cm-person-near > span': { visibility: 'inherit', zIndex: '1' },

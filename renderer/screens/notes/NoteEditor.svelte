@@ -34,7 +34,7 @@
   import { linkTargets } from './organizing/link-targets.ts';
   import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
   import { isOwnChange } from '../../state/notes/own-change.ts';
-  import { authorName } from './author-name.ts';
+  import { authorName, markedLine } from './author-name.ts';
   import Following from './presence/Following.svelte';
   import LineAuthors from './presence/LineAuthors.svelte';
   import { notePresence } from './presence/note-presence.ts';
@@ -262,7 +262,8 @@
       {#if line !== null && line.changedAtMs > 0}
         {@const author = { name: app.member.nameOf(line.changedByMember), visitor: line.changedByVisitor }}
         {@const by = isOwnChange(line, app.member.self) ? null : authorName(author)}
-        {t.window.edited(i18n.isJustNow(line.changedAtMs) ? null : i18n.shortTime(line.changedAtMs), by)}
+        {@const time = i18n.isJustNow(line.changedAtMs) ? null : i18n.shortTime(line.changedAtMs)}
+        {markedLine(t.window.edited(time, by), author.visitor !== undefined)}
       {/if}
     </span>
     <SavedState {line} />

@@ -1,6 +1,7 @@
 <!-- A person: a coloured circle with the initial of the laptop's name. A dashed circle is offline. A visitor is a grey square. -->
 <script lang="ts">
   import { initialOf } from './initials.ts';
+  import { hasVisitorMark } from './visitor-mark.ts';
 
   interface Props {
     name: string;
@@ -14,7 +15,7 @@
     /** Takes neither `color` nor `initials`, which belong to members. */
     isVisitor?: boolean;
   }
-  let { name, color, initials, size = 24, offline = false, isVisitor = false }: Props = $props();
+  let { name, color, initials, size = 24, offline = false, isVisitor = hasVisitorMark(name) }: Props = $props();
   const letters = $derived(isVisitor ? undefined : initials);
 </script>
 

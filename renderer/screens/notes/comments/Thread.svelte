@@ -9,6 +9,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import type { IconName } from '../../../ui/icons.ts';
+  import PersonName from '../../../ui/people/PersonName.svelte';
   import { useCommentHost } from './comment-host.ts';
   import CommentAuthor from './CommentAuthor.svelte';
   import CommentField from './CommentField.svelte';
@@ -119,7 +120,7 @@
           {@const atMs = Date.parse(signature.time)}
           {@const name = host.names.presentName(signature.name)}
           <CommentAuthor {name} />
-          <b class="one-line" dir="auto">{name}</b>
+          <b><PersonName {name} /></b>
           {#if atMs > 0}
             <time class="hint one-line" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
           {/if}

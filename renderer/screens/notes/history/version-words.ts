@@ -2,7 +2,7 @@ import type { AuthorLine, ChangedText, VersionLine } from '../../../../src/api/c
 import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
 import { withoutCutComment } from '../../../../src/notes/text/critic-marks.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
-import { authorName } from '../author-name.ts';
+import { authorName, markedLine } from '../author-name.ts';
 import { plainPreview } from '../plain-preview.ts';
 
 /** `self`: the member of this laptop. */
@@ -16,7 +16,9 @@ export function authorNames({ authors }: VersionLine, self: string | null): stri
 export function versionName(version: VersionLine, self: string | null): string {
   const words = i18n.messages.history;
   if (version.what.type === 'oldest') return words.oldest;
-  return words.name(version.atMs === 0 ? words.unknownTime : i18n.time(version.atMs), authorNames(version, self));
+  const time = version.atMs === 0 ? words.unknownTime : i18n.time(version.atMs);
+  const hasVisitor = version.authors.some(({ visitor }) => visitor !== undefined);
+  return markedLine(words.name(time, authorNames(version, self)), hasVisitor);
 }
 
 /** Quotes a short text, and counts the lines of a long one. */

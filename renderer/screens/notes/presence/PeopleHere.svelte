@@ -4,6 +4,7 @@
   import Menu from '../../../ui/menus/Menu.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import PersonName from '../../../ui/people/PersonName.svelte';
 
   let { note }: { note: string } = $props();
   const app = useApp();
@@ -44,7 +45,7 @@
               title={t.follow(name)}
               onclick={() => app.presence.follow(member)}
             >
-              <Face {name} {color} {initials} /><span class="one-line" dir="auto">{name}</span>
+              <Face {name} {color} {initials} /><PersonName {name} />
             </button>
           {/each}
         </Menu>
