@@ -71,10 +71,10 @@ export function run(command: string, args: readonly string[], options: SpawnOpti
 export function output(
   command: string,
   args: readonly string[],
-  options: Pick<SpawnOptions, 'cwd' | 'env'> = {},
+  options: Pick<SpawnOptions, 'cwd' | 'env' | 'shell'> = {},
 ): Promise<string | null> {
   return new Promise((resolve) => {
-    const child = spawn(command, args, { env: options.env, cwd: options.cwd, stdio: ['ignore', 'pipe', 'ignore'] });
+    const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'ignore'] });
     let text = '';
     child.stdout.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
     child.once('error', () => resolve(null));

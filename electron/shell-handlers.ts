@@ -145,6 +145,7 @@ function shellInfo({ profile, defaultName }: ShellParts): ShellInfo {
     defaultName,
     versions: { app: __APP_VERSION__, electron, node, chrome },
     runtimeOutOfSupport: major <= __PINNED_ELECTRON_MAJOR__ - supportedMajors,
+    ...(process.env['RAFTPAD_FALLBACK_RUNTIME'] === 'true' && { isFallbackRuntime: true }),
     releasePage,
   };
 }

@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { cacheDirectory, pinnedElectronVersion, projectDirectory, run } from '../project.ts';
+import { proxyVariables } from './npm-proxy.ts';
 
 /** The download is stopped after this time without progress. A slow download continues. */
 const stallLimitMs = 20_000;
@@ -54,7 +55,7 @@ export async function downloadPinned(): Promise<string | null> {
   await mkdir(cacheDirectory(), { recursive: true });
   const temporary = await mkdtemp(path.join(cacheDirectory(), 'download-'));
   try {
-    const failure = (await fetchInstaller(temporary)) ?? (await install(temporary));
+    const failure = (await fetchInstaller(temporary)) ?? (await install(temporary, await proxyVariables()));
     if (failure === null) await rm(failureFile(), { force: true });
     else await writeFile(failureFile(), failure);
     return failure;
@@ -83,10 +84,10 @@ async function fetchInstaller(temporary: string): Promise<string | null> {
   return null;
 }
 
-function install(temporary: string): Promise<string | null> {
+function install(temporary: string, proxy: NodeJS.ProcessEnv): Promise<string | null> {
   return new Promise((resolve) => {
     // The installer downloads into the temporary folder. Give it a separate one, whose size shows the progress.
-    const env = { ...process.env, TMPDIR: temporary, TEMP: temporary, TMP: temporary };
+    const env = { ...process.env, ...proxy, TMPDIR: temporary, TEMP: temporary, TMP: temporary };
     const child = spawn(process.execPath, [path.join(packageDirectory, 'install.js')], {
       env,
       stdio: ['ignore', 'ignore', 'pipe'],
@@ -135,9 +136,9 @@ async function bytesIn(directory: string): Promise<number> {
   return bytes;
 }
 
-/** Each mirror has its own file. npm passes its setting `electron_mirror` on as a variable too. */
+/** Each mirror and proxy has its own file. npm passes its settings on as variables too. */
 function failureFile(): string {
-  const mirrors = Object.entries(process.env).filter(([name]) => /electron_mirror$/i.test(name));
+  const mirrors = Object.entries(process.env).filter(([name]) => /(electron_mirror|proxy)$/i.test(name));
   const suffix =
     mirrors.length === 0 ? '' : `-${createHash('sha256').update(mirrors.join()).digest('hex').slice(0, 8)}`;
   return path.join(cacheDirectory(), `electron-${pinnedElectronVersion}-unreachable${suffix}`);

@@ -179,13 +179,15 @@ it('photos stand upright, lose their location, and keep their size in a PDF', { 
   await ana.get('editor').focus();
   await press('ControlOrMeta+End');
   await dropFiles(ana, '.cm-line:last-child', [await file('new.webp', webp), await file('list.csv', 'tent,2')]);
-  await untilShown(ana, 600, 500);
+  const widths = (await ana.decodesWebp()) ? [600, 500] : [600];
+  await expect.poll(() => ana.page.locator('.cm-attachment-file').count()).toBe(3 - widths.length);
+  await untilShown(ana, ...widths);
   const topRightCorners = `[...document.querySelectorAll('[data-testid=picture] img')].map((image) => {
     const context = new OffscreenCanvas(20, 20).getContext('2d');
     context.drawImage(image, 20 - image.naturalWidth, 0);
     return context.getImageData(10, 10, 1, 1).data[0] < 50 ? 'black' : 'grey';
   })`;
-  expect(await ana.page.evaluate(topRightCorners)).toEqual(['black', 'black']);
+  expect(await ana.page.evaluate(topRightCorners)).toEqual(widths.map(() => 'black'));
   const stored = attachmentsIn(await markdownOf('Photos')).map((name) =>
     readFile(join(ana.dataFolder, 'member', 'attachments', name)),
   );
@@ -199,7 +201,7 @@ it('photos stand upright, lose their location, and keep their size in a PDF', { 
   );
   const pdf = await exported('pdf');
   expect(pdf.includes(latitude)).toBe(false);
-  expect(pdf.toString('latin1').match(/DCTDecode/g)).toHaveLength(2);
+  expect(pdf.toString('latin1').match(/DCTDecode/g)).toHaveLength(widths.length);
   expect(pdf.length).toBeLessThan(1.5 * (jpeg.length + webp.length));
 });
 

@@ -35,5 +35,5 @@ it('the list, the history, the tasks and the bin follow when midnight passes in 
   await ana.get('nav-for-me').click();
   await expectChange('open-line', dueMs, /\d{4}$/, /overdue/i);
   await ana.get('nav-bin').click();
-  await expectChange('bin-note', deletedAtMs, /just now/, /\d{4}/);
+  await expectChange('bin-item', deletedAtMs, /just now/, /\d{4}/);
 });

@@ -8,7 +8,7 @@ import type { ControlClient } from '../member/support/harness.ts';
 import { writeFolder } from '../member/support/folders.ts';
 import { writeNote } from '../member/support/notes.ts';
 import { VisitorClient } from '../member/support/visitor-client.ts';
-import { share } from '../member/visitors/support.ts';
+import { insertion, share } from '../member/visitors/support.ts';
 import { step, story } from '../story.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
@@ -58,7 +58,7 @@ describe('a host who shares with browsers', () => {
   it('sees the word “visitor” wherever a long name is cut', async () => {
     const [name, time] = ['Maria Fernanda Gonzalez de la Fuente', '2026-03-14T09:00:00Z'];
     const signed = [notesEn, notesZhCN].map(({ presence }) =>
-      writeComment('Yes', { name: presence.visitor(name), time, thread: 'abcd' }),
+      writeComment({ name: presence.visitor(name), time, thread: 'abcdef' }, 'Yes'),
     );
     const note = await writeNote(member, 'Tents', `{==Tents==}${signed.join('')}\n\n\n`);
     const { visit, urls } = await member.call('visits.create', { scope: { type: 'note', note }, access: 'write' });
@@ -197,6 +197,21 @@ describe('a colleague of the host', () => {
       await app.get('waiting-note').waitFor();
       await app.get('share-now').click();
       await expect.poll(titles).toEqual(['Bid', 'Offer', 'Plan']);
+    });
+
+    await step('a note that a late edit brings back from the bin waits for a person', async () => {
+      const note = await writeNote(ana, 'Tender', '#tender');
+      const late = insertion(await ana.call('notes.open', { note }), 0, 'Late ');
+      await app.openNote('Tender');
+      await app.chooseInMenu('delete-note');
+      await expect.poll(() => ana.call('bin.list', {})).toMatchObject({ notes: [{ note }] });
+      await share(ana, { type: 'tag', tag: 'tender' });
+      await ana.call('notes.push', late);
+      await app.openNote('Tender');
+      await app.get('waiting-share').getByText('only if you share it').waitFor();
+      await captureScreen(app, 'share-held');
+      await app.get('share-now').click();
+      await app.get('shared-mark').waitFor();
     });
 
     await step('a merge, a template and an import ask first', async () => {

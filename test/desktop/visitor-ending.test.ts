@@ -52,6 +52,7 @@ describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
       );
       await photograph(mia, 'saved');
       expect(await saveCopy(mia, 'md')).toEqual({ name: 'Minutes.md', text: await textOf(ana, note) });
+      expect(await saveCopy(mia, 'txt')).toEqual({ name: 'Minutes.txt', text: await textOf(ana, note) });
     });
 
     await step('the warning goes when the host extends the link', async () => {
@@ -121,9 +122,10 @@ async function photograph(phone: Phone, screen: string): Promise<void> {
   }
 }
 
-async function saveCopy(phone: Phone, format: 'html' | 'md'): Promise<{ name: string; text: string }> {
+async function saveCopy(phone: Phone, format: 'html' | 'md' | 'txt'): Promise<{ name: string; text: string }> {
   await phone.get('save-copy').tap();
   await phone.get(`copy-format-${format}`).tap();
+  await phone.get('held-download').waitFor();
   await (format === 'html' ? checkPhone(phone, 'save-copy') : photograph(phone, 'save-copy'));
   const [download] = await Promise.all([phone.page.waitForEvent('download'), phone.get('confirm-copy').tap()]);
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };

@@ -1,5 +1,7 @@
 import childProcess from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
+import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
@@ -94,6 +96,41 @@ describe('the Electron runtime', () => {
       const { probes, downloads } = machine({ pinned: 'failed recently', platform });
       await findElectronRuntime(probes).catch(() => undefined);
       expect(downloads[0]).toBe('download');
+    },
+  );
+
+  it.for(['https_proxy', 'npm_config_https_proxy'])(
+    'is downloaded through the proxy in %s',
+    async (variable, { onTestFinished }) => {
+      const asked: string[] = [];
+      const proxy = createServer((socket) =>
+        socket
+          .on('error', () => undefined)
+          .once('data', (request) => {
+            asked.push(request.toString());
+            socket.end('HTTP/1.1 502 Bad Gateway\r\n\r\n');
+          }),
+      );
+      await once(proxy.listen(0, '127.0.0.1'), 'listening');
+      onTestFinished(() => {
+        vi.unstubAllEnvs();
+        proxy.close();
+      });
+      const place = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+      for (const name of Object.keys(process.env)) if (/proxy/i.test(name)) vi.stubEnv(name, undefined);
+      for (const name of ['https_proxy', 'proxy', 'noproxy', 'cafile']) vi.stubEnv(`npm_config_${name}`, '');
+      vi.stubEnv(variable, `http://${place}`);
+      const cache = await mkdtemp(path.join(tmpdir(), 'raftpad-cache-'));
+      onTestFinished(() => rm(cache, { recursive: true }));
+      vi.stubEnv('XDG_CACHE_HOME', cache);
+      // The real installer downloads nothing where Electron is installed, so only its downloader runs.
+      const script = `require('@electron/get'); fetch('https://${place}/')`;
+      const { spawn } = childProcess;
+      const installer = (_program: string, _args: string[], options: object) =>
+        spawn(process.execPath, ['-e', script], options);
+      replaceBuiltIn(childProcess, 'spawn', installer);
+      await downloadPinned();
+      expect(asked).toEqual([expect.stringContaining(`CONNECT ${place}`)]);
     },
   );
 

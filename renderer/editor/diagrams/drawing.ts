@@ -1,5 +1,6 @@
 /** Turns the source of a diagram into a picture with Mermaid, or into the reason why there is none. */
 import type { InitializeConfig, Mermaid, MermaidError } from 'mermaid';
+import { hasWebpFlaw } from '../../../src/api/attachments/webp-flaw.ts';
 import { appColours, themeVariablesOf } from './diagram-colours.ts';
 
 export interface DiagramRequest {
@@ -59,7 +60,8 @@ export async function drawWith(mermaid: Mermaid, { source, scheme }: DiagramRequ
   try {
     await mermaid.prepare(source, { config });
     const { svg, width, height } = mermaid.renderSync(source, { config });
-    const encodedSvg = encodeURIComponent(svg);
+    // A node can bring an image as a `data:` address, which may be a WebP under any type.
+    const encodedSvg = encodeURIComponent(hasWebpFlaw() ? svg.replace(/href="(?!#)[^"<]*"/g, '') : svg);
     if (encodedSvg.length > maxEncodedLength) return { type: 'too-large' };
     const background = drawnFor === scheme ? 'transparent' : backgrounds[drawnFor];
     return { type: 'picture', encodedSvg, width: Math.ceil(width), height: Math.ceil(height), background };

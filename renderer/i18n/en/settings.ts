@@ -49,6 +49,10 @@ export const settingsEn = {
     failed: 'This choice could not be saved. Check the free disk space and the system’s settings, and try again.',
   },
 
+  oldRuntime: {
+    title: (version: string): string => `Raftpad runs on Electron ${version}, which gets no security fixes`,
+    text: 'The current one could not be downloaded. Set HTTPS_PROXY or ELECTRON_MIRROR and start again, or start in an hour with internet access. Until then, WebP images appear as files.',
+  },
   update: {
     available: (version: string | null): string =>
       version === null ? 'A newer Raftpad is available' : `Raftpad ${version} is available`,

@@ -55,10 +55,12 @@ export const visitorPageEn = {
   mayHaveEnded: 'It may be out of reach, or the link may have ended.',
   endsAt: (time: string) => `This link ends at ${time}.`,
   hostCanExtend: 'Your host can extend it.',
+  heldDownload: 'If Chrome calls the download insecure, choose Keep.',
   copy: {
     title: 'Save a copy',
     webPage: { name: 'Web page', description: 'One file with the pictures and comments. Any browser opens it.' },
     markdown: { name: 'Markdown', description: 'The text with its marks and comments, without the pictures.' },
+    text: { name: 'Text file', description: 'The same text as .txt, which Chrome saves at once.' },
     save: 'Save',
     needsHost: 'A web page needs the connection to the laptop. Markdown works without it.',
     done: (fileName: string) => `Your browser downloads “${fileName}”.`,

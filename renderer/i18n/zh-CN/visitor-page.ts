@@ -45,10 +45,12 @@ export const visitorPageZhCN: typeof visitorPageEn = {
   mayHaveEnded: '可能暂时连不上，也可能链接已结束。',
   endsAt: (time) => `此链接将于 ${time} 结束。`,
   hostCanExtend: '分享者可以延长它。',
+  heldDownload: '如果 Chrome 提示下载不安全，请选择“保留”。',
   copy: {
     title: '保存副本',
     webPage: { name: '网页', description: '一个包含图片和评论的文件，任何浏览器都能打开。' },
     markdown: { name: 'Markdown 文件', description: '带有标记和评论的文字，不含图片。' },
+    text: { name: '文本文件', description: '同样的文字，存为 .txt，Chrome 会直接保存。' },
     save: '保存',
     needsHost: '保存网页需要连上那台电脑。Markdown 不需要连接。',
     done: (fileName) => `浏览器正在下载“${fileName}”。`,

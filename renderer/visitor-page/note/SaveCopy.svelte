@@ -11,7 +11,8 @@
   import { download } from '../state/download.ts';
   import type { VisitState } from '../state/visit-state.svelte.ts';
 
-  type CopyFormat = 'html' | 'md';
+  /** On a page without HTTPS, Chrome holds back all but a few endings, such as `txt`. */
+  type CopyFormat = 'html' | 'md' | 'txt';
 
   let { visit, note, onclose }: { visit: VisitState; note: string; onclose: () => void } = $props();
   /** Below each other, the choices would push the buttons out of sight. */
@@ -28,7 +29,7 @@
     const fileName = proposedFileName(title, format);
     const { files, toast } = visit;
     const { parts, missingImages } =
-      format === 'md'
+      format !== 'html'
         ? { parts: [text], missingImages: 0 }
         : await (await import('./web-page.ts')).webPageOf({ note, title }, text, files);
     download(parts, fileName);
@@ -45,9 +46,10 @@
       choices={[
         { value: 'html', ...words.webPage },
         { value: 'md', ...words.markdown },
+        { value: 'txt', ...words.text },
       ]}
       current={format}
-      columns={isSideways.current ? 2 : 1}
+      columns={isSideways.current ? 3 : 1}
       testId="copy-format"
       onchoose={(chosen: CopyFormat) => (format = chosen)}
     />
@@ -55,6 +57,8 @@
       <Spinner label={t.files.preparing} />
     {:else if format === 'html' && (lacksHost || saving.failure !== null)}
       <p class="error" role="alert">{words.needsHost}</p>
+    {:else}
+      <p class="hint" data-testid="held-download">{t.visitorPage.heldDownload}</p>
     {/if}
   </div>
   <div class="actions">

@@ -14,7 +14,10 @@ import FileButton from './FileButton.svelte';
 /** Connects an editor to the pictures and files of the shared notes. */
 export function noteFiles({ files, toast }: VisitState): Extension {
   const save = (name: string, label: string): Promise<void> =>
-    files.save(name, label).catch(() => toast.show(i18n.messages.visitorPage.fileFailed));
+    files.save(name, label).then(
+      () => toast.show(i18n.messages.visitorPage.heldDownload),
+      () => toast.show(i18n.messages.visitorPage.fileFailed),
+    );
 
   function mountPart({ part, name, label = '' }: AttachmentPart, target: HTMLElement): ReturnType<typeof mount> {
     if (part === 'icon') return mount(Icon, { target, props: { name: 'attachment', size: 16 } });

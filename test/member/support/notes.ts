@@ -4,7 +4,11 @@ import type { MemberProcess } from './harness.ts';
 export const patiently = { timeoutMs: 45_000 } as const;
 
 /** Creates a note and inserts the texts one after the other, each at the start. */
-export async function writeNote(member: MemberProcess, title: string, ...texts: readonly string[]): Promise<string> {
+export async function writeNote(
+  member: Pick<MemberProcess, 'call'>,
+  title: string,
+  ...texts: readonly string[]
+): Promise<string> {
   const { note } = await member.call('notes.create', { title });
   for (const text of texts) {
     await member.call('notes.edit', {

@@ -56,6 +56,7 @@ export const conversations: Readonly<Record<keyof typeof protocols, Conversation
     const [ana, bo] = await members(start);
     return () => ana.network.diagnosis.test({ peer: bo.self }, { signal: never, onSteps: () => undefined });
   },
+  echo: (start) => conversations.reach(start),
   async trace(start) {
     const [ana, bo] = await members(start);
     bo.onWatched = () => ({ answer: (request) => Promise.resolve(request), close: () => undefined });

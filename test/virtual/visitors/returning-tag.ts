@@ -65,7 +65,7 @@ export class ReturningTag {
   async takeOldSide(): Promise<void> {
     const { note } = this;
     const { doubt, sides } = await this.#until(async () => (await this.#owner.call('doubts.list', { note })).doubts[0]);
-    await this.#owner.call('doubts.settle', { note, doubt, take: sides[0].text.includes('#work') ? 0 : 1 });
+    await this.#owner.call('doubts.settle', { note, doubt, take: sides[0].text?.includes('#work') ? 0 : 1 });
   }
 
   async #keepOldVersion(): Promise<void> {

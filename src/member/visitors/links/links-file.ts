@@ -38,7 +38,7 @@ const savedVisits = z.object({
 });
 
 type SavedLink = z.output<typeof savedLink>;
-type SavedVisits = z.output<typeof savedVisits>;
+export type SavedVisits = z.output<typeof savedVisits>;
 
 export interface VisitLink extends Readonly<Omit<SavedLink, 'createdAtMs' | 'expiresAtMs'>> {
   readonly keys: LinkKeys;
