@@ -27,10 +27,10 @@ describe('a link', () => {
   it('that expires while its extension is being saved stays ended', async () => {
     const { time, ana, visit } = await sharedWork();
     const { clock } = ana.member.lifecycle.requireCluster().parts;
-    const dateMs = clock.dateMs() + visitDurationsMs.hour;
+    const uptimeMs = clock.uptimeMs() + visitDurationsMs.hour;
     const rename = ana.disk.rename.bind(ana.disk);
     vi.spyOn(ana.disk, 'rename').mockImplementationOnce((from, to) => {
-      vi.spyOn(clock, 'dateMs').mockReturnValue(dateMs);
+      vi.spyOn(clock, 'uptimeMs').mockReturnValue(uptimeMs);
       return rename(from, to);
     });
     await expect(time.finish(ana.call('visits.extend', { visit }))).rejects.toMatchObject({ code: 'refused' });
