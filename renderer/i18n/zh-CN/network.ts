@@ -105,7 +105,7 @@ export const networkZhCN: typeof networkEn = {
       case 'falling-behind':
         return {
           title: `${list(finding.names)} 还没有收到最新的修改`,
-          text: '修改可能还在传送中。如果一直如此，请在下方测试连接。',
+          text: '修改可能还在传送中。如果一直如此，请在“技术细节”中测试连接。',
         };
       case 'behind-router':
         return {

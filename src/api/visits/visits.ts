@@ -118,7 +118,7 @@ export interface VisitContents {
   readonly notes: 'all' | readonly string[];
   /** The notes that belong to the link, but are not shared yet, mostly because their tag is not finished. Absent if there is none. */
   readonly waiting?: readonly string[];
-  /** Those of the waiting notes that only a person can share, for example with `visits.shareNow`. Absent if there is none. */
+  /** The waiting notes that only a person can share, for example with `visits.shareNow`. Absent if there is none. */
   readonly held?: readonly string[];
 }
 
