@@ -22,7 +22,7 @@ const few = (names: readonly string[], one: string, other: string): string =>
 export const liveEn = {
   ...standing,
   sentences: (first: string, second: string): string => `${first} ${second}`,
-  lags: 'This view lags behind, because the network is busy. The notes come first.',
+  lags: 'This view lags behind, because the group is busy. The notes come first.',
   upToDate: 'Everyone is up to date.',
   alone: 'No other laptop is in the group.',
   away: (names: readonly string[]): string => few(names, 'is out of reach.', 'are out of reach.'),

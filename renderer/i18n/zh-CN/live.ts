@@ -8,7 +8,7 @@ export const liveZhCN: typeof liveEn = {
   lostLeader: (name, leader) => `${name}失去了领导者${leader}，先问其他电脑会不会投票给自己。`,
   knowsNoLeader: (name) => `${name}不知道谁在领导，先问其他电脑会不会投票给自己。`,
   sentences: (first, second) => first + second,
-  lags: '网络繁忙，此视图有延迟。笔记优先传送。',
+  lags: '小组繁忙，此视图有延迟。笔记优先传送。',
   upToDate: '大家都有最新的修改。',
   alone: '小组里没有其他电脑。',
   away: (names) => `${few(names)}联系不上。`,

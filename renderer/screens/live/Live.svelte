@@ -149,7 +149,11 @@
 {/if}
 
 <style>
+  /* Stands in the gap below the timeline, so that the pictures do not move. */
   .lags {
+    height: 0;
+    font-size: 12px;
+    line-height: 14px;
     margin: 0;
     color: var(--warn);
     text-align: center;
