@@ -92,6 +92,27 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
       },
     },
   },
+  'same-order': {
+    title: 'Same order, same result',
+    tasks: {
+      'write-on-two': {
+        text: 'Each laptop works out its result alone, from its own log. Write an example word on Bo’s laptop, and another on Eli’s.',
+        question: 'Will all five end with the same last word?',
+        solve: 'Write on both at once',
+        statements: {
+          'leader-orders': 'The leader has put both words in one order',
+          'equal-results': 'All have carried out the same words in the same order, so their results are the same',
+        },
+      },
+      'catch-up': {
+        text: 'Dee is off. She has lost her result, and missed two words. Switch her on.',
+        solve: 'Switch Dee on',
+        statements: {
+          'same-log-same-result': 'Nobody sent Dee the result. She has worked out the same one from the log',
+        },
+      },
+    },
+  },
   'leader-crash': {
     title: 'The leader is gone',
     tasks: {
@@ -111,6 +132,28 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         statements: {
           'follows-new-leader': 'Ana hears the new leader, and follows',
           'log-repaired': 'She gets what she missed',
+        },
+      },
+    },
+  },
+  'quick-return': {
+    title: 'The leader is back at once',
+    tasks: {
+      'wake-leader': {
+        text: 'Ana leads, but her laptop has just fallen asleep. The others still have patience left. Click her, and wake her.',
+        question: 'Does she go on leading without an election?',
+        solve: 'Wake Ana',
+        statements: {
+          'nobody-noticed': 'Her “I am here” arrives in time. All start to wait again, in the same term',
+        },
+      },
+      'restart-leader': {
+        text: 'This time, Ana was switched off a moment ago. Switch her on before anybody’s patience ends.',
+        question: 'Does she go on leading without an election?',
+        solve: 'Switch Ana on',
+        statements: {
+          'returns-as-follower': 'Her disk has the term and the log, but not that she led. Nobody leads now',
+          'election-follows': 'It takes an election in a new term to get a leader',
         },
       },
     },

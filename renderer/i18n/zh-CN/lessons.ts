@@ -67,6 +67,27 @@ export const lessonsZhCN: AllLessonWords = {
       },
     },
   },
+  'same-order': {
+    title: '顺序相同，结果相同',
+    tasks: {
+      'write-on-two': {
+        text: '每台电脑都根据自己的日志，独自算出结果。在博雅的电脑上写一个示例词，再在伊莱的电脑上写一个。',
+        question: '五台电脑的最后一个词会相同吗？',
+        solve: '同时在两台上写',
+        statements: {
+          'leader-orders': '领导者给两个词排好了顺序',
+          'equal-results': '大家按同样的顺序处理了同样的词，所以结果相同',
+        },
+      },
+      'catch-up': {
+        text: '迪娜关机了。她的结果没了，还错过了两个词。让她开机。',
+        solve: '让迪娜开机',
+        statements: {
+          'same-log-same-result': '没有人把结果发给迪娜。她根据日志算出了同样的结果',
+        },
+      },
+    },
+  },
   'leader-crash': {
     title: '领导者不见了',
     tasks: {
@@ -86,6 +107,28 @@ export const lessonsZhCN: AllLessonWords = {
         statements: {
           'follows-new-leader': '安娜听到了新的领导者，开始跟随',
           'log-repaired': '她补上了错过的内容',
+        },
+      },
+    },
+  },
+  'quick-return': {
+    title: '领导者马上回来',
+    tasks: {
+      'wake-leader': {
+        text: '安娜是领导者，可她的电脑刚刚休眠了。其他电脑还有耐心。点击她，把她唤醒。',
+        question: '她不经选举就能继续领导吗？',
+        solve: '唤醒安娜',
+        statements: {
+          'nobody-noticed': '她的“我在”及时到达。大家重新开始等待，任期没变',
+        },
+      },
+      'restart-leader': {
+        text: '这一次，安娜刚刚关机了。趁大家还有耐心，让她开机。',
+        question: '她不经选举就能继续领导吗？',
+        solve: '让安娜开机',
+        statements: {
+          'returns-as-follower': '她的磁盘记着任期和日志，却不记得她是领导者。现在没有领导者',
+          'election-follows': '要经过新任期的选举，才又有了领导者',
         },
       },
     },

@@ -69,6 +69,28 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
       },
     },
   },
+  'same-order': {
+    title: 'Replicated state machines',
+    tasks: {
+      'write-on-two': {
+        text: 'Each member applies its own log to its own state machine (§2). Propose an example entry at Bo, and another at Eli.',
+        question: 'Will all five state machines end up equal?',
+        solve: 'Propose at both at once',
+        statements: {
+          'leader-orders': 'The leader’s log gives both commands one order',
+          'equal-results':
+            'All have applied the same commands in the same order. Deterministic state machines are then equal',
+        },
+      },
+      'catch-up': {
+        text: 'Dee has crashed, which emptied her state machine, and has missed two entries. Restart her.',
+        solve: 'Restart Dee',
+        statements: {
+          'same-log-same-result': 'Dee got only entries. Applying her log has given her the same state',
+        },
+      },
+    },
+  },
   'leader-crash': {
     title: 'Leader crash',
     tasks: {
@@ -87,6 +109,30 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
         statements: {
           'follows-new-leader': 'Ana sees the higher term, and follows the new leader',
           'log-repaired': 'She gets the entries that she missed',
+        },
+      },
+    },
+  },
+  'quick-return': {
+    title: 'Back before the timeout',
+    tasks: {
+      'wake-leader': {
+        text: 'The leader Ana has just been paused. No election timeout has ended yet. Resume her.',
+        question: 'Does she go on leading without an election?',
+        solve: 'Resume Ana',
+        statements: {
+          'nobody-noticed':
+            'Her heartbeats restart all timers, and the term stays. A short pause looks like a slow network (§5.6)',
+        },
+      },
+      'restart-leader': {
+        text: 'This time, Ana has just crashed. Restart her before any election timeout ends.',
+        question: 'Does she go on leading without an election?',
+        solve: 'Restart Ana',
+        statements: {
+          'returns-as-follower':
+            'The role is not persistent: Ana starts as a follower, and her term has no leader now (§5.2)',
+          'election-follows': 'Only an election in a new term brings a leader',
         },
       },
     },

@@ -6,11 +6,12 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '第一次选举',
     tasks: {
       'watch-timeouts': {
-        text: '五个跟随者从任期 1 开始。每份日志的条目 1 是最初的集群配置。每个跟随者的选举超时都是随机的：细环表示剩余的时间（§5.2）。',
+        text: 'Raft 是一种一致性算法（也叫共识算法），从领导者选举开始。五个跟随者（Follower）从任期 1 开始。每份日志的条目 1 是最初的集群配置。每个跟随者的选举超时都是随机的：细环表示剩余的时间（§5.2）。',
         solve: '结束博雅的选举超时',
         statements: {
-          'follower-asks': '一个选举超时结束：这个跟随者增加任期，投票给自己，成为候选者',
-          'majority-elects': '一个候选者数到了五票中的三票，成为领导者，并追加一个空操作条目（★），颜色代表任期',
+          'follower-asks': '一个选举超时结束：这个跟随者增加任期，投票给自己，成为候选者（Candidate）',
+          'majority-elects':
+            '一个候选者数到了五票中的三票，成为领导者（Leader），并追加一个空操作条目（★），颜色代表任期',
           'heartbeats-reset-timeouts': '领导者的每条 AppendEntries 都会重置接收方的计时器',
         },
       },
@@ -68,6 +69,27 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
       },
     },
   },
+  'same-order': {
+    title: '复制状态机',
+    tasks: {
+      'write-on-two': {
+        text: '每个成员把自己的日志应用到自己的状态机，这就是复制状态机（§2）。在博雅那里提出一个示例条目，再在伊莱那里提出一个。',
+        question: '五个状态机最终会相同吗？',
+        solve: '同时在两处提出',
+        statements: {
+          'leader-orders': '领导者的日志给两条命令定下了顺序',
+          'equal-results': '大家按同样的顺序应用了同样的命令。状态机是确定性的，所以日志的一致性带来状态的一致性',
+        },
+      },
+      'catch-up': {
+        text: '迪娜崩溃了，状态机因此清空，她还错过了两个条目。重启她。',
+        solve: '重启迪娜',
+        statements: {
+          'same-log-same-result': '迪娜只收到了条目。应用日志之后，她得到了同样的状态',
+        },
+      },
+    },
+  },
   'leader-crash': {
     title: '领导者崩溃',
     tasks: {
@@ -86,6 +108,28 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         statements: {
           'follows-new-leader': '安娜看到更大的任期，跟随新的领导者',
           'log-repaired': '她补上了错过的日志条目',
+        },
+      },
+    },
+  },
+  'quick-return': {
+    title: '在选举超时之前回来',
+    tasks: {
+      'wake-leader': {
+        text: '领导者安娜刚刚暂停，还没有谁选举超时。让她恢复。',
+        question: '她不经选举就能继续领导吗？',
+        solve: '恢复安娜',
+        statements: {
+          'nobody-noticed': '她的心跳重置了所有计时器，任期不变。短暂的停顿和网络变慢没有区别（§5.6）',
+        },
+      },
+      'restart-leader': {
+        text: '这一次，安娜刚刚崩溃。趁还没有谁选举超时，重启她。',
+        question: '她不经选举就能继续领导吗？',
+        solve: '重启安娜',
+        statements: {
+          'returns-as-follower': '角色不会持久化：安娜以跟随者身份启动，她的任期现在没有领导者（§5.2）',
+          'election-follows': '只有新任期的选举才能产生领导者',
         },
       },
     },
@@ -119,7 +163,8 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         text: '这是论文图 7 的日志：安娜对应最上面一份，博雅到高远对应 (a) 到 (f)。高远有 11 个日志条目。点击他，选择“更多…”，结束他的选举超时。',
         solve: '结束高远的选举超时',
         statements: {
-          'all-refuse': '全部拒绝：他的 lastLogTerm 是 3，比其他成员的小，长度就不再重要（§5.4.1）',
+          'all-refuse':
+            '全部拒绝：他的 lastLogTerm 是 3，比其他成员的小，长度就不再重要。这条选举限制保证了安全性（§5.4.1）',
         },
       },
       'top-log-asks': {
@@ -127,7 +172,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         solve: '结束安娜的选举超时',
         statements: {
           'majority-is-enough': '迪娜和伊莱拒绝了，但七票中的四票足以赢得任期 8',
-          'leader-steps-back': '高远的日志检查失败，安娜降低他的 nextIndex。他的响应让她能一次跳过多个条目',
+          'leader-steps-back': '高远的一致性检查失败，安娜降低他的 nextIndex。他的响应让她能一次跳过多个条目',
           'logs-repaired': '所有日志都与安娜的一致，删掉的只是未提交的条目',
         },
       },
@@ -161,7 +206,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     },
   },
   snapshot: {
-    title: '快照',
+    title: '日志压缩：快照',
     tasks: {
       'take-snapshot': {
         text: '伊莱崩溃了，错过了四个日志条目。每应用十个条目，成员就会自行生成快照（§7）。再向安娜发送一条命令。',
@@ -286,7 +331,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     },
   },
   'new-members': {
-    title: '联合共识',
+    title: '成员变更：联合共识',
     tasks: {
       'free-disk': {
         text: '安娜、博雅和晨光是投票者，学习者迪娜和伊莱已经追上。可是博雅和晨光的磁盘满了，什么都无法提交。让博雅的磁盘恢复正常（§6）。',

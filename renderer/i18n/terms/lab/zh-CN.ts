@@ -8,10 +8,10 @@ const entry = (text: string, index: number): string => `条目 ${index}${text ==
 export const labTermsZhCN: Terms<Messages['lab']> = {
   lessons: lessonTermsZhCN,
   role: {
-    leader: '领导者',
-    candidate: '候选者',
+    leader: '领导者 Leader',
+    candidate: '候选者 Candidate',
     'pre-candidate': '预候选者',
-    follower: '跟随者',
+    follower: '跟随者 Follower',
     learner: '学习者',
     outside: '不是成员',
     paused: '已暂停',

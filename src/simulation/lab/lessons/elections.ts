@@ -8,6 +8,8 @@ import {
   hasLeadersLog,
   isOff,
   leaderState,
+  leads,
+  receivedBy,
 } from './conditions.ts';
 import {
   areTimersChangedAfter,
@@ -115,6 +117,44 @@ export const leaderCrash = {
     },
   ],
 } as const satisfies Lesson;
+
+export const quickReturn = {
+  id: 'quick-return',
+  tasks: [
+    {
+      id: 'wake-leader',
+      begin: anaLeads('paper', 3, 540, 'pause,0@470'),
+      prediction: 'yes',
+      answer: (task) => (has(task, 'elected') ? 'no' : null),
+      solution: doAt(ana, 'resume'),
+      statements: [{ id: 'nobody-noticed', isTrue: hasReachedAllInHerTerm }],
+    },
+    {
+      id: 'restart-leader',
+      begin: anaLeads('paper', 3, 540, 'stop,0@470'),
+      prediction: 'no',
+      solution: doAt(ana, 'start'),
+      statements: [
+        {
+          id: 'returns-as-follower',
+          isTrue: (task) => task.now.members[ana]?.power === 'on' && isSameTerm(task) && leaderIn(task.now) === null,
+        },
+        { id: 'election-follows', isTrue: (task) => shownVictory(task) !== undefined },
+      ],
+    },
+  ],
+} as const satisfies Lesson;
+
+function isSameTerm({ start, now }: TaskHistory): boolean {
+  return now.members.every(({ term }) => term === start.members[ana]?.term);
+}
+
+function hasReachedAllInHerTerm(task: TaskHistory): boolean {
+  const hasHeard = (member: number): boolean =>
+    member === ana ||
+    receivedBy(task, member).some(({ from, sentAtMs }) => from === ana && sentAtMs >= task.start.atMs);
+  return leads(task.now, ana) && isSameTerm(task) && task.now.members.every((_, member) => hasHeard(member));
+}
 
 /** True from the last heartbeat of the stopped Ana until the person has changed the timers. */
 function waitsForTimers(task: TaskHistory): boolean {

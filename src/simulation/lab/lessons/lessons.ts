@@ -1,8 +1,9 @@
 import { differentLogs, olderTerm, partition } from './conflicts.ts';
-import { firstElection, leaderCrash, splitVote } from './elections.ts';
+import { firstElection, leaderCrash, quickReturn, splitVote } from './elections.ts';
 import { checkQuorum, earlyRetries, preVote, resending } from './extensions.ts';
 import { newMembers, removedLeader } from './membership.ts';
 import { latestText, replication, snapshot } from './replication.ts';
+import { sameOrder } from './state-machines.ts';
 import type { Lesson } from './lesson.ts';
 
 const inOrder = [
@@ -10,7 +11,9 @@ const inOrder = [
   firstElection,
   splitVote,
   replication,
+  sameOrder,
   leaderCrash,
+  quickReturn,
   partition,
   differentLogs,
   olderTerm,

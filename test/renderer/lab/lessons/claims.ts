@@ -92,6 +92,8 @@ type Claims = {
 
 const showsVictory: Claim = (s) => s.dial === '3/5 votes' && s.of(s.leader).log.at(-1)!.kind === 'no-op';
 const allFollow: Claim = (s) => s.members.every(({ leader }) => leader !== null && leader === s.leader);
+const areResultsEqual: Claim = (s) =>
+  new Set(s.members.map(({ applied }) => applied!.join())).size === 1 && s.of(ana).applied!.length >= 5;
 const isLearner = (s: Screen, member: number): boolean =>
   s.of(s.leader).group.learners.includes(member) && s.of(member).log.length === 0;
 
@@ -126,6 +128,11 @@ export const claims: Claims = {
       s.of(dee).power === 'off' && s.told('committed', ana).some(({ index }) => index > s.of(dee).lastIndex),
     'leader-retries': (s) => s.leader === ana && s.endsLike(dee, ana),
   },
+  'same-order': {
+    'leader-orders': (s) => s.of(s.leader).log.filter(({ index, text }) => index > 5 && text !== '').length >= 2,
+    'equal-results': areResultsEqual,
+    'same-log-same-result': (s) => areResultsEqual(s) && s.told('snapshot-installed', dee).length === 0,
+  },
   'leader-crash': {
     'heartbeats-missing': (s) => s.of(ana).power === 'off' && s.candidates.length > 0,
     'majority-elects': (s) => showsVictory(s) && s.leader !== ana,
@@ -138,6 +145,11 @@ export const claims: Claims = {
     },
     'follows-new-leader': (s) => s.of(ana).role === 'follower' && s.of(ana).leader === s.leader && s.of(ana).term > 2,
     'log-repaired': (s) => s.leader !== ana && s.endsLike(ana, s.leader),
+  },
+  'quick-return': {
+    'nobody-noticed': (s) => s.leader === ana && s.of(ana).term === 2 && s.candidates.length === 0,
+    'returns-as-follower': (s) => s.of(ana).power === 'on' && s.members.every(({ role }) => role === 'follower'),
+    'election-follows': (s) => s.dial.endsWith(' votes') && s.of(s.leader).term > 2,
   },
   partition: {
     'majority-commits': (s) =>
@@ -226,6 +238,7 @@ export const claims: Claims = {
 /** For each question that a run can answer both ways: true if the screen shows the answer yes. */
 export const saysYes: Readonly<Record<string, Claim>> = {
   'leader-crash restart-old-leader': (s) => s.told('elected', ana).length > 0,
+  'quick-return wake-leader': (s) => s.told('elected').length === 0,
   'partition heal-links': (s) => s.hasApplied('soup'),
   'different-logs long-log-asks': (s) => s.told('elected', gus).length > 0,
   'different-logs top-log-asks': (s) => s.told('elected')[0]?.member === ana,
