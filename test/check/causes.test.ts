@@ -1,7 +1,9 @@
 /** A report must lead to the mistake that did the damage. */
 import { describe, expect, it } from 'vitest';
 import { basicStages, breachesOf } from '../../src/api/checked-run/checked-run.ts';
-import type { ProgramEvent, RaftProgram } from '../../src/check/protocol/protocol.ts';
+import type { InstallArgs, ProgramEvent, RaftProgram } from '../../src/check/protocol/protocol.ts';
+import { ana, bo, chen, SceneDirector } from '../../src/check/scenes/director.ts';
+import { Trial } from '../../src/check/runs/trial.ts';
 import { checkProgram, type CheckVerdict } from '../../src/check/search/check-program.ts';
 import { csvRow, reportLines, stageLine } from '../../src/command/check/report.ts';
 import { checkMistake, modelProgram } from './support/model-program.ts';
@@ -81,6 +83,74 @@ describe('state in the wrong place', () => {
     );
     expect(failure?.run.breach).toMatchObject({ rule: 'own-state', text: expect.stringContaining('left over') });
   });
+});
+
+describe('a snapshot with the fields of figure 13', () => {
+  const sending = (stage: 'snapshots' | 'clients', change: (data: string) => object) => {
+    const spoil = (answer: object) => {
+      const { send } = answer as { send: { args: Partial<InstallArgs> }[] };
+      return {
+        ...answer,
+        send: send.map(({ args, ...rest }) => ({ ...rest, args: { ...args, ...(args.data && change(args.data)) } })),
+      };
+    };
+    const launch = (): RaftProgram => {
+      const program = modelProgram([], spoil);
+      // The receiver of a first chunk replies, and installs nothing yet.
+      const ask: RaftProgram['ask'] = (event) =>
+        program.ask(
+          event.event === 'InstallSnapshot' && event.args.data.length === 2
+            ? { ...event, args: { ...event.args, lastIncludedIndex: 0 } }
+            : event,
+        );
+      return { ...program, ask };
+    };
+    return checkProgram(launch, { seed: 1, stages: [stage], runs: 0 });
+  };
+
+  it.each(['snapshots', 'clients'] as const)(
+    'meets a limit in the stage %s if it is a chunk, and breaks no rule',
+    async (stage) => {
+      const report = reportOf(await sending(stage, (data) => ({ data: data.slice(0, 2), offset: 0, done: false })));
+      expect(report).toMatch(/A limit of the protocol.*\n.*wants the whole snapshot/);
+      expect(report).not.toMatch(/Broken rule|Program error|Damage/);
+    },
+  );
+
+  it('passes if it is whole', async () => {
+    expect((await sending('snapshots', () => ({ offset: 0, done: false }))).failure).toBeNull();
+  });
+});
+
+it('an old append that runs again after a put is a matter of retries', async () => {
+  const trial = await Trial.begin(modelProgram(['knows only the retry of the last call']), {
+    stage: 'clients',
+    servers: 3,
+  });
+  const director = new SceneDirector(trial);
+  await director.lead(ana, [bo]);
+  const old = director.call(1, 'append');
+  await director.serve(ana, [bo], old);
+  await director.serve(ana, [bo], director.call(1, 'put'));
+  await director.serve(ana, [bo], old);
+  await director.serve(ana, [bo], director.call(2, 'get'));
+  expect(trial.breach).toMatchObject({ rule: 'client-once', text: expect.stringContaining('"MilkBread"') });
+});
+
+it('a snapshot that undoes an applied entry is a rollback, before it is a deleted entry', async () => {
+  const program = modelProgram([
+    'takes every newer snapshot',
+    'discards matching entries',
+    'restores a snapshot that it has passed',
+  ]);
+  const trial = await Trial.begin(program, { stage: 'snapshots', servers: 3 });
+  const director = new SceneDirector(trial);
+  await director.lead(ana, [bo]);
+  await director.replicate(ana, [bo], 2);
+  await director.compact(ana, 1);
+  await director.heartbeat(ana);
+  await director.deliver(trial.letters.filter(({ to }) => to === chen));
+  expect(trial.breach).toMatchObject({ rule: 'install-snapshot-8', text: expect.stringContaining('rollback') });
 });
 
 it('a stale read is shown with the two calls that contradict each other', async () => {

@@ -19,6 +19,7 @@ import { outputDirectory } from '../../build/project.ts';
 import { decodeRunFile } from '../../src/api/checked-run/run-link.ts';
 import { writeFolder } from '../member/support/folders.ts';
 import { isRunning } from '../processes.ts';
+import { englishIn } from './support/english.ts';
 
 const node = process.execPath;
 const command = [join(outputDirectory, 'command.cjs'), 'check'];
@@ -76,7 +77,23 @@ it('reports a mistake with its rule, its damage and the prints, the same each ti
   expect(report.failure.run).toEqual(decodeRunFile(readFileSync(join(folder, 'failed.raftrun'), 'utf8')));
 });
 
+it('reports in Chinese with --lang, and changes nothing for a script under a Chinese locale', async ({
+  onTestFinished,
+}) => {
+  vi.stubEnv('LC_ALL', 'zh_CN.UTF-8');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const report = async (...options: string[]) => (await check(...options, '--', node, model, 'votes twice')).stdout;
+  const chinese = await report('--lang', 'zh');
+  expect(chinese).toMatch(/规则：RequestVote 2\n {2}Bo 在任期 1 既投给了/);
+  expect(englishIn(chinese)).toEqual([]);
+  expect((await report()) + (await report('--json', '--lang', 'zh'))).not.toMatch(/\p{Script=Han}/u);
+  expect(await report('--lang', 'zh', '--each', '.')).toContain(
+    'failed,not run,not run,RequestVote 2,Election Safety,Bo 在',
+  );
+});
+
 it.each([
+  [['--lang', 'fr', node], '--lang must be one of'],
   [['--seed', '7'], 'End with the command'],
   [['--sed', '7', node], "Unknown option '--sed'"],
   [['--stage', 'members', '--', node], '--stage must be one of'],

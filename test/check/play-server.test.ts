@@ -19,6 +19,8 @@ beforeAll(async () => {
       received.push(request);
       return { command: 'raft', stages: [], run: exampleRun, remark: null };
     },
+    playScenes: async () => ({ stages: null, scenes: [] }),
+    codeVersion: async () => '',
     failedRun: async () => null,
   }));
 });
@@ -53,6 +55,8 @@ it.each<[string, number, ...Parameters<typeof statusOf>]>([
   ['another port of this computer', 403, 'play', { ...json, Origin: 'http://127.0.0.1:1' }, resume],
   ['another name for this computer', 403, '', { Host: 'site.example:80' }],
   ['a link', 405, 'play'],
+  ['a link to the scenes', 405, 'scenes'],
+  ['the scenes of no stage', 400, 'scenes', json, '{"stage":"members"}'],
   ['a form', 415, 'play', { 'Content-Type': 'text/plain' }, resume],
   ['a large request', 413, 'play', { ...json, 'Content-Length': runLimits.bytes + 1 }, ''],
   ['a text that is no JSON', 400, 'play', json, '{'],

@@ -6,11 +6,20 @@
  * Each planted mistake must fail with each seed, and correct programs must pass that many runs in all.
  */
 import { parseArgs } from 'node:util';
-import { checkStages } from '../../src/api/checked-run/checked-run.ts';
-import { searchStage, usualRuns } from '../../src/check/search/search-stage.ts';
+import { checkStages, type CheckStage } from '../../src/api/checked-run/checked-run.ts';
+import { playScenes } from '../../src/check/scenes/play-scenes.ts';
+import { playRuns, usualRuns } from '../../src/check/search/play-runs.ts';
 import { seededRandom } from '../seeded-random.ts';
-import { modelProgram } from './support/model-program.ts';
-import { correctPrograms, drawStyles, mistakes, stageOf, stylesOf, type Mistake } from './support/variations.ts';
+import { firstFailure, modelProgram } from './support/model-program.ts';
+import {
+  correctPrograms,
+  drawStyles,
+  mistakes,
+  stageOf,
+  stylesOf,
+  type Mistake,
+  type Style,
+} from './support/variations.ts';
 
 const runsOfProgram = 50;
 
@@ -33,8 +42,7 @@ async function seekMistakes(seeds: number): Promise<void> {
   for (const mistake of planted) {
     for (let seed = 1; seed <= seeds; seed += 1) {
       const stage = stageOf(mistake);
-      const program = modelProgram([mistake, ...stylesOf(mistake)]);
-      const { failed } = await searchStage(program, { stage, seed, runs: usualRuns[stage] });
+      const failed = await search([mistake, ...stylesOf(mistake)], { stage, seed, runs: usualRuns[stage] });
       counts[failed === null ? 'missed' : 'found'] += 1;
       if (failed?.breach?.rule === mistakes[mistake].rule) continue;
       if (failed === null) process.exitCode = 1;
@@ -51,22 +59,29 @@ async function seekMistakes(seeds: number): Promise<void> {
 /** Takes the named programs first, and then random mixes of their styles. Each program also plays all scenes. */
 async function seekFalseAlarms(wantedRuns: number): Promise<void> {
   const counts = { programs: 0, runs: 0, alarms: 0 };
+  const reads = { 'through the log': 0, 'by ReadIndex': 0, 'in batches': 0 };
   for (let seed = 1; counts.runs < wantedRuns; seed += 1) {
     const styles = Object.values(correctPrograms)[seed - 1] ?? drawStyles(seededRandom(seed));
     counts.programs += 1;
     for (const stage of stages) {
-      const { runs, failed, scene } = await searchStage(modelProgram(styles), { stage, seed, runs: runsOfProgram });
-      counts.runs += runs;
+      const failed = await search(styles, { stage, seed, runs: runsOfProgram });
+      counts.runs += runsOfProgram;
+      if (stage === 'clients') reads[wayOfReading(styles)] += runsOfProgram;
       if (failed === null) continue;
       counts.alarms += 1;
       process.exitCode = 1;
-      console.log(
-        `ALARM in ${stage}, seed ${seed}, ${scene ?? `run ${runs}`}:`,
-        styles.join(', '),
-        failed.breach,
-        failed.damage,
-      );
+      console.log(`ALARM in ${stage}, seed ${seed}:`, styles.join(', '), failed.breach, failed.damage);
     }
   }
-  console.log('Correct programs:', counts);
+  console.log('Correct programs:', counts, 'Runs with reads:', reads);
+}
+
+function search(switches: readonly (Style | Mistake)[], plan: { stage: CheckStage; seed: number; runs: number }) {
+  const program = modelProgram(switches);
+  return firstFailure(playScenes(program, plan.stage), playRuns(program, plan));
+}
+
+function wayOfReading(styles: readonly Style[]) {
+  if (!styles.includes('reads without the log')) return 'through the log';
+  return styles.includes('reads in batches') ? 'in batches' : 'by ReadIndex';
 }

@@ -1,8 +1,11 @@
 /** The verdicts on model programs in this process. `sweep.ts` does the same with many seeds and runs. */
 import { describe, expect, it } from 'vitest';
-import { searchStage, usualRuns } from '../../src/check/search/search-stage.ts';
+import { findingInChinese } from '../../src/api/checked-run/zh-CN/findings.ts';
+import { playScenes } from '../../src/check/scenes/play-scenes.ts';
+import { playRuns, usualRuns } from '../../src/check/search/play-runs.ts';
 import { fixedSeeds, seededRandom, seeds } from '../seeded-random.ts';
-import { checkStyles, modelProgram } from './support/model-program.ts';
+import { englishIn } from './support/english.ts';
+import { checkStyles, firstFailure, modelProgram } from './support/model-program.ts';
 import { correctPrograms, drawStyles, mistakes, stageOf, stylesOf, type Mistake } from './support/variations.ts';
 
 const runs = 8;
@@ -34,8 +37,10 @@ describe('the scenes alone, and so each seed,', () => {
   const found = (Object.keys(mistakes) as Mistake[]).filter((mistake) => !withoutScene.includes(mistake));
   it.each(found)('name the rule of a program that %s', async (mistake) => {
     const program = modelProgram([mistake, ...stylesOf(mistake)]);
-    const { failed } = await searchStage(program, { stage: stageOf(mistake), seed: 1, runs: 0 });
+    const failed = await firstFailure(playScenes(program, stageOf(mistake)));
     expect(failed?.breach?.rule).toBe(mistakes[mistake].rule);
+    const findings = [...failed!.breaches.map(({ text }) => text), failed!.damage?.text ?? '', ...failed!.advice];
+    expect(findings.map(findingInChinese).flatMap(englishIn)).toEqual([]);
   });
 });
 
@@ -45,7 +50,7 @@ describe.each(fixedSeeds(1))('the random runs of the seed %i', (seed) => {
   it.each([...withoutScene, ...sample])('name the rule of a program that %s', async (mistake) => {
     const stage = stageOf(mistake);
     const program = modelProgram([mistake, ...stylesOf(mistake)]);
-    const { failed, scene } = await searchStage(program, { stage, seed, runs: usualRuns[stage] });
-    expect([failed?.breach?.rule, scene]).toEqual([mistakes[mistake].rule, undefined]);
+    const failed = await firstFailure(playRuns(program, { stage, seed, runs: usualRuns[stage] }));
+    expect(failed?.breach?.rule).toBe(mistakes[mistake].rule);
   });
 });

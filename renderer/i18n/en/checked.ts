@@ -1,7 +1,12 @@
-import { checkedRules, damageTitles, type CheckedRule, type DamageKind } from '../../../src/api/checked-run/rules.ts';
+import {
+  checkedRules,
+  damageTitles,
+  limitTitle,
+  type CheckedRule,
+  type DamageKind,
+  type Demands,
+} from '../../../src/api/checked-run/rules.ts';
 import { count, fullList, verb } from './grammar.ts';
-
-type Demands<Id extends string> = Readonly<Record<Id, { readonly title: string; readonly text: string }>>;
 
 const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
 /** The sentences of the checker have these names in every language. */
@@ -103,6 +108,9 @@ export const checkedEn = {
     waits: 'none yet',
     values: (values: readonly string[]): string => values.map((value) => `“${value}”`).join(', '),
   },
+  /** Takes an English sentence of the checker. */
+  finding: (text: string): string => text,
+  limit: limitTitle,
   rules: checkedRules as Demands<CheckedRule>,
   damages: {
     'election-safety': damage('election-safety', 'A term has at most one leader.'),

@@ -13,6 +13,7 @@ export const runLimits = {
   entries: 1_000,
   messagesPerStep: 100,
   commandLength: 200,
+  storeRows: 10,
   breaches: 200,
   faults: 2_000,
   printsLength: 2_000,
@@ -98,6 +99,12 @@ const request = z.object({
 });
 const response = z.object({ ...callId, value: text(runLimits.textLength) });
 
+/** Pairs of a key and its value as a text. */
+const storeRows = z.optional(
+  list(z.tuple([text(runLimits.commandLength), text(runLimits.commandLength)]), runLimits.storeRows),
+);
+const store = z.object({ values: storeRows, clients: storeRows });
+
 const event = z.discriminatedUnion('type', [
   /** Among the steps, a start is a crash with an immediate restart. */
   z.object({ type: z.enum(['start', 'electionTimeout', 'heartbeatTimeout']) }),
@@ -118,6 +125,8 @@ const step = z.object({
   applied: list(z.object({ index: whole, command, isSnapshot: z.optional(z.boolean()) }), runLimits.entries),
   /** The responses that reach a client. */
   responses: z.optional(list(response, runLimits.entries)),
+  /** The store after the event, if the program reports it. No rule reads it. */
+  store: z.optional(store),
   resetsTimer: z.boolean(),
   /** The program's stderr. */
   prints: text(runLimits.printsLength),
@@ -164,7 +173,14 @@ const fields = z.object({
   breach: z.nullable(breach),
   /** All other broken rules. */
   laterBreaches: z.optional(list(breach, runLimits.breaches)),
-  damage: z.nullable(z.object({ kind: z.enum(Object.keys(damageTitles) as DamageKind[]), ...finding })),
+  damage: z.nullable(
+    z.object({
+      kind: z.enum(Object.keys(damageTitles) as DamageKind[]),
+      ...finding,
+      /** The program does something that Raft allows, but that the protocol cannot carry. */
+      isLimit: z.optional(z.boolean()),
+    }),
+  ),
 });
 
 export type CheckedRun = z.infer<typeof fields>;
@@ -175,6 +191,7 @@ export type CheckedMessage = z.infer<typeof message>;
 export type RunFault = z.infer<typeof runFault>;
 export type CheckedRequest = z.infer<typeof request>;
 export type CheckedResponse = z.infer<typeof response>;
+export type CheckedStore = z.infer<typeof store>;
 export type CheckedBreach = z.infer<typeof breach>;
 
 /** Returns all broken rules, in the order in which to mend them. */

@@ -1,11 +1,17 @@
 /** The requests of the page of `raftpad check --play`. Each one carries its run, so only the page has a history. None names a program. */
 import * as z from 'zod/mini';
 import { checkStages, parseCheckedRun, runFault, runLimits, type CheckedRun, type CheckStage } from './checked-run.ts';
+import type { SceneName } from './scenes.ts';
 
 /** Relative to the page. */
-export const playPaths = { request: 'play', failedRun: 'failed-run' } as const;
+export const playPaths = {
+  request: 'play',
+  scenes: 'scenes',
+  codeVersion: 'code-version',
+  failedRun: 'failed-run',
+} as const;
 
-/** The attribute of `<html>` that turns the page of the lab into the page of `--play`. */
+/** The attribute of `<html>` that turns the page of the lab into the page of `--play`. Its value is a language, or empty. */
 export const playMark = 'data-plays';
 
 export const playedSizes = [3, 4, 5] as const;
@@ -59,6 +65,21 @@ export interface PlayAnswer {
   readonly stages: readonly CheckStage[];
   readonly run: CheckedRun;
   readonly remark: PlayRemark | null;
+}
+
+/** Starts the program anew, and plays the scenes of a stage. */
+export const scenesRequest = z.object({ stage: z.enum(checkStages) });
+
+export interface ScenesAnswer {
+  /** The stages that the program can play. Null if it did not start. */
+  readonly stages: readonly CheckStage[] | null;
+  readonly scenes: readonly PlayedScene[];
+}
+
+export interface PlayedScene {
+  readonly name: SceneName;
+  /** Null if the program has ended in an earlier scene. */
+  readonly run: CheckedRun | null;
 }
 
 export type PlayRemark =

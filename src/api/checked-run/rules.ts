@@ -1,5 +1,7 @@
 /** The rules and guarantees that `raftpad check` can find broken. The numbers count the lines in each box of figures 2 and 13. */
 
+export type Demands<Id extends string> = Readonly<Record<Id, { readonly title: string; readonly text: string }>>;
+
 export const figure2Rules = {
   'persistent-state': {
     title: 'Persistent state',
@@ -104,7 +106,7 @@ const snapshotRules = {
   },
   'install-snapshot-8': {
     title: 'InstallSnapshot 8',
-    text: 'Restore the state machine from a snapshot that is ahead of it, also after a crash, and continue behind that snapshot.',
+    text: 'Restore the state machine from a snapshot that is ahead of it, also after a crash, and continue behind that snapshot. Never roll an applied entry back.',
   },
 } as const;
 
@@ -151,3 +153,5 @@ export const damageTitles = {
   program: 'Program',
 } as const;
 export type DamageKind = keyof typeof damageTitles;
+
+export const limitTitle = 'A limit of the protocol, not a mistake';

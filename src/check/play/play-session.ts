@@ -122,10 +122,10 @@ function stageFor(actions: readonly PlayAction[], stage: CheckStage): CheckStage
   return crashes && checkStages.indexOf(stage) < checkStages.indexOf('persistence') ? 'persistence' : stage;
 }
 
-/** Returns the first step up to `lastStep` that the other run does not have, or null. Prints may differ. */
+/** Returns the first step up to `lastStep` that the other run does not have, or null. Prints and stores may differ. */
 function firstDifference(run: CheckedRun, lastStep: number, other: CheckedRun): number | null {
   const isSame = (a: CheckedStep, b: CheckedStep | undefined): boolean =>
-    JSON.stringify({ ...a, prints: '' }) === JSON.stringify({ ...b, prints: '' });
+    JSON.stringify({ ...a, prints: '', store: undefined }) === JSON.stringify({ ...b, prints: '', store: undefined });
   if (run.servers !== other.servers || !run.starts.every((start, me) => isSame(start, other.starts[me]))) return 0;
   const position = run.steps.slice(0, lastStep).findIndex((step, at) => !isSame(step, other.steps[at]));
   return position < 0 ? null : position + 1;

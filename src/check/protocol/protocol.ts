@@ -4,6 +4,7 @@ import type {
   CheckedRequest,
   CheckedResponse,
   CheckedState,
+  CheckedStore,
   CheckStage,
 } from '../../api/checked-run/checked-run.ts';
 
@@ -89,6 +90,7 @@ export interface ProgramAnswer {
   readonly sent: readonly { readonly to: number; readonly message: RpcMessage }[];
   readonly applied: readonly AppliedItem[];
   readonly responded: readonly CheckedResponse[];
+  readonly store: CheckedStore | null;
   readonly resetsTimer: boolean;
   readonly announcedStages: readonly CheckStage[];
 }
@@ -104,6 +106,9 @@ export interface RaftProgram {
 
 /** The program did not keep to the protocol. The message is a sentence for its author. */
 export class ProgramError extends Error {}
+
+/** The program does something that Raft allows, but that the protocol cannot carry. */
+export class ProtocolLimitError extends ProgramError {}
 
 /** The process is of no more use. */
 export class ProgramEndedError extends ProgramError {}

@@ -4,11 +4,13 @@ import { checkStages, runLimits, type CheckedState, type CheckStage } from '../.
 import {
   hasSnapshots,
   ProgramError,
+  ProtocolLimitError,
   type AppliedItem,
   type ProgramAnswer,
   type ProgramEvent,
   type RpcMessage,
 } from './protocol.ts';
+import { reportedStore } from './reported-store.ts';
 
 // Each message of a schema completes the sentence "… must be".
 const between = (min: number, error: string) => z.int({ error }).min(min).max(runLimits.number);
@@ -120,6 +122,8 @@ const voteReply = z.object({ reply: object({ term: whole, voteGranted: trueOrFal
 const appendReply = z.object({ reply: object({ term: whole, success: trueOrFalse }) });
 const installReply = z.object({ reply: object({ term: whole }) });
 
+const rpcsOfExtensions = /pre.?vote|timeout.?now|read.?index|forward|chunk/i;
+
 /** Throws a `ProgramError` that names the wrong field. */
 export function readAnswer(
   line: unknown,
@@ -146,6 +150,7 @@ export function readAnswer(
     sent: reply === null ? requests : [replyTo(event, line, stage), ...requests],
     applied: apply.map(appliedItemOf),
     responded: respond.map(({ client, number, value }) => ({ client, number, value: value ?? '' })),
+    store: stage === 'clients' ? reportedStore(line) : null,
     resetsTimer: resetElectionTimer ?? false,
     announcedStages: Array.isArray(stages) ? checkStages.filter((each) => stages.includes(each)) : [],
   };
@@ -210,9 +215,12 @@ function byServer(given: z.infer<typeof indexes>, servers: readonly number[]): (
 function parse<Schema extends z.ZodType>(schema: Schema, line: unknown): z.infer<Schema> {
   const result = schema.safeParse(line);
   if (result.success) return result.data;
-  const { path = [], message = 'valid' } = result.error.issues[0] ?? {};
+  const { path = [], message = 'valid', code } = result.error.issues[0] ?? {};
   const given = path.reduce<unknown>((value, key) => (value as Record<PropertyKey, unknown> | null)?.[key], line);
-  throw wrongField(z.core.toDotPath(path), message, given);
+  const error = wrongField(z.core.toDotPath(path), message, given);
+  const isLongCommand = code === 'too_big' && path.at(-1) === 'command';
+  const isExtension = path.at(-1) === 'rpc' && typeof given === 'string' && rpcsOfExtensions.test(given);
+  throw isLongCommand || isExtension ? new ProtocolLimitError(error.message) : error;
 }
 
 function wrongField(field: string, wanted: string, given: unknown): ProgramError {

@@ -11,6 +11,8 @@ export interface ClientCall {
   readonly committedEntries: number;
   /** The servers that have got a request since their start. Only they can reach the client. */
   readonly servers: Set<number>;
+  /** The servers that had not applied all committed commands when they got a request. */
+  readonly staleServers: Set<number>;
   /** The commands that servers appended when they got a request. Their form is the program's own. */
   readonly commands: Set<string>;
   /** Any of them can be the one that the network does not lose, so each one must be right. */
@@ -59,7 +61,7 @@ export class ClientCalls {
   receive(server: number, request: CheckedRequest, now: Pick<ClientCall, 'step' | 'committedEntries'>): ClientCall {
     let call = this.find(request);
     if (call === undefined) {
-      call = { request, ...now, servers: new Set(), commands: new Set(), responses: [] };
+      call = { request, ...now, servers: new Set(), staleServers: new Set(), commands: new Set(), responses: [] };
       this.all.push(call);
     }
     call.servers.add(server);

@@ -12,9 +12,11 @@ export function* clientRules(step: Transition, facts: ClusterFacts): BrokenRules
     if (facts.calls.find({ client, number }) === undefined)
       yield ['client-responses', `${name} responds to call ${number} of client ${client}, which nobody has made.`];
 
-  for (const call of new Set(step.responses.map((each) => each.call))) {
+  const answered = [...new Set(step.responses.map((each) => each.call))];
+  const wrong = firstWrongCall(answered, facts);
+  for (const call of answered) {
     const { request, commands } = call;
-    const isWrong = contradictionOf(call, facts.calls.all) !== null;
+    const isWrong = call === wrong;
     const needsCommit = isLoggedWrite(call) || (isWrong && commands.size > 0);
     if (needsCommit && committedCopies(call, step, facts) === 0)
       yield [
@@ -24,6 +26,15 @@ export function* clientRules(step: Transition, facts: ClusterFacts): BrokenRules
     else if (isWrong && !facts.calls.all.some((other) => isEmptyPromise(other, step, facts)))
       yield causeOfWrongResponse(call, step, facts);
   }
+}
+
+/** One stale read makes the whole history of its key wrong. The right responses of the same step must not get the blame. */
+function firstWrongCall(answered: readonly ClientCall[], { calls }: ClusterFacts): ClientCall | undefined {
+  return answered.find((call, position) => {
+    const laterReads = answered.slice(position + 1).filter(({ request }) => request.op === 'get');
+    const history = calls.all.filter((each) => !laterReads.includes(each));
+    return contradictionOf(call, history) !== null;
+  });
 }
 
 function isLoggedWrite({ request, commands }: ClientCall): boolean {
@@ -41,13 +52,18 @@ function causeOfWrongResponse(call: ClientCall, step: Transition, facts: Cluster
   const value = call.responses.at(-1)?.value ?? '';
   const responds = `${name} responds ${describeData(value)} to call ${number} of client ${client}`;
 
+  // The entry of an old call of the same client rightly repeats its last response.
+  const ownCalls = facts.calls.of(client);
   const isForOtherEntry = ({ commands }: ClientCall['responses'][number]) =>
-    commands.length > 0 && !commands.some((command) => isCommandOf(call, command));
+    commands.length > 0 && !commands.some((command) => ownCalls.some((own) => isCommandOf(own, command)));
   if (call.commands.size > 0 && call.responses.some(isForOtherEntry))
     return [
       'client-commit',
       `Call ${number} of client ${client} gets a response when the entry of another call is applied.`,
     ];
+
+  const dirty = uncommittedWriteInRead(step, facts);
+  if (dirty !== undefined) return ['client-reads', `A read has returned "${dirty}", whose entry is not committed.`];
 
   const lastApplied = step.applied.at(-1)?.index ?? facts.server(step.me).lastApplied;
   const missed = facts.committed.slice(lastApplied, call.committedEntries);
@@ -61,9 +77,22 @@ function causeOfWrongResponse(call: ClientCall, step: Transition, facts: Cluster
     ? ` The store of ${name} comes from a snapshot. Does all of it survive, also keys that JSON turns into texts?`
     : '';
   const repetition = signOfRepetition(call, step, facts);
-  return repetition === null
-    ? ['client-store', `${responds}, which is not the result of the committed calls.${hint}`]
-    : ['client-once', `${responds}, ${repetition}.${hint}`];
+  if (repetition !== null) return ['client-once', `${responds}, ${repetition}.${hint}`];
+  if (op === 'get' && call.commands.size === 0 && call.staleServers.has(step.me))
+    return [
+      'client-reads',
+      `${responds}. When the request arrived, ${name} had not applied all committed entries. Is the value from that moment?${hint}`,
+    ];
+  return ['client-store', `${responds}, which is not the result of the committed calls.${hint}`];
+}
+
+/** Such a read does its damage only later, when a correct response lacks the word. */
+function uncommittedWriteInRead(step: Transition, facts: ClusterFacts): string | undefined {
+  const { all } = facts.calls;
+  const responses = all.filter(({ request }) => request.op === 'get').flatMap((call) => call.responses);
+  const shown = responses.flatMap(({ value }) => wordsIn(value));
+  const uncommitted = all.filter((call) => isLoggedWrite(call) && committedCopies(call, step, facts) === 0);
+  return uncommitted.map(({ request }) => request.value).find((word) => shown.includes(word));
 }
 
 /** Returns a sentence about the condition for a read outside the log that the server has not met. */
@@ -83,18 +112,31 @@ function signOfRepetition(call: ClientCall, step: Transition, facts: ClusterFact
   if (doubled !== undefined) return `so "${doubled}" was appended twice`;
 
   const isRetry = step.event.event === 'request' || committedCopies(call, step, facts) > 1;
-  if (call.request.op === 'append' && first !== value)
-    return isRetry ? `but the first response was ${describeData(first)}` : null;
+  const isOtherResponse = call.request.op === 'append' && first !== value;
+  if (isOtherResponse && isRetry) return `but the first response was ${describeData(first)}`;
 
-  const put = facts.calls.all.find(({ request }) => request.op === 'put' && request.value === words[0]);
-  const isPutAgain = put !== undefined && put !== call && committedCopies(put, step, facts) > 1;
-  return isPutAgain ? `after "${put.request.value}" has entered the log more than once` : null;
+  // A write that runs again shows after a put that should have replaced it, or is a put that replaces later writes.
+  const { key } = call.request;
+  const writes = facts.calls.all.filter(({ request }) => request.key === key && request.op !== 'get');
+  const revived = writes.find((write) => {
+    const [firstCopy = 0, ...laterCopies] = committedIndexes(write, step, facts);
+    const liesBetween = (other: ClientCall) =>
+      committedIndexes(other, step, facts).some((index) => index > firstCopy && index < (laterCopies.at(-1) ?? 0));
+    const conflicts = (other: ClientCall) =>
+      other !== write && (write.request.op === 'put' || other.request.op === 'put');
+    return words.includes(write.request.value) && writes.filter(conflicts).some(liesBetween);
+  });
+  return revived === undefined ? null : `after "${revived.request.value}" has entered the log more than once`;
 }
 
-/** Counts the committed entries of a call. The facts do not have the commits of this step yet. */
-function committedCopies(call: ClientCall, { after }: Transition, facts: ClusterFacts): number {
+function committedCopies(call: ClientCall, step: Transition, facts: ClusterFacts): number {
+  return committedIndexes(call, step, facts).length;
+}
+
+/** Finds the committed entries of a call. The facts do not have the commits of this step yet. */
+function committedIndexes(call: ClientCall, { after }: Transition, facts: ClusterFacts): number[] {
   const committed: CheckedEntry[] = [...facts.committed, ...after.log.slice(facts.committed.length, after.commitIndex)];
-  return committed.filter(({ command }) => command !== null && isCommandOf(call, command)).length;
+  return committed.flatMap(({ command }, at) => (command !== null && isCommandOf(call, command) ? at + 1 : []));
 }
 
 function isCommandOf({ request, commands }: ClientCall, command: string): boolean {

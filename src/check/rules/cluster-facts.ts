@@ -57,6 +57,8 @@ export class ClusterFacts {
   readonly calls = new ClientCalls();
   /** The commands of clients. Every other entry is a no-op. */
   readonly commands = new Set<string | null>();
+  /** The data of each snapshot that a server has saved at `compact`. */
+  readonly savedSnapshots = new Set<string>();
   /** Each entry below a `commitIndex`, with the server that committed it first. `Guarantees` extends the list. */
   readonly committed: (CheckedEntry & { readonly by: number; readonly inTerm: number })[] = [];
   readonly #servers: readonly ServerFacts[];
@@ -128,6 +130,7 @@ export class ClusterFacts {
     server.state = after;
     server.highestCommitIndex = Math.max(server.highestCommitIndex, before.commitIndex, snapshotIndex(after));
     if (answer.save !== null) server.saved = { ...server.saved, ...answer.save };
+    if (event.event === 'compact' && answer.save?.snapshot?.data) this.savedSnapshots.add(answer.save.snapshot.data);
     if (event.event === 'start') server.lastApplied = 0;
     server.isRestored =
       (server.isRestored && event.event !== 'start') || answer.applied.some(({ isSnapshot }) => isSnapshot);
@@ -150,6 +153,8 @@ export class ClusterFacts {
     if (event.event === 'command') this.commands.add(event.command);
     if (event.event !== 'request') return;
     const call = this.calls.receive(event.me, event.request, { step, committedEntries: this.committed.length });
+    const unapplied = this.committed.slice(this.server(event.me).lastApplied);
+    if (unapplied.some(({ command }) => command !== null)) call.staleServers.add(event.me);
     for (const command of appended.flatMap((entry) => entry.command ?? [])) {
       call.commands.add(command);
       this.commands.add(command);

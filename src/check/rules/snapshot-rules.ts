@@ -30,7 +30,7 @@ function* compactionRules({ me, event, before, after }: Transition, facts: Clust
 }
 
 function* installRules(
-  { me, before, after, keptEntries, reply }: Transition,
+  { me, before, after, keptEntries, reply, applied }: Transition,
   { from, args }: { readonly from: number; readonly args: InstallArgs },
   facts: ClusterFacts,
 ): BrokenRules {
@@ -43,6 +43,14 @@ function* installRules(
     yield [
       'install-snapshot-5',
       `${name} goes back from ${describeSnapshot(snapshotIndex(before))} to ${describeSnapshot(snapshotIndex(after))}.`,
+    ];
+  const { lastApplied } = facts.server(me);
+  const undoesEntry =
+    keptEntries < Math.min(lastApplied, before.log.length) || applied.some((item) => item.index < lastApplied);
+  if (index < lastApplied && undoesEntry)
+    yield [
+      'install-snapshot-8',
+      `${name} has applied index ${lastApplied}, but installs a snapshot that ends at ${index}. That is a rollback.`,
     ];
   if (isTaken && snapshotIndex(after) !== index)
     yield [

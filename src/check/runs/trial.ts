@@ -4,6 +4,7 @@ import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import {
   ProgramEndedError,
   ProgramError,
+  ProtocolLimitError,
   type ProgramEvent,
   type RaftProgram,
   type RpcMessage,
@@ -14,6 +15,7 @@ import { brokenRules } from '../rules/broken-rules.ts';
 import { Guarantees } from '../rules/guarantees.ts';
 import { commandNumber, snapshotIndex } from '../rules/logs.ts';
 import { adviceFor } from '../rules/omissions.ts';
+import { refuseChunks } from '../rules/snapshot-chunks.ts';
 
 export interface TrialSetUp {
   readonly stage: CheckStage;
@@ -156,6 +158,7 @@ export class Trial {
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       this.damage = { kind: 'program', step: position, text: error.message };
+      if (error instanceof ProtocolLimitError) this.damage.isLimit = true;
       this.hasProgramEnded = error instanceof ProgramEndedError;
     }
     const letters = transition === null ? [] : this.#post(transition, label);
@@ -187,7 +190,9 @@ export class Trial {
   }
 
   #judge(transition: Transition, step: number): void {
-    for (const [rule, text, effect] of brokenRules(transition, this.facts)) {
+    const broken = [...brokenRules(transition, this.facts)];
+    refuseChunks(transition, broken, this.facts);
+    for (const [rule, text, effect] of broken) {
       const earlier = this.breaches.filter((each) => each.rule === rule);
       const isNew = earlier.every((each) => each.step !== step && each.text !== text);
       if (isNew && earlier.length < maxBreachesOfRule)

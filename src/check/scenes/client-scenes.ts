@@ -74,15 +74,4 @@ export const clientScenes: readonly PreparedScene[] = [
       await director.calm();
     },
   },
-  {
-    name: 'a read at a new leader',
-    servers: 3,
-    async play(director) {
-      await director.lead(ana, [bo, chen]);
-      await director.serve(ana, [bo], director.call(1, 'put'));
-      // Bo has the entry, but does not know that it is committed.
-      await director.elect(bo, [chen]);
-      await director.serve(bo, [chen], director.call(2, 'get'));
-    },
-  },
 ];

@@ -3,6 +3,7 @@
  * that a network could cause. A scene that goes astray therefore finds less, but never blames a correct program.
  */
 import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
+import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RpcMessage } from '../protocol/protocol.ts';
 import { Calm, steadySeed } from '../runs/calm.ts';
 import type { Letter, Trial } from '../runs/trial.ts';
@@ -10,7 +11,7 @@ import type { Letter, Trial } from '../runs/trial.ts';
 export const [ana, bo, chen, dee, eli] = [0, 1, 2, 3, 4] as const;
 
 export interface PreparedScene {
-  readonly name: string;
+  readonly name: SceneName;
   readonly servers: number;
   play(director: SceneDirector, habits: ProgramHabits): Promise<void>;
 }
@@ -151,6 +152,22 @@ export class SceneDirector {
     const earlier = responses();
     await this.request(leader, request);
     await this.exchange(leader, followers, { until: () => responses() > earlier });
+  }
+
+  /** Gives a leader a request and a heartbeat. The messages of both reach some followers. Returns their undelivered replies. */
+  async beginRound(leader: number, followers: readonly number[], request: CheckedRequest): Promise<Letter[]> {
+    const { letters } = this.trial;
+    const first = letters.length;
+    await this.request(leader, request);
+    await this.heartbeat(leader);
+    const requests = letters.slice(first);
+    for (const follower of followers) await this.deliver(requests.filter(({ to }) => to === follower));
+    return letters.slice(first).filter(({ to }) => to === leader);
+  }
+
+  /** Returns all replies that were ever sent to a server, the oldest first. */
+  repliesTo(server: number): Letter[] {
+    return this.trial.letters.filter(({ to, message }) => to === server && 'reply' in message);
   }
 
   /** Ends the faults. The servers must then make progress. */

@@ -1,11 +1,13 @@
 /** Random runs meet some situations too rarely for a fair grade. Scenes bring them about, and are the same with every seed. */
 import type { CheckStage } from '../../api/checked-run/checked-run.ts';
+import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
 import { Trial } from '../runs/trial.ts';
 import { clientScenes } from './client-scenes.ts';
 import { SceneDirector, type PreparedScene, type ProgramHabits } from './director.ts';
 import { electionScenes } from './election-scenes.ts';
 import { logScenes } from './log-scenes.ts';
+import { readScenes } from './read-scenes.ts';
 import { snapshotScenes } from './snapshot-scenes.ts';
 
 const scenes: Readonly<Record<CheckStage, readonly PreparedScene[]>> = {
@@ -13,19 +15,22 @@ const scenes: Readonly<Record<CheckStage, readonly PreparedScene[]>> = {
   replication: logScenes,
   persistence: [...electionScenes, ...logScenes],
   snapshots: snapshotScenes,
-  clients: clientScenes,
+  clients: [...clientScenes, ...readScenes],
 };
 
-/** Returns the first scene that fails, or null. */
-export async function playScenes(
+export function sceneNames(stage: CheckStage): SceneName[] {
+  return scenes[stage].map(({ name }) => name);
+}
+
+/** Plays the scenes of a stage in order, and yields each one at its end. */
+export async function* playScenes(
   program: RaftProgram,
   stage: CheckStage,
-): Promise<{ scene: string; failed: Trial } | null> {
+): AsyncGenerator<{ scene: SceneName; trial: Trial }> {
   const habits: ProgramHabits = { longLog: 3 };
   for (const scene of scenes[stage]) {
     const trial = await Trial.begin(program, { stage, servers: scene.servers });
     await scene.play(new SceneDirector(trial), habits);
-    if (trial.hasFailed) return { scene: scene.name, failed: trial };
+    yield { scene: scene.name, trial };
   }
-  return null;
 }

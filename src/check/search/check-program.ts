@@ -1,11 +1,14 @@
-/** Runs the stages in order, until a run fails. */
+/** Finds the first stage that a program fails. The scenes of all stages come first: they are few, and show most mistakes. */
 import type { CheckedRun, CheckStage } from '../../api/checked-run/checked-run.ts';
+import type { SceneName } from '../../api/checked-run/scenes.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
+import type { Trial } from '../runs/trial.ts';
+import { playScenes } from '../scenes/play-scenes.ts';
 import { explain } from './explain.ts';
 import { examineState, withProgram } from './own-state.ts';
+import { playRuns, usualRuns } from './play-runs.ts';
 import { recordOf } from './record.ts';
-import { searchStage, usualRuns } from './search-stage.ts';
 
 export interface CheckPlan {
   readonly seed: number;
@@ -19,9 +22,10 @@ export interface CheckPlan {
 export interface StageOutcome {
   readonly stage: CheckStage;
   readonly result: 'passed' | 'failed' | 'not run';
+  /** The number of random runs that were played. */
   readonly runs: number;
   /** The name of the prepared scene that failed. */
-  readonly scene?: string;
+  readonly scene?: SceneName;
 }
 
 export interface CheckVerdict {
@@ -38,43 +42,98 @@ export interface FailedRun {
 }
 
 export interface CheckObserver {
-  running(stage: CheckStage, run: number, runs: number): void;
-  /** After a failed stage, the shrinking begins. */
-  finished(outcome: StageOutcome): void;
+  running?(stage: CheckStage, run: number, runs: number): void;
+  /** A scene or a run has failed, and the shrinking begins. */
+  shrinking?(outcome: StageOutcome): void;
+  /** A scene has failed. The random runs of the stages before it follow, because a grade needs the first stage that fails. */
+  failedEarly?(outcome: StageOutcome, failure: FailedRun): Promise<void>;
+  passed?(outcome: StageOutcome): void;
+}
+
+interface FailedTrial {
+  readonly outcome: StageOutcome;
+  readonly trial: Trial;
 }
 
 /** `launch` starts a new process of the program. */
-export async function checkProgram(
+export function checkProgram(
   launch: () => RaftProgram,
   plan: CheckPlan,
-  observer?: CheckObserver,
+  observer: CheckObserver = {},
 ): Promise<CheckVerdict> {
-  const { seed } = plan;
-  const stages = plan.stages.map(notRun);
-  const advice = new Set<string>();
+  return new ProgramCheck(launch, plan, observer).run();
+}
 
-  const shown = await withProgram(launch, async (program) => {
+class ProgramCheck {
+  readonly #launch: () => RaftProgram;
+  readonly #plan: CheckPlan;
+  readonly #observer: CheckObserver;
+  readonly #outcomes: Map<CheckStage, StageOutcome>;
+  readonly #passedScenes: CheckStage[] = [];
+  readonly #advice = new Set<string>();
+
+  constructor(launch: () => RaftProgram, plan: CheckPlan, observer: CheckObserver) {
+    this.#launch = launch;
+    this.#plan = plan;
+    this.#observer = observer;
+    this.#outcomes = new Map(plan.stages.map((stage) => [stage, notRun(stage)]));
+  }
+
+  async run(): Promise<CheckVerdict> {
+    let found = await this.#search((program) => this.#playScenes(program));
+    if (this.#passedScenes.length > 0) {
+      if (found !== null) await this.#observer.failedEarly?.(found.outcome, found.failure);
+      found = (await this.#search((program) => this.#playRuns(program))) ?? found;
+    }
+    if (found !== null) this.#outcomes.set(found.outcome.stage, found.outcome);
+    const stages = [...this.#outcomes.values()];
+    return { seed: this.#plan.seed, stages, advice: [...this.#advice], failure: found?.failure ?? null };
+  }
+
+  /** Each search has its own process, so a program that ends in a later stage can still pass the earlier ones. */
+  async #search(
+    play: (program: RaftProgram) => Promise<FailedTrial | null>,
+  ): Promise<{ outcome: StageOutcome; failure: FailedRun } | null> {
+    const { seed } = this.#plan;
+    const shown = await withProgram(this.#launch, async (program) => {
+      const failed = await play(program);
+      if (failed === null) return null;
+      this.#observer.shrinking?.(failed.outcome);
+      return { ...failed, trial: await explain(program, failed.trial, new Random(seed)) };
+    });
+    if (shown === null) return null;
+    const { differsAtStep, breach } = await examineState(this.#launch, shown.trial);
+    if (breach !== null) shown.trial.breaches.unshift(breach);
+    return { outcome: shown.outcome, failure: { run: recordOf(shown.trial, seed), differsAtStep } };
+  }
+
+  async #playScenes(program: RaftProgram): Promise<FailedTrial | null> {
     // The loop also reaches the stages that are added on its way.
-    for (const [position, { stage }] of stages.entries()) {
-      const planned = plan.runs ?? usualRuns[stage];
-      const { failed, ...played } = await searchStage(program, { stage, seed, runs: planned }, (trial, run) => {
-        observer?.running(stage, run, planned);
-        trial.advice.forEach((each) => advice.add(each));
-        const added = trial.announcedStages.filter((each) => stages.every((known) => known.stage !== each));
-        if (plan.addsAnnouncedStages) stages.push(...added.map(notRun));
-      });
-      stages[position] = { stage, result: failed === null ? 'passed' : 'failed', ...played };
-      observer?.finished(stages[position]);
-      if (failed !== null) return await explain(program, failed, new Random(seed));
+    for (const stage of this.#outcomes.keys()) {
+      for await (const { scene, trial } of playScenes(program, stage)) {
+        if (this.#plan.addsAnnouncedStages)
+          for (const each of trial.announcedStages) this.#outcomes.set(each, notRun(each));
+        if (trial.hasFailed) return { outcome: { stage, result: 'failed', runs: 0, scene }, trial };
+      }
+      this.#passedScenes.push(stage);
     }
     return null;
-  });
+  }
 
-  if (shown === null) return { seed, stages, advice: [...advice], failure: null };
-  const { differsAtStep, breach } = await examineState(launch, shown);
-  if (breach !== null) shown.breaches.unshift(breach);
-  const failure = { run: recordOf(shown, seed), differsAtStep };
-  return { seed, stages, advice: [...advice], failure };
+  async #playRuns(program: RaftProgram): Promise<FailedTrial | null> {
+    for (const stage of this.#passedScenes) {
+      const runs = this.#plan.runs ?? usualRuns[stage];
+      for await (const { run, trial } of playRuns(program, { stage, seed: this.#plan.seed, runs })) {
+        this.#observer.running?.(stage, run, runs);
+        for (const advice of trial.advice) this.#advice.add(advice);
+        if (trial.hasFailed) return { outcome: { stage, result: 'failed', runs: run }, trial };
+      }
+      const outcome = { stage, result: 'passed', runs } as const;
+      this.#outcomes.set(stage, outcome);
+      this.#observer.passed?.(outcome);
+    }
+    return null;
+  }
 }
 
 function notRun(stage: CheckStage): StageOutcome {

@@ -4,7 +4,6 @@ import type { RaftProgram } from '../protocol/protocol.ts';
 import { Calm, rivals } from '../runs/calm.ts';
 import { Storm } from '../runs/storm.ts';
 import { Trial } from '../runs/trial.ts';
-import { playScenes } from '../scenes/play-scenes.ts';
 
 export const usualRuns: Readonly<Record<CheckStage, number>> = {
   elections: 60,
@@ -17,28 +16,15 @@ export const usualRuns: Readonly<Record<CheckStage, number>> = {
 /** The sizes of consecutive runs. Some wrong majorities show only with an even number of servers. */
 const sizes = [3, 3, 3, 5, 3, 4, 3, 5];
 
-export interface StageSearch {
-  /** The number of random runs that were played. */
-  readonly runs: number;
-  readonly failed: Trial | null;
-  /** The name of the failed scene, if all random runs passed. */
-  readonly scene?: string;
-}
-
-/** Plays random runs and then the scenes, until one fails. A stage has the same runs with and without the earlier stages. */
-export async function searchStage(
+/** Yields the random runs of a stage, each at its end. A stage has the same runs with and without the earlier stages. */
+export async function* playRuns(
   program: RaftProgram,
   { stage, seed, runs }: { readonly stage: CheckStage; readonly seed: number; readonly runs: number },
-  onRun?: (trial: Trial, run: number) => void,
-): Promise<StageSearch> {
+): AsyncGenerator<{ run: number; trial: Trial }> {
   // The factor does not grow with the stages, so that a seed keeps its runs in later releases.
   const random = new Random(seed * basicStages.length + checkStages.indexOf(stage));
-  for (let number = 0; number < runs; number += 1) {
-    const trial = await playRun(program, stage, number, random.fork());
-    onRun?.(trial, number + 1);
-    if (trial.hasFailed) return { runs: number + 1, failed: trial };
-  }
-  return { runs, failed: null, ...(await playScenes(program, stage)) };
+  for (let number = 0; number < runs; number += 1)
+    yield { run: number + 1, trial: await playRun(program, stage, number, random.fork()) };
 }
 
 /** In every third run, the faults stop at a random step or before a hard election, and the servers must recover. */

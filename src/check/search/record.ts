@@ -72,6 +72,7 @@ function recordOfStep({ move, event, transition, letters, prints }: TrialStep): 
     sent: letters.map(({ id, to, message }) => ({ ...message, id, to, kind: message.event })),
     applied: transition?.applied ?? [],
     ...(responses.length > 0 && { responses }),
+    ...(transition?.store && { store: transition.store }),
     resetsTimer: transition?.resetsTimer ?? false,
     prints,
   };

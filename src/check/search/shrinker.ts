@@ -69,7 +69,7 @@ export async function repeat(
 
 /** With damage, the broken rules do not count. So shrinking removes a rule that only happened to be broken before the damage. */
 export function failsAlike(trial: Trial, { damage, breach, omission }: Trial): boolean {
-  if (trial.damage?.kind !== damage?.kind) return false;
+  if (trial.damage?.kind !== damage?.kind || trial.damage?.isLimit !== damage?.isLimit) return false;
   return damage === null ? trial.breach?.rule === breach?.rule : trial.omission === omission;
 }
 

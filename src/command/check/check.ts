@@ -1,15 +1,18 @@
-import { writeFile } from 'node:fs/promises';
-import { basicStages, checkStages, type CheckedRun } from '../../api/checked-run/checked-run.ts';
-import { encodeRunFile, runFileExtension } from '../../api/checked-run/run-link.ts';
+import { basicStages, checkStages } from '../../api/checked-run/checked-run.ts';
+import { runFileExtension } from '../../api/checked-run/run-link.ts';
+import { languages } from '../../api/shell/languages.ts';
 import { checkProgram, type CheckPlan } from '../../check/search/check-program.ts';
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
 import { asksForHelp, operandsIn, subcommand, type Invocation, type Subcommand } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
+import { checkOne } from './check-one.ts';
 import { playProgram } from './play/play-program.ts';
 import { launchProgram } from './program-process.ts';
-import { csvHeader, csvRow, linkTo, reportJson, reportLines, stageLine } from './report.ts';
+import { csvHeader, csvRow, linkTo, reportJson } from './report.ts';
 import { starterLanguages, writeStarter } from './starters/starters.ts';
 import { looksLikeSubmission, submissionFolders } from './submissions.ts';
+import type { ReportWords } from './words/en.ts';
+import { languageOfLocale, namedLanguage, reportWords } from './words/report-words.ts';
 
 const defaultFile = `failed.${runFileExtension}`;
 /** With `--each`, one submission gets the time of this many slow answers. */
@@ -20,6 +23,7 @@ interface Job {
   readonly plan: CheckPlan;
   readonly patienceMs: number;
   readonly terminal: Terminal;
+  readonly t: ReportWords;
 }
 
 const optionTable = {
@@ -30,8 +34,12 @@ const optionTable = {
   runs: { value: 'N', help: 'the number of runs in each stage (default: 60 to 300)' },
   patience: { value: 'SECONDS', help: 'the time for one answer (default: 10)' },
   out: { value: 'FILE', help: `the file for a failed run (default: ${defaultFile})` },
+  lang: {
+    value: 'LANGUAGE',
+    help: `report in ${languages.join(' or ')} (default: by the locale on a terminal, else en)`,
+  },
   each: { help: 'run the command in each FOLDER, and print CSV' },
-  play: { help: 'open the lab on your program, and choose each step by hand' },
+  play: { help: 'open the lab on your program, with lessons and steps by hand' },
 } as const;
 
 export const check: Subcommand = (name, args) => {
@@ -70,11 +78,16 @@ async function runCheck(
   { operands: folders, options, terminal }: Invocation<typeof optionTable>,
   command: readonly string[],
 ): Promise<ExitReason> {
+  const isForPerson = process.stdout.isTTY && !terminal.isJson && !options.each;
+  // A locale must not change what a grading script reads.
+  const usualLanguage = isForPerson ? languageOfLocale(process.env) : null;
+  const language = options.lang === undefined ? usualLanguage : namedLanguage(options.lang);
+  const t = reportWords[language ?? 'en'];
   if (options.start !== undefined) {
     if (folders.length + command.length > 0)
       throw mistake('--start takes only a language, and writes into the current folder.');
     const starter = await writeStarter(options.start);
-    terminal.result(starter, [`Wrote ${starter.file}. Fill in its handlers, and run: ${starter.command}`]);
+    terminal.result(starter, [t.wrote(starter.file, starter.command)]);
     return 'done';
   }
   if (!command[0])
@@ -89,38 +102,21 @@ async function runCheck(
     seed: wholeNumber('seed', options.seed ?? '1', 0),
     runs: options.runs === undefined ? null : wholeNumber('runs', options.runs, 1),
   };
-  const job = { command, plan, patienceMs: 1000 * wholeNumber('patience', options.patience ?? '10', 1), terminal };
-  if (options.play) return await play(options.out ?? defaultFile, job);
-  return options.each ? await checkEach(folders, job) : await checkOne(options.out ?? defaultFile, job);
-}
+  const patienceMs = 1000 * wholeNumber('patience', options.patience ?? '10', 1);
+  if (options.each) return await checkEach(folders, { command, plan, patienceMs, terminal, t });
 
-async function play(failedFile: string, { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {
   const launch = () => launchProgram({ command, folder: '.', patienceMs, limitMs: Infinity });
+  const file = options.out ?? defaultFile;
+  if (!options.play) return (await checkOne(launch, plan, { terminal, t, isForPerson, file })) ? 'done' : 'failed';
   const stage = plan.addsAnnouncedStages ? null : (plan.stages.at(-1) ?? null);
-  await playProgram(launch, { command: command.join(' '), stage, seed: plan.seed, failedFile }, terminal);
+  await playProgram(launch, { command, stage, seed: plan.seed, failedFile: file, language }, terminal);
   return 'done';
 }
 
-async function checkOne(file: string, { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {
-  const launch = () => launchProgram({ command, folder: '.', patienceMs, limitMs: Infinity });
-  const verdict = await checkProgram(launch, plan, {
-    running: (stage, run, runs) => terminal.progress(`${stage.padEnd(12)} run ${run} of ${runs}`),
-    finished(outcome) {
-      if (!terminal.isJson) terminal.result(null, [stageLine(outcome)]);
-      if (outcome.result === 'failed') terminal.progress('Looking for a short run that shows the damage…');
-    },
-  });
-  const run = verdict.failure?.run;
-  // A program that did not even start has no run to look at.
-  const isWorthShowing = run !== undefined && run.steps.length > 0;
-  const places = isWorthShowing
-    ? { link: await linkTo(run), file: await saveRun(file, run, terminal) }
-    : { link: null, file: null };
-  terminal.result(reportJson(verdict, places), reportLines(verdict, places));
-  return run === undefined ? 'done' : 'failed';
-}
-
-async function checkEach(paths: readonly string[], { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {
+async function checkEach(
+  paths: readonly string[],
+  { command, plan, patienceMs, terminal, t }: Job,
+): Promise<ExitReason> {
   const folders = submissionFolders(paths, terminal);
   let result: ExitReason = 'done';
   if (!terminal.isJson) terminal.result(null, [csvHeader(plan.stages)]);
@@ -128,25 +124,13 @@ async function checkEach(paths: readonly string[], { command, plan, patienceMs, 
     const launch = () => launchProgram({ command, folder, patienceMs, limitMs: patienceMs * limitFactor });
     const verdict = await checkProgram(launch, plan, {
       running: (stage, run, runs) =>
-        terminal.progress(`${position + 1} of ${folders.length}, ${folder}: ${stage}, run ${run} of ${runs}`),
-      finished: () => undefined,
+        terminal.progress(`${position + 1} of ${folders.length}, ${folder}: ${stage}, ${t.running(run, runs)}`),
     });
     const link = verdict.failure === null ? null : await linkTo(verdict.failure.run);
-    terminal.result({ folder, ...reportJson(verdict, { link, file: null }) }, [csvRow(folder, verdict, link)]);
+    terminal.result({ folder, ...reportJson(verdict, { link, file: null }) }, [csvRow(folder, verdict, link, t)]);
     if (verdict.failure !== null) result = 'failed';
   }
   return result;
-}
-
-/** The report is useful without the file, so a failure only earns a remark. */
-async function saveRun(file: string, run: CheckedRun, terminal: Terminal): Promise<string | null> {
-  try {
-    await writeFile(file, encodeRunFile(run));
-    return file;
-  } catch (error) {
-    terminal.remark(`The run was not saved. Name another file with --out. ${(error as Error).message}`);
-    return null;
-  }
 }
 
 function stagesOf(only: string | undefined, last: string | undefined): CheckPlan['stages'] {

@@ -1,11 +1,11 @@
 /** The result of a check, for people and as JSON. It contains no times, so that one seed gives one report. */
 import { breachesOf, type CheckedBreach, type CheckedRun } from '../../api/checked-run/checked-run.ts';
-import { checkedRules, damageTitles, figure2Rules } from '../../api/checked-run/rules.ts';
+import { checkedRules, damageTitles } from '../../api/checked-run/rules.ts';
 import { encodeRunLink } from '../../api/checked-run/run-link.ts';
 import { nameOf } from '../../check/protocol/protocol.ts';
 import type { CheckVerdict, FailedRun, StageOutcome } from '../../check/search/check-program.ts';
-import { counted } from '../shared/terminal.ts';
 import { runTable } from './run-table.ts';
+import { reportEn, type ReportWords } from './words/en.ts';
 
 /** Systems do not pass longer links to an app. */
 const maxLinkLength = 4_000;
@@ -16,72 +16,72 @@ export interface RunPlaces {
   readonly file: string | null;
 }
 
-/** Leaves out the prints if the link is too long with them. Returns null if it is still too long. */
+/** Leaves out the prints, and then the stores, if the link is too long with them. Returns null if it is still too long. */
 export async function linkTo(run: CheckedRun): Promise<string | null> {
-  const silent = (steps: CheckedRun['steps']) => steps.map((step) => ({ ...step, prints: '' }));
-  for (const each of [run, { ...run, starts: silent(run.starts), steps: silent(run.steps) }]) {
+  for (const omitted of [{}, { prints: '' }, { prints: '', store: undefined }]) {
+    const shorter = (steps: CheckedRun['steps']) => steps.map((step) => ({ ...step, ...omitted }));
+    const each = { ...run, starts: shorter(run.starts), steps: shorter(run.steps) };
     const link = `raftpad://practice#${await encodeRunLink(each)}`;
     if (link.length <= maxLinkLength) return link;
   }
   return null;
 }
 
-export function stageLine({ stage, result, runs, scene }: StageOutcome): string {
-  const place = scene === undefined ? `run ${runs}` : `the scene "${scene}"`;
-  return `${stage.padEnd(12)} ${result === 'failed' ? `FAILED in ${place}` : `passed ${counted(runs, 'run')}`}`;
+export function stageLine({ stage, result, runs, scene }: StageOutcome, t = reportEn): string {
+  const failed = scene === undefined ? t.failedInRun(runs) : t.failedInScene(scene);
+  return `${stage.padEnd(12)} ${result === 'failed' ? failed : t.passed(runs)}`;
 }
 
-export function reportLines({ seed, advice, failure }: CheckVerdict, { link, file }: RunPlaces): string[] {
-  const adviceLines = advice.map((each) => `Advice: ${each}`);
-  if (failure === null) return [...adviceLines, `No fault found with seed ${seed}.`];
+export function reportLines(verdict: CheckVerdict, places: RunPlaces, t = reportEn): string[] {
+  const { seed, failure } = verdict;
+  return [...adviceLines(verdict, t), ...(failure === null ? [t.noFault(seed)] : failureLines(failure, places, t))];
+}
+
+export function adviceLines({ advice }: CheckVerdict, t: ReportWords): string[] {
+  return advice.map((each) => t.advice(t.finding(each)));
+}
+
+export function failureLines(failure: FailedRun, { link, file }: RunPlaces, t: ReportWords): string[] {
   const { run } = failure;
   return [
-    ...adviceLines,
     '',
-    ...runLines(run),
-    ...findingLines(failure),
+    ...runLines(run, t),
+    ...findingLines(failure, t),
     '',
-    ...(run.stage === 'elections'
-      ? []
-      : [`To skip the earlier stages, add --stage ${run.stage}. The seed was ${seed}.`]),
-    ...(file === null ? [] : ['To continue the run by hand, add --play, and choose "Open the failed run".']),
-    ...(file === null ? [] : [`See the run in the lab: raftpad ${/\s/.test(file) ? `"${file}"` : file}`]),
-    ...(link === null ? [] : [`Link to the run: ${link}`]),
+    ...(run.stage === 'elections' ? [] : [t.skipStages(run.stage, run.seed)]),
+    ...(file === null ? [] : [t.continueByHand, t.seeInLab(`raftpad ${/\s/.test(file) ? `"${file}"` : file}`)]),
+    ...(link === null ? [] : [t.link(link)]),
   ];
 }
 
-function runLines(run: CheckedRun): string[] {
+function runLines(run: CheckedRun, t: ReportWords): string[] {
   if (run.steps.length === 0 && run.starts.every(({ state, prints }) => state === null && prints === '')) return [];
-  const names = Array.from({ length: run.servers }, (_, id) => `${nameOf(id)} is ${id}`).join(', ');
-  const legend = `Servers: ${names}. Each row shows a server after its event. Messages without a row are lost.`;
-  return [legend, '', ...runTable(run), ''];
+  const names = Array.from({ length: run.servers }, (_, id) => nameOf(id));
+  return [t.servers(names), '', ...runTable(run, t.table), ''];
 }
 
-function findingLines({ run, differsAtStep }: FailedRun): string[] {
-  const { damage, omittedSteps } = run;
+function findingLines({ run, differsAtStep }: FailedRun, t: ReportWords): string[] {
   const broken = firstBreachOfEachRule(run);
   const lines = broken.flatMap(({ rule, step, text }) => [
-    `Broken rule ${rule in figure2Rules ? 'of figure 2 ' : ''}at step ${step}: ${checkedRules[rule].title}`,
-    `  ${text}`,
-    `  The rule: ${checkedRules[rule].text}`,
+    t.brokenRule(rule, step),
+    `  ${t.finding(text)}`,
+    `  ${t.theRule(rule)}`,
   ]);
-  if (damage === null) lines.push('No run showed damage from this yet, but the rule must hold all the same.');
-  else {
-    const place = `at step ${damage.step + omittedSteps}`;
-    lines.push(damage.kind === 'program' ? `Program error ${place}` : `Damage ${place}: ${damageTitles[damage.kind]}`);
-    lines.push(...damage.text.split('\n').map((line) => `  ${line}`));
-  }
-  if (broken.length > 1)
-    lines.push(
-      `This run breaks ${broken.length} rules.${damage === null ? '' : ' The damage need not come from all of them.'}`,
-      '  One can follow from another, so mend the first in this list, and check again.',
-    );
-  if (differsAtStep !== null)
-    lines.push(
-      `This run does not repeat: a new process answers differently at step ${differsAtStep}.`,
-      '  Use no clock, random numbers or threads, and keep nothing from before a start.',
-    );
+  lines.push(...damageLines(run, t));
+  if (broken.length > 1) lines.push(t.severalRules(broken.length, run.damage !== null), `  ${t.mendFirst}`);
+  if (differsAtStep !== null) lines.push(t.differs(differsAtStep), `  ${t.beRepeatable}`);
   return lines;
+}
+
+function damageLines({ damage, omittedSteps }: CheckedRun, t: ReportWords): string[] {
+  if (damage === null) return [t.noDamage];
+  const step = damage.step + omittedSteps;
+  const details = t
+    .finding(damage.text)
+    .split('\n')
+    .map((line) => `  ${line}`);
+  if (damage.kind !== 'program') return [t.damage(damage.kind, step), ...details];
+  return [damage.isLimit ? t.limit(step) : t.programError(step), ...details];
 }
 
 export function reportJson({ seed, stages, advice, failure }: CheckVerdict, places: RunPlaces): object {
@@ -100,26 +100,26 @@ export function csvHeader(stages: readonly string[]): string {
   return csvLine(['folder', ...stages, 'rule', 'damage', 'explanation', 'link']);
 }
 
-export function csvRow(folder: string, { stages, failure }: CheckVerdict, link: string | null): string {
+export function csvRow(folder: string, { stages, failure }: CheckVerdict, link: string | null, t = reportEn): string {
   const { breach = null, damage = null } = failure?.run ?? {};
   return csvLine([
     folder,
     ...stages.map(({ result }) => result),
     breach === null ? '' : checkedRules[breach.rule].title,
     damage === null ? '' : damageTitles[damage.kind],
-    failure === null ? '' : explanationOf(failure.run),
+    failure === null ? '' : explanationOf(failure.run, t),
     link ?? '',
   ]);
 }
 
-function explanationOf(run: CheckedRun): string {
+function explanationOf(run: CheckedRun, t: ReportWords): string {
   const [first, ...later] = firstBreachOfEachRule(run);
   const errors = lastErrors(run);
   const sentences = [
-    first?.text,
-    ...later.map(({ rule, text }) => `Also broken: ${checkedRules[rule].title}. ${text}`),
-    run.damage?.text.replaceAll('\n', ' '),
-    errors.length === 0 ? undefined : `Last on stderr: ${errors.join(' … ')}`,
+    first && t.finding(first.text),
+    ...later.map(({ rule, text }) => t.alsoBroken(checkedRules[rule].title, t.finding(text))),
+    run.damage === null ? undefined : t.finding(run.damage.text).replaceAll('\n', ' '),
+    errors.length === 0 ? undefined : t.lastErrors(errors.join(' … ')),
   ];
   return sentences.filter((each) => each !== undefined).join(' ');
 }

@@ -8,6 +8,9 @@ import {
   type CheckedStep,
 } from '../../api/checked-run/checked-run.ts';
 import { nameOf } from '../../check/protocol/protocol.ts';
+import type { ReportWords } from './words/en.ts';
+
+type TableWords = ReportWords['table'];
 
 /** A longer run shows this many steps at its start and at its end. */
 const shownAtEachEnd = 35;
@@ -21,29 +24,28 @@ interface SentMessage {
 /** A row of cells, or a line that is not aligned. */
 type Row = readonly string[] | string;
 
-export function runTable(run: CheckedRun): string[] {
+export function runTable(run: CheckedRun, t: TableWords): string[] {
   const sent = sentMessages(run);
   const marked = new Set(breachesOf(run).map(({ step }) => step));
-  const rows: Row[] = [['step', 'server', 'event', 'role', 'term', 'vote', 'commit', 'terms in the log']];
+  const rows: Row[] = [t.header];
   for (const start of run.starts)
     if (start.prints !== '' || run.steps.length === 0)
-      rows.push(['0', nameOf(start.me), 'starts', ...stateCells(start)], ...printsOf(start));
+      rows.push(['0', nameOf(start.me), t.starts, ...stateCells(start, t)], ...printsOf(start));
 
   for (const [position, step] of run.steps.entries()) {
     const number = position + 1;
     const isFinding = marked.has(number);
-    if (position === run.calm?.afterStep)
-      rows.push(`      From here on, no message between ${run.calm.servers.map(nameOf).join(', ')} is lost.`);
+    if (position === run.calm?.afterStep) rows.push(`      ${t.calm(run.calm.servers.map(nameOf))}`);
     if (position >= shownAtEachEnd && position < run.steps.length - shownAtEachEnd && !isFinding) {
-      if (position === shownAtEachEnd) rows.push('      … (the file has all steps)');
+      if (position === shownAtEachEnd) rows.push(`      ${t.gap}`);
       continue;
     }
     rows.push(
-      [`${number}${isFinding ? ' !' : ''}`, nameOf(step.me), eventText(step, sent), ...stateCells(step)],
+      [`${number}${isFinding ? ' !' : ''}`, nameOf(step.me), eventText(step, sent, t), ...stateCells(step, t)],
       ...printsOf(step),
     );
   }
-  if (run.omittedSteps > 0) rows.push(`      … and ${run.omittedSteps} more steps`);
+  if (run.omittedSteps > 0) rows.push(`      ${t.omitted(run.omittedSteps)}`);
   return aligned(rows);
 }
 
@@ -55,64 +57,64 @@ function sentMessages({ starts, steps }: CheckedRun): Map<number, SentMessage> {
   return sent;
 }
 
-function eventText(step: CheckedStep, sent: Map<number, SentMessage>): string {
+function eventText(step: CheckedStep, sent: Map<number, SentMessage>, t: TableWords): string {
   const { event, applied, responses = [] } = step;
   const [first] = step.sent;
   const entries = applied.filter(({ isSnapshot }) => !isSnapshot).map(({ index }) => index);
   const results = [
-    ...(first !== undefined && 'reply' in first ? [`says ${answerIn(first)}`] : []),
-    ...applied.filter(({ isSnapshot }) => isSnapshot).map(({ index }) => `restores up to ${index}`),
+    ...(first !== undefined && 'reply' in first ? [t.says(answerIn(first, t))] : []),
+    ...applied.filter(({ isSnapshot }) => isSnapshot).map(({ index }) => t.restores(index)),
     ...(entries.length > 0
-      ? [`applies ${entries.length > 3 ? `${entries[0] ?? 0} to ${entries.at(-1) ?? 0}` : entries.join(' ')}`]
+      ? [t.applies(entries.length > 3 ? t.range(entries[0] ?? 0, entries.at(-1) ?? 0) : entries.join(' '))]
       : []),
-    ...responses.map(({ client, value }) => `responds "${value}" to client ${client}`),
+    ...responses.map(({ client, value }) => t.responds(client, value)),
   ];
-  return [causeText(event, sent), ...results].join(', ');
+  return [causeText(event, sent, t), ...results].join(t.comma);
 }
 
-function causeText(event: CheckedStep['event'], sent: Map<number, SentMessage>): string {
+function causeText(event: CheckedStep['event'], sent: Map<number, SentMessage>, t: TableWords): string {
   switch (event.type) {
     case 'start':
-      return 'crashes and starts again';
+      return t.restarts;
     case 'electionTimeout':
     case 'heartbeatTimeout':
       return event.type;
     case 'command':
-      return `command "${event.command}"`;
+      return t.command(event.command);
     case 'compact':
-      return `compact up to ${event.index}`;
+      return t.upTo(event.type, event.index);
     case 'request': {
       const { client, number, op, key, value } = event.request;
-      return `call ${number} of client ${client}: ${op} ${key} ${value}`.trimEnd();
+      return t.call(client, number, `${op} ${key} ${value}`.trimEnd());
     }
     case 'message': {
       const origin = sent.get(event.id);
       return origin === undefined
         ? 'message'
-        : `${messageText(origin.message)} from ${nameOf(origin.from)} (step ${origin.step})`;
+        : t.message(messageText(origin.message, t), nameOf(origin.from), origin.step);
     }
   }
 }
 
-function messageText(message: CheckedMessage): string {
-  if ('reply' in message) return `${message.kind} ${answerIn(message)}`;
+function messageText(message: CheckedMessage, t: TableWords): string {
+  if ('reply' in message) return `${message.kind} ${answerIn(message, t)}`;
   if (message.kind === 'RequestVote') return message.kind;
-  if (message.kind === 'InstallSnapshot') return `InstallSnapshot up to ${message.args.lastIncludedIndex}`;
+  if (message.kind === 'InstallSnapshot') return t.upTo(message.kind, message.args.lastIncludedIndex);
   const { entries, prevLogIndex } = message.args;
-  return `AppendEntries [${termsText(entries)}] after ${prevLogIndex}`;
+  return t.after(`AppendEntries [${termsText(entries)}]`, prevLogIndex);
 }
 
-function answerIn({ reply }: Extract<CheckedMessage, { reply: unknown }>): string {
-  if ('voteGranted' in reply) return reply.voteGranted ? 'yes' : 'no';
-  if ('success' in reply) return reply.success ? 'yes' : 'no';
-  return `term ${reply.term}`;
+function answerIn({ reply }: Extract<CheckedMessage, { reply: unknown }>, t: TableWords): string {
+  if ('voteGranted' in reply) return reply.voteGranted ? t.yes : t.no;
+  if ('success' in reply) return reply.success ? t.yes : t.no;
+  return t.term(reply.term);
 }
 
-function stateCells({ state }: CheckedStep): string[] {
-  if (state === null) return ['no answer'];
+function stateCells({ state }: CheckedStep, t: TableWords): string[] {
+  if (state === null) return [t.noAnswer];
   const { role, currentTerm, votedFor, commitIndex } = state;
   const vote = votedFor === null ? '-' : nameOf(votedFor);
-  return [role, String(currentTerm), vote, String(commitIndex), logText(state)];
+  return [t.roles[role], String(currentTerm), vote, String(commitIndex), logText(state)];
 }
 
 /** `(1 1) [2]` is a snapshot of two entries, and a log with one more. */
@@ -138,13 +140,18 @@ function printsOf({ prints }: CheckedStep): string[] {
 
 function aligned(rows: readonly Row[]): string[] {
   const tableRows = rows.filter((row) => typeof row !== 'string');
-  const widthOf = (column: number) => Math.max(...tableRows.map((cells) => cells[column]?.length ?? 0));
+  const widthOf = (column: number) => Math.max(...tableRows.map((cells) => shownWidth(cells[column] ?? '')));
   return rows.map((row) =>
     typeof row === 'string'
       ? row
       : row
-          .map((cell, column) => cell.padEnd(widthOf(column)))
+          .map((cell, column) => cell + ' '.repeat(widthOf(column) - shownWidth(cell)))
           .join('  ')
           .trimEnd(),
   );
+}
+
+/** A terminal gives two columns to a Chinese character or punctuation mark. */
+function shownWidth(text: string): number {
+  return text.replace(/[\u3000-\u9fff\uff01-\uff60]/g, '  ').length;
 }

@@ -1,5 +1,6 @@
 import { checkStages } from '../../../src/api/checked-run/checked-run.ts';
 import type { ProgramEvent, RaftProgram } from '../../../src/check/protocol/protocol.ts';
+import type { Trial } from '../../../src/check/runs/trial.ts';
 import { checkProgram, type CheckPlan, type CheckVerdict } from '../../../src/check/search/check-program.ts';
 import { ModelServer } from './model-server.ts';
 import { ModelStore } from './model-store.ts';
@@ -23,6 +24,12 @@ export function modelProgram(
     takePrints: () => '',
     close: async () => undefined,
   };
+}
+
+/** Takes scenes or random runs. */
+export async function firstFailure(...searches: AsyncIterable<{ trial: Trial }>[]): Promise<Trial | null> {
+  for (const search of searches) for await (const { trial } of search) if (trial.hasFailed) return trial;
+  return null;
 }
 
 const usualPlan: CheckPlan = { seed: 1, stages: checkStages, runs: null };

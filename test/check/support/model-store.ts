@@ -1,21 +1,15 @@
 /** The store of section 8 around a `ModelServer`, with switches for legal styles and for one planted mistake. */
 import type { CheckedRequest, CheckedResponse } from '../../../src/api/checked-run/checked-run.ts';
 import type { ProgramEvent } from '../../../src/check/protocol/protocol.ts';
+import { ModelReads } from './model-reads.ts';
 import type { ModelServer } from './model-server.ts';
 import type { Mistake, Style } from './variations.ts';
 
 type RaftAnswer = ReturnType<ModelServer['answer']>;
 
-interface WaitingRead {
-  readonly request: CheckedRequest;
-  /** Each request of the leader carries the number of reads that came before it. */
-  readonly round: number;
-  readonly confirmers: Set<number>;
-}
-
 export class ModelStore {
   readonly #server: ModelServer;
-  readonly #size: number;
+  readonly #reads: ModelReads;
   readonly #switches: ReadonlySet<Style | Mistake>;
   #values: Record<string, string> = {};
   #lastCalls: Record<number, { number: number; value: string }> = {};
@@ -23,13 +17,11 @@ export class ModelStore {
   #isLeader = false;
   /** By the index of the entry. */
   readonly #waiting = new Map<number, CheckedRequest>();
-  #reads: WaitingRead[] = [];
-  #round = 0;
   #responses: CheckedResponse[] = [];
 
   constructor(server: ModelServer, size: number, switches: ReadonlySet<Style | Mistake>) {
     this.#server = server;
-    this.#size = size;
+    this.#reads = new ModelReads(size, switches);
     this.#switches = switches;
   }
 
@@ -47,8 +39,9 @@ export class ModelStore {
       this.#lastApplied = index;
     }
     this.#serveReads(event, answer);
-    const send = answer.send?.map((each) => ({ ...each, args: { ...each.args, round: this.#round } }));
-    return { ...answer, send, respond: this.#responses };
+    const send = answer.send?.map((each) => ({ ...each, args: { ...each.args, round: this.#reads.round } }));
+    const state = { ...answer.state, store: this.#values, clients: this.#lastCalls };
+    return { ...answer, state, send, respond: this.#responses };
   }
 
   /** The server ignores the event `request`. */
@@ -65,7 +58,7 @@ export class ModelStore {
       this.#respond({ ...request, number: last!.number }, last!.value);
     else if (request.op === 'get' && readsAtOnce) this.#respond(request, this.#valueAfter(request));
     else if (request.op === 'get' && this.#isLeader && this.#has('reads without the log'))
-      this.#reads.push({ request, round: (this.#round += 1), confirmers: new Set() });
+      this.#reads.add(request, this.#valueAfter(request));
     else {
       if (this.#isLeader && request.op === 'put' && this.#has('responds before it commits')) this.#respond(request, '');
       return this.#isLeader;
@@ -99,20 +92,21 @@ export class ModelStore {
   }
 
   #serveReads(event: ProgramEvent, { state }: RaftAnswer): void {
-    if (!this.#isLeader) this.#reads = [];
-    if (event.event === 'AppendEntriesReply' && event.args.term === state.currentTerm) {
-      const round =
-        'round' in event.args && !this.#has('reads after old heartbeats') ? Number(event.args.round) : Infinity;
-      for (const read of this.#reads) if (round >= read.round) read.confirmers.add(event.from);
+    const commandsAfter = (index: number) =>
+      (state.log ?? []).slice(index - (state.snapshot?.lastIncludedIndex ?? 0)).flatMap(({ command }) => command ?? []);
+    const unapplied = commandsAfter(this.#lastApplied);
+    const ready = this.#reads.takeReady(event, {
+      isLeader: this.#isLeader,
+      term: state.currentTerm,
+      commitIndex: state.commitIndex,
+      hasCommittedInOwnTerm: this.#server.hasCommittedInOwnTerm,
+      hasAppliedAll: unapplied.length === commandsAfter(state.commitIndex).length,
+    });
+    for (const { request, valueAtArrival } of ready) {
+      const value = this.#has('reads the value when the request arrives') ? valueAtArrival : this.#valueAfter(request);
+      const pending = this.#has('reads uncommitted writes') ? unapplied.map((each) => JSON.parse(each).value) : [];
+      this.#respond(request, value + pending.join(''));
     }
-    const committed =
-      state.log?.slice(0, Math.max(0, state.commitIndex - (state.snapshot?.lastIncludedIndex ?? 0))) ?? [];
-    const unapplied = committed.slice(this.#lastApplied - (state.snapshot?.lastIncludedIndex ?? 0));
-    const knowsCommits = this.#server.hasCommittedInOwnTerm || this.#has('reads before it commits in its term');
-    if (!knowsCommits || unapplied.some(({ command }) => command !== null)) return;
-    const ready = this.#reads.filter(({ confirmers }) => 2 * (confirmers.size + 1) > this.#size);
-    for (const { request } of ready) this.#respond(request, this.#valueAfter(request));
-    this.#reads = this.#reads.filter((read) => !ready.includes(read));
   }
 
   #snapshot(): string {

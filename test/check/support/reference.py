@@ -174,24 +174,20 @@ class Server(raft.Server):
 
 
 class Store(raft.Store):
-    def __init__(self, out):
-        super().__init__(out)
-        self.last_calls = {}
-
     def on_apply(self, command):
         request = json.loads(command)
         client, key = str(request["client"]), request["key"]
-        if request["number"] > self.last_calls.get(client, [0])[0]:
+        if request["number"] > self.clients.get(client, [0])[0]:
             kept = "" if request["op"] == "put" else self.values.get(key, "")
             self.values[key] = kept + request["value"]
-            self.last_calls[client] = [request["number"], self.values[key]]
-        self.out.respond(request["client"], *self.last_calls[client])
+            self.clients[client] = [request["number"], self.values[key]]
+        self.out.respond(request["client"], *self.clients[client])
 
     def snapshot(self):
-        return json.dumps([self.values, self.last_calls])
+        return json.dumps([self.values, self.clients])
 
     def on_restore(self, data):
-        self.values, self.last_calls = json.loads(data)
+        self.values, self.clients = json.loads(data)
 
 
 raft.Server, raft.Store, raft.STAGES = Server, Store, ["snapshots", "clients"]

@@ -30,6 +30,8 @@ export type Style =
   | 'leaves commitIndex behind its snapshot'
   | 'points behind its snapshot'
   | 'reads without the log'
+  | 'reads in batches'
+  | 'counts rounds in each term'
   | 'answers retries at once'
   | 'responds only to waiting clients';
 
@@ -69,6 +71,7 @@ export const correctPrograms: Readonly<Record<string, readonly Style[]>> = {
     'keeps its log instead of a snapshot',
     'answers retries at once',
   ],
+  batching: ['no-op', 'reads without the log', 'reads in batches', 'counts rounds in each term'],
   wary: [
     'no-op',
     'notes the leader as its vote',
@@ -227,6 +230,27 @@ const clientMistakes = {
   'reads at once as a leader': { rule: 'client-reads' },
   'reads before it commits in its term': { rule: 'client-reads', styles: readsOutside },
   'reads after old heartbeats': { rule: 'client-reads', styles: readsOutside },
+  'trusts one follower with a read': { rule: 'client-reads', styles: readsOutside },
+  'counts repeated replies for a read': { rule: 'client-reads', styles: readsOutside },
+  'counts a reply that deposes it': { rule: 'client-reads', styles: readsOutside },
+  'lets a read join a running round': { rule: 'client-reads', styles: readsOutside },
+  'takes a new read for a retry': { rule: 'client-reads', styles: readsOutside },
+  'keeps the confirmations of its last read': { rule: 'client-reads', styles: readsOutside },
+  'shares confirmations between reads': { rule: 'client-reads', styles: readsOutside },
+  'takes a commit as a confirmation': { rule: 'client-reads', styles: readsOutside },
+  'confirms reads with replies of an earlier term': { rule: 'client-reads', styles: readsOutside },
+  'confirms reads with any reply to a snapshot': { rule: 'client-reads', styles: readsOutside },
+  'reads when it has waited long enough': { rule: 'client-reads', styles: readsOutside },
+  'reads after a commit of any term': { rule: 'client-reads', styles: readsOutside },
+  'waits for a commit only in its first term': { rule: 'client-reads', styles: readsOutside },
+  'reads the value when the request arrives': { rule: 'client-reads', styles: readsOutside },
+  'reads uncommitted writes': { rule: 'client-reads', styles: readsOutside },
+  'answers all reads with the first': { rule: 'client-reads', styles: [...readsOutside, 'reads in batches'] },
+  'confirms reads by the term of the reply': {
+    rule: 'client-reads',
+    styles: [...readsOutside, 'counts rounds in each term'],
+  },
+  'reads before it has applied': { rule: 'client-reads', styles: [...readsOutside, 'applies late'] },
   'does not respond to a retry': { rule: 'client-responses' },
 } as const satisfies Record<string, PlantedMistake>;
 

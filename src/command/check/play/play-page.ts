@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { playMark } from '../../../api/checked-run/play.ts';
+import type { Language } from '../../../api/shell/languages.ts';
 import { CommandFailure } from '../../shared/failure.ts';
 
 export interface PageFile {
@@ -16,14 +17,16 @@ const mediaTypes: Readonly<Record<string, string>> = {
 };
 
 /** Reads the built page of the lab, marks it for playing, and allows its requests. Returns the files by their path in an address. */
-export async function readPlayPage(folder: string): Promise<Map<string, PageFile>> {
+export async function readPlayPage(folder: string, language: Language | null): Promise<Map<string, PageFile>> {
   const labPage = await readFile(path.join(folder, 'index.html'), 'utf8').catch(() => {
     throw new CommandFailure(
       'notFound',
       `The lab is missing in ${folder}. In a checkout, run: npm run build -- --command`,
     );
   });
-  const body = labPage.replace('<html', `<html ${playMark}`).replace("connect-src 'none'", "connect-src 'self'");
+  const body = labPage
+    .replace('<html', `<html ${playMark}="${language ?? ''}"`)
+    .replace("connect-src 'none'", "connect-src 'self'");
   const files = new Map<string, PageFile>([['', { type: 'text/html; charset=utf-8', body }]]);
   for (const name of await readdir(path.join(folder, 'assets'))) {
     const type = mediaTypes[path.extname(name)];

@@ -4,27 +4,42 @@ import { once } from 'node:events';
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { runLimits } from '../../../api/checked-run/checked-run.ts';
+import type { Language } from '../../../api/shell/languages.ts';
 import { PlaySession, type PlayOptions } from '../../../check/play/play-session.ts';
+import { SceneLessons } from '../../../check/play/scene-lessons.ts';
 import type { RaftProgram } from '../../../check/protocol/protocol.ts';
 import type { Terminal } from '../../shared/terminal.ts';
+import { reportWords } from '../words/report-words.ts';
+import { codeVersion } from './code-version.ts';
 import { readPlayPage } from './play-page.ts';
 import { servePlay } from './play-server.ts';
 
+interface PlayJob extends Omit<PlayOptions, 'command'> {
+  readonly command: readonly string[];
+  readonly failedFile: string;
+  /** Null: the page takes the language of the browser. */
+  readonly language: Language | null;
+}
+
 export async function playProgram(
   launch: () => RaftProgram,
-  options: PlayOptions & { readonly failedFile: string },
+  { command, failedFile, language, stage, seed }: PlayJob,
   terminal: Terminal,
 ): Promise<void> {
   // The bundle of the command is beside the folder of the lab, in a checkout and in the npm package.
-  const files = await readPlayPage(path.join(__dirname, 'lab'));
+  const files = await readPlayPage(path.join(__dirname, 'lab'), language);
+  const options = { command: command.join(' '), stage, seed };
   const session = new PlaySession(launch, options);
+  const lessons = new SceneLessons(launch, options);
   const { address, server } = await servePlay({
     files,
     answer: (request) => session.answer(request),
-    failedRun: () => readRunFile(options.failedFile),
+    playScenes: (wanted) => lessons.play(wanted),
+    codeVersion: () => codeVersion(command, '.'),
+    failedRun: () => readRunFile(failedFile),
   });
   terminal.result({ address }, [address]);
-  terminal.remark('Play your Raft at this address, in a browser on this computer. Ctrl+C ends it.');
+  terminal.remark(reportWords[language ?? 'en'].playing);
   if (process.stdout.isTTY) openInBrowser(address);
   await once(server, 'close');
 }

@@ -4,14 +4,24 @@ import { once } from 'node:events';
 import { createServer, STATUS_CODES, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { runLimits } from '../../../api/checked-run/checked-run.ts';
-import { playPaths, playRequest, type PlayAnswer, type PlayRequest } from '../../../api/checked-run/play.ts';
+import type { ZodMiniType } from 'zod/mini';
+import { runLimits, type CheckStage } from '../../../api/checked-run/checked-run.ts';
+import {
+  playPaths,
+  playRequest,
+  scenesRequest,
+  type PlayAnswer,
+  type PlayRequest,
+  type ScenesAnswer,
+} from '../../../api/checked-run/play.ts';
 import type { PageFile } from './play-page.ts';
 
 export interface PlayHost {
   /** By their path below the secret. */
   readonly files: ReadonlyMap<string, PageFile>;
   answer(request: PlayRequest): Promise<PlayAnswer>;
+  playScenes(stage: CheckStage): Promise<ScenesAnswer>;
+  codeVersion(): Promise<string>;
   /** Returns the file of the last failed check, or null. */
   failedRun(): Promise<string | null>;
 }
@@ -52,8 +62,10 @@ async function replyTo(request: IncomingMessage, root: string, host: PlayHost): 
   if (!isFromOwnPage(request)) return 403;
   if (!isSameSecret(path.slice(0, root.length), root)) return 404;
   const name = path.slice(root.length);
-  if (name === playPaths.request) return request.method === 'POST' ? await play(request, host) : 405;
+  if (name === playPaths.request) return await answerPost(request, playRequest, (body) => host.answer(body));
+  if (name === playPaths.scenes) return await answerPost(request, scenesRequest, ({ stage }) => host.playScenes(stage));
   if (request.method !== 'GET') return 405;
+  if (name === playPaths.codeVersion) return { type: 'text/plain', body: await host.codeVersion() };
   if (name !== playPaths.failedRun) return host.files.get(name) ?? 404;
   const failedRun = await host.failedRun();
   return failedRun === null ? 204 : { type: 'application/json', body: failedRun };
@@ -69,12 +81,17 @@ function isSameSecret(given: string, secret: string): boolean {
   return a.length === b.length && timingSafeEqual(a, b);
 }
 
-async function play(request: IncomingMessage, host: PlayHost): Promise<Reply> {
+async function answerPost<Body>(
+  request: IncomingMessage,
+  schema: ZodMiniType<Body>,
+  answer: (body: Body) => Promise<object>,
+): Promise<Reply> {
+  if (request.method !== 'POST') return 405;
   // No form can send this type.
   if (request.headers['content-type'] !== 'application/json') return 415;
   if (Number(request.headers['content-length'] ?? Infinity) > runLimits.bytes) return 413;
-  const parsed = playRequest.safeParse(parseJson(await text(request)));
-  return parsed.success ? { type: 'application/json', body: JSON.stringify(await host.answer(parsed.data)) } : 400;
+  const parsed = schema.safeParse(parseJson(await text(request)));
+  return parsed.success ? { type: 'application/json', body: JSON.stringify(await answer(parsed.data)) } : 400;
 }
 
 function parseJson(body: string): unknown {

@@ -87,14 +87,20 @@ func (s *Server) OnInstallSnapshotReply(from int, args InstallSnapshotArgs, repl
 func (s *Server) OnRequest(request Request) {
 }
 
-// Store is the state machine of one server. A crash empties it.
+// Store is the state machine of one server. A crash empties it. The lab shows both tables.
 type Store struct {
-	out    *Output
-	values map[string]string // by key
+	out     *Output
+	values  map[string]string // by key
+	clients map[int]LastCall  // by client
+}
+
+type LastCall struct {
+	Number   int    `json:"number"`
+	Response string `json:"response"`
 }
 
 func NewStore(out *Output) *Store {
-	return &Store{out: out, values: map[string]string{}}
+	return &Store{out: out, values: map[string]string{}, clients: map[int]LastCall{}}
 }
 
 // OnApply runs in out.Apply, except for a no-op.
@@ -291,10 +297,14 @@ func handle(servers map[int]*Server, stores map[int]*Store, e event, out *Output
 		out.answer["save"] = out.saved
 	}
 	out.answer["send"], out.answer["apply"], out.answer["respond"] = out.sent, out.done, out.responses
-	out.answer["state"] = object{
+	state := object{
 		"role": s.role, "currentTerm": s.currentTerm, "votedFor": s.votedFor, "log": s.log, "snapshot": s.snapshot,
 		"commitIndex": s.commitIndex, "nextIndex": s.nextIndex, "matchIndex": s.matchIndex,
 	}
+	if out.store != nil {
+		state["store"], state["clients"] = out.store.values, out.store.clients
+	}
+	out.answer["state"] = state
 }
 
 func encode(value any) json.RawMessage {

@@ -64,6 +64,7 @@ class Server {
 /** The state machine of one server in the stage 'clients'. A crash empties it. */
 class Store {
   values = {}; // by key
+  clients = {}; // by client: its last number and response. The lab shows both tables.
 
   constructor(out) {
     this.out = out;
@@ -140,6 +141,8 @@ function handle(servers, stores, { me, event, from, args, reply, ...rest }, out)
   if (event === 'request') server.onRequest(rest.request);
   const { role, currentTerm, votedFor, log, snapshot, commitIndex, nextIndex, matchIndex } = server;
   out.answer.state = { role, currentTerm, votedFor, log, snapshot, commitIndex, nextIndex, matchIndex };
+  const shown = (table) => (table instanceof Map ? Object.fromEntries(table) : table);
+  Object.assign(out.answer.state, { store: shown(out.store?.values), clients: shown(out.store?.clients) });
 }
 
 function main() {

@@ -71,6 +71,7 @@ class Store:
     def __init__(self, out):
         self.out = out
         self.values = {}  # by key
+        self.clients = {}  # by client: its last number and response. The lab shows both tables.
 
     def on_apply(self, command):
         """Runs in out.apply(), except for a no-op."""
@@ -162,7 +163,13 @@ def handle(servers, stores, event, out):
         "commitIndex": server.commit_index,
         "nextIndex": server.next_index,
         "matchIndex": server.match_index,
+        "store": shown(getattr(out.store, "values", None)),
+        "clients": shown(getattr(out.store, "clients", None)),
     }
+
+
+def shown(table):
+    return {str(key): str(value) for key, value in table.items()} if isinstance(table, dict) else None
 
 
 def main():

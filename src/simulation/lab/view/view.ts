@@ -60,11 +60,19 @@ export interface MemberView {
   readonly appliedIndex?: number;
   /** The state machine: the latest `shownEntries` applied texts, the oldest first. */
   readonly applied?: readonly string[];
+  /** Only for a student's program, whose state does not follow from `applied`: the store that it reports, if any. */
+  readonly reported?: ReportedStoreView;
   /** Empty unless this member leads. */
   readonly peers?: readonly PeerView[];
   readonly snapshot?: SnapshotView | null;
   /** The reason why the laptop is off, if nobody switched it off. */
   readonly absence?: 'erased' | 'removed' | null;
+}
+
+/** Each row is a key with its value. */
+export interface ReportedStoreView {
+  readonly values?: readonly string[] | undefined;
+  readonly clients?: readonly string[] | undefined;
 }
 
 export interface PeerView {

@@ -1,0 +1,23 @@
+import { z } from 'zod';
+import { runLimits, type CheckedStore } from '../../api/checked-run/checked-run.ts';
+
+/** An earlier program may use these names for something else, so any other form counts as not reported. */
+const table = z.record(z.string(), z.unknown()).optional().catch(undefined);
+const answer = z.object({ state: z.object({ store: table, clients: table }) });
+
+/** Returns `state.store` and `state.clients` of a valid answer, shortened for the pictures. Null if it has neither. */
+export function reportedStore(line: unknown): CheckedStore | null {
+  const { store, clients } = answer.parse(line).state;
+  if (store === undefined && clients === undefined) return null;
+  return { ...(store && { values: rowsOf(store) }), ...(clients && { clients: rowsOf(clients) }) };
+}
+
+function rowsOf(given: Readonly<Record<string, unknown>>): [string, string][] {
+  const keys = Object.keys(given).sort().slice(0, runLimits.storeRows);
+  return keys.map((key) => [textOf(key), textOf(given[key])]);
+}
+
+function textOf(value: unknown): string {
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  return text.length > runLimits.commandLength ? `${text.slice(0, runLimits.commandLength - 1)}…` : text;
+}

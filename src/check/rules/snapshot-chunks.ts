@@ -1,0 +1,22 @@
+/** Figure 13 sends a snapshot in chunks, but the rules know only whole ones. They would call each chunk a wrong snapshot. */
+import { nameOf, ProtocolLimitError, type InstallArgs } from '../protocol/protocol.ts';
+import type { ClusterFacts, RuleWithSentence, Transition } from './cluster-facts.ts';
+
+const fieldsOfChunks = /offset|done|chunk|part|piece|more|final|total/i;
+
+/** Throws a `ProtocolLimitError` if a chunk explains a broken rule. A program whose chunks break none can still pass. */
+export function refuseChunks(step: Transition, broken: readonly RuleWithSentence[], facts: ClusterFacts): void {
+  if (!broken.some(([rule]) => rule.startsWith('install-snapshot'))) return;
+  const messages = [step.event, ...step.sent.map(({ message }) => ({ ...message, from: step.me }))];
+  for (const message of messages)
+    if (message.event === 'InstallSnapshot' && isChunk(message.args, facts))
+      throw new ProtocolLimitError(
+        `${nameOf(message.from)} sends a snapshot in chunks. Figure 13 allows that, but this protocol wants the whole snapshot in one request, without offset and done.`,
+      );
+}
+
+/** The fields alone say nothing: a program may send the whole snapshot with them, or leave them at their defaults. */
+function isChunk(args: InstallArgs, { savedSnapshots }: ClusterFacts): boolean {
+  const isPiece = !savedSnapshots.has(args.data) && [...savedSnapshots].some((data) => data.includes(args.data));
+  return isPiece && Object.keys(args).some((field) => fieldsOfChunks.test(field));
+}

@@ -1,0 +1,38 @@
+/** Tells the page when a student has changed the code. The command can be anything, so this looks at the likely files. */
+import { createHash } from 'node:crypto';
+import { readdir, stat } from 'node:fs/promises';
+import path from 'node:path';
+
+/** Other files do not count, because a program that writes a log would seem to change with each run. */
+const sourceFile =
+  /\.(py|[cm]?[jt]s|go|rs|java|jar|kts?|scala|clj|[ch](pp|xx)?|cc|[cf]s|rb|php|pl|lua|swift|dart|zig|nim|jl|hs|ml|exs?|erl|rkt|sh|ps1)$/i;
+const generatedFolder = /^(\.|(node_modules|__pycache__|venv|target|build|dist|out|obj)$)/;
+/** The page asks each second, and the folder may be a whole home. */
+const limits = { folders: 100, files: 500 };
+
+/** Returns a text that changes with the program itself, and with each source file in `folder` or beside a file of the command. */
+export async function codeVersion(command: readonly string[], folder: string): Promise<string> {
+  const words = command.map((word) => path.resolve(folder, word));
+  const named = words.filter((word) => sourceFile.test(word));
+  const nearby = await sourceFilesIn([...named.map((file) => path.dirname(file)), path.resolve(folder)]);
+  const hash = createHash('sha256');
+  for (const file of [...words.slice(0, 1), ...named, ...nearby]) {
+    const found = await stat(file).catch(() => null);
+    hash.update(JSON.stringify([file, found?.mtimeMs, found?.size]));
+  }
+  return hash.digest('hex');
+}
+
+/** Returns the nearest files first. */
+async function sourceFilesIn(roots: readonly string[]): Promise<string[]> {
+  const folders = new Set(roots);
+  const files: string[] = [];
+  for (const folder of folders) {
+    for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
+      if (generatedFolder.test(entry.name)) continue;
+      if (entry.isDirectory() && folders.size < limits.folders) folders.add(path.join(folder, entry.name));
+      else if (sourceFile.test(entry.name)) files.push(path.join(folder, entry.name));
+    }
+  }
+  return files.slice(0, limits.files);
+}

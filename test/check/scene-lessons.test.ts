@@ -1,0 +1,57 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { parseCheckedRun, type CheckStage } from '../../src/api/checked-run/checked-run.ts';
+import { SceneLessons } from '../../src/check/play/scene-lessons.ts';
+import { ProgramEndedError, type RaftProgram } from '../../src/check/protocol/protocol.ts';
+import { reportedStore } from '../../src/check/protocol/reported-store.ts';
+import { codeVersion } from '../../src/command/check/play/code-version.ts';
+import { writeFolder } from '../member/support/folders.ts';
+import { modelProgram } from './support/model-program.ts';
+
+const play = (program: RaftProgram, stage: CheckStage) =>
+  new SceneLessons(() => program, { command: 'raft', stage: null, seed: 1 }).play(stage);
+
+it('the lessons go on after a scene that fails, and each has a valid run with the store', async () => {
+  const { scenes } = await play(
+    modelProgram(['no-op', 'reads without the log', 'trusts one follower with a read']),
+    'clients',
+  );
+  const failed = scenes.filter(({ run }) => parseCheckedRun(run)!.damage !== null);
+  expect(failed.map(({ name }) => name)).toEqual(['a read with one follower of four', 'a read after half a round']);
+  expect(failed[0]?.run?.steps.at(-1)?.store).toEqual({
+    values: [['x', 'Bread']],
+    clients: [['1', '{"number":1,"value":"Bread"}']],
+  });
+});
+
+it('a program passes no lesson by doing nothing', async () => {
+  const { scenes } = await play(modelProgram(['returns nothing to RequestVote']), 'elections');
+  expect(scenes.map(({ run }) => run?.damage?.kind)).toEqual(Array(3).fill('progress'));
+});
+
+it('a program that ends is not asked again', async () => {
+  const ask = () => Promise.reject(new ProgramEndedError('Ended.'));
+  const { stages, scenes } = await play({ ...modelProgram([]), ask }, 'elections');
+  expect([stages, ...scenes.map(({ run }) => run && run.damage?.text)]).toEqual([null, 'Ended.', null, null]);
+});
+
+it('a store of another form counts as not reported, and a large one is cut', () => {
+  expect(reportedStore({ state: { store: 'memory', clients: [1] } })).toBeNull();
+  const store = Object.fromEntries(Array.from({ length: 50 }, (_, key) => [key, 'x'.repeat(999)]));
+  expect(reportedStore({ state: { store } })?.values?.map(([, value]) => value.length)).toEqual(Array(10).fill(200));
+});
+
+it('the version of the code follows its sources, and not what the program writes', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raftpad-student-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const version = () => codeVersion(['./raft', 'debug.log'], folder);
+  const noticed: string[] = [];
+  for (const file of ['raft', 'raft.py', 'src/log/store.go', 'debug.log', 'failed.raftrun', 'target/made.rs']) {
+    const before = await version();
+    await writeFolder(folder, { [file]: 'changed' });
+    if ((await version()) !== before) noticed.push(file);
+  }
+  expect(noticed).toEqual(['raft', 'raft.py', 'src/log/store.go']);
+});

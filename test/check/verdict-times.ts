@@ -1,0 +1,56 @@
+/**
+ * Measures the processor time of `raftpad check` and its program on a sample of the planted mistakes. Needs Linux.
+ *
+ *     node test/check/verdict-times.ts out/command.cjs OTHER/out/command.cjs
+ */
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { devNull } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { median } from '../bench/figures.ts';
+import { descendantsOf } from '../processes.ts';
+import { mistakes, stylesOf, type Mistake } from './support/variations.ts';
+
+const model = join(import.meta.dirname, 'support', 'model-process.ts');
+const sample = (Object.keys(mistakes) as Mistake[]).filter((_, position) => position % 10 === 4);
+const ticksPerSecond = 100;
+
+for (const command of process.argv.slice(2)) {
+  const times = [];
+  for (const mistake of sample) times.push({ mistake, ...(await secondsOf(command, mistake)) });
+  console.table(times);
+  console.log(command, {
+    verdict: median(times.map(({ verdict }) => verdict)),
+    end: median(times.map(({ end }) => end)),
+  });
+}
+
+/** `verdict`: the failed run is shrunk, and its finding is printed. `end`: the command has ended. */
+async function secondsOf(command: string, mistake: Mistake): Promise<{ verdict: number; end: number }> {
+  const check = [process.execPath, command, 'check', '--up-to', 'clients', '--out', devNull];
+  const program = [process.execPath, model, mistake, ...stylesOf(mistake)];
+  // The shell outlives the command, and so keeps its times.
+  const shell = spawn('sh', ['-c', '"$@" 2>&1; echo ended; read _', 'sh', ...check, '--', ...program]);
+  let verdict = Infinity;
+  for await (const line of createInterface({ input: shell.stdout })) {
+    if (/^(A scene of a later stage|Broken rule|Damage)/.test(line))
+      verdict = Math.min(verdict, treeSeconds(shell.pid!));
+    if (line === 'ended') break;
+  }
+  const end = treeSeconds(shell.pid!);
+  shell.stdin.end();
+  return { verdict, end };
+}
+
+/** Counts again if a process has ended meanwhile, because its time then moves to its parent. */
+function treeSeconds(root: number): number {
+  try {
+    const ticks = [root, ...descendantsOf(root)].flatMap((pid) =>
+      readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]!.split(' ').slice(11, 15),
+    );
+    return ticks.reduce((sum, each) => sum + Number(each), 0) / ticksPerSecond;
+  } catch {
+    return treeSeconds(root);
+  }
+}
