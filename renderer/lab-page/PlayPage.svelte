@@ -1,11 +1,13 @@
 <!-- The page that `raftpad check --play` serves. -->
 <script lang="ts">
+  import { playMark } from '../../src/api/checked-run/play.ts';
   import { languages, type Language } from '../../src/api/shell/languages.ts';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import { endonyms } from '../i18n/languages.ts';
   import { askCommand } from '../lab/play/play-connection.ts';
   import { PlayState } from '../lab/play/play-state.svelte.ts';
   import Play from '../lab/play/Play.svelte';
+  import { SceneCourse } from '../lab/play/scene-course.svelte.ts';
   import { ToastState } from '../ui/feedback/toast-state.svelte.ts';
   import Toast from '../ui/feedback/Toast.svelte';
   import Segments from '../ui/Segments.svelte';
@@ -13,9 +15,12 @@
 
   const toast = new ToastState();
   const t = $derived(i18n.messages);
-  const started = askCommand({ type: 'resume' }).then((answer) => answer && new PlayState(answer, toast));
+  const started = askCommand({ type: 'resume' }).then(
+    (answer) => answer && { play: new PlayState(answer, toast), course: new SceneCourse(answer) },
+  );
 
-  choose(languages.find((each) => each === remembered('lab.language')) ?? i18n.language);
+  const wishes = [remembered('lab.language'), document.documentElement.getAttribute(playMark)];
+  choose(wishes.flatMap((wish) => languages.filter((each) => each === wish))[0] ?? i18n.language);
 
   function choose(language: Language): void {
     i18n.use(language, 'raft');
@@ -29,11 +34,11 @@
 
 {#await started}
   {@render onlySentence(t.lab.played.starting)}
-{:then play}
-  {#if play === null}
+{:then states}
+  {#if states === null}
     {@render onlySentence(t.lab.played.ended)}
   {:else}
-    <Play {play} {toast}>
+    <Play {...states} {toast}>
       <Segments
         label={t.settings.language}
         choices={languages.map((value) => ({ value, name: endonyms[value] }))}

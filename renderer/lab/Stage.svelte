@@ -10,6 +10,9 @@
   import Diagram from './time/Diagram.svelte';
   import type { FaultPage } from './inspector/fault-items.ts';
   import Inspected from './inspector/Inspected.svelte';
+  import type { Box } from './inspector/place-beside.ts';
+  import Headline from './Headline.svelte';
+  import { looksIn, tracedLegend, type Legend } from './legend.ts';
   import Logs from './logs/Logs.svelte';
   import './marks.css';
   import { shapeOf } from './message-looks.ts';
@@ -29,6 +32,9 @@
     hint: string;
     isMenuMarked?: boolean;
     source: ViewSource;
+    legend?: Legend;
+    /** The time of one step, in a run without a clock. */
+    stepMs?: number;
     /** True if the ring must show no messages, because they would move. */
     isStill: boolean;
     /** The messages of the time that `onhistory` asked for. */
@@ -42,19 +48,36 @@
     belowLogs?: Snippet;
     time: Snippet;
   }
-  let { view, t, roles, sentence, event, hint, isMenuMarked = false, source, isStill, ...rest }: Props = $props();
+  let {
+    view,
+    t,
+    roles,
+    sentence,
+    event,
+    hint,
+    isMenuMarked = false,
+    source,
+    legend = tracedLegend,
+    stepMs,
+    isStill,
+    ...rest
+  }: Props = $props();
   const words = $derived(i18n.messages.stage);
   const isTraced = $derived(source === 'trace');
 
   /** A simulated message takes 15 ms, and a real one less than 1 ms. */
-  const spansMs = $derived(isTraced ? [5, 25, 100, 500, 2_500, 10_000] : [30, 60, 125, 250, 500, 1_000]);
+  const spansMs = $derived.by(() => {
+    if (stepMs !== undefined) return [5, 10, 15, 20, 30, 50].map((steps) => steps * stepMs);
+    return isTraced ? [5, 25, 100, 500, 2_500, 10_000] : [30, 60, 125, 250, 500, 1_000];
+  });
   /** The rule for an inspected message stays this long after its arrival. */
   const outcomeMs = 150;
-  const legend = ['change', 'stored', 'request', 'vote', 'pre-request', 'refusal', 'beat'] as const;
 
+  let stage: HTMLElement;
+  let pane: HTMLElement;
   let picture = $state<'ring' | 'diagram'>('ring');
   let zoom = $state(3);
-  let selected = $state.raw<{ target: Selection; x: number; y: number } | null>(null);
+  let selected = $state.raw<{ target: Selection; spared: readonly Box[] } | null>(null);
   /** The message that was inspected last, as it was then. */
   let inspected = $state.raw<PastMessage | null>(null);
 
@@ -74,30 +97,30 @@
   const isSame = (a: PastMessage, b: PastMessage | null): boolean => a.id === b?.id && a.sentAtMs === b.sentAtMs;
 
   function select(object: Selection, event: MouseEvent | KeyboardEvent): void {
-    const { right, top } = (event.currentTarget as Element).getBoundingClientRect();
+    const boxes: Box[] = [stage, pane, event.currentTarget as Element].map((each) => each.getBoundingClientRect());
     // Keys have no position. The box of a link or of the messages is much larger than the place that was clicked.
-    const isPointer = event instanceof MouseEvent && object.type !== 'member';
-    turn(object, isPointer ? { x: event.clientX + 12, y: event.clientY + 12 } : { x: right + 8, y: top });
+    if (event instanceof MouseEvent && object.type !== 'member')
+      boxes.push(new DOMRect(event.clientX - 8, event.clientY - 8, 16, 16));
+    // Beside the other stages stands the text of a task, or the app's sidebar.
+    turn(object, source === 'program' || source === 'played' ? boxes : boxes.slice(1));
   }
 
-  function turn(object: Selection, { x, y }: { x: number; y: number }): void {
-    selected = { target: object, x, y };
+  function turn(object: Selection, spared: readonly Box[]): void {
+    selected = { target: object, spared };
     if (object.type !== 'message') return;
     const underWay = view.messages.map((message) => ({ ...message, end: null }));
     inspected = [...rest.history, ...underWay].find(({ id }) => id === object.message) ?? null;
   }
 </script>
 
-<div class="stage">
+<div class="stage" bind:this={stage}>
   <div
     class="grid"
     style:--height="{members.length <= 5 ? 385 : isCrowd ? 420 : 455}px"
     class:wide={picture === 'diagram' || isCrowd}
   >
     <div class="top" class:marked={isMenuMarked}>
-      <p class="sentence" role="status" data-testid="lab-sentence" data-event={event}>
-        {#key sentence}<span>{sentence}</span>{/key}
-      </p>
+      <Headline {sentence} {event} />
       <Segments
         label={words.picture}
         choices={[
@@ -110,11 +133,13 @@
       />
       <Menu label={t.more}>{@render rest.menuItems()}</Menu>
     </div>
-    <section class="pane picture">
+    <section class="pane picture" bind:this={pane}>
       <ul class="legend">
-        {#each legend as look (look)}
+        {#each looksIn(legend) as look (look)}
           <li>
-            <svg aria-hidden="true"><path class="message {look}" d={shapeOf(look, { x: 7, y: 6 }, 0.9)} /></svg>
+            <svg aria-hidden="true"
+              ><path class="message {look}" d={shapeOf(look, { x: 7, y: 6 }, look === 'snapshot' ? 0.7 : 0.9)} /></svg
+            >
             {words.legend[look]}
           </li>
         {/each}
@@ -136,6 +161,7 @@
           history={rest.history}
           periods={rest.periods}
           {spanMs}
+          {stepMs}
           selected={target}
           onselect={select}
         />
@@ -172,11 +198,17 @@
         {/if}
       </footer>
     </section>
-    <Logs {members} {t} selected={target?.type === 'member' ? target.member : null} children={rest.belowLogs} />
+    <Logs
+      {members}
+      {t}
+      {legend}
+      selected={target?.type === 'member' ? target.member : null}
+      children={rest.belowLogs}
+    />
     <section class="pane time">{@render rest.time()}</section>
   </div>
   {#if selected !== null}
-    {@const place = selected}
+    {@const { spared } = selected}
     <Inspected
       {view}
       {t}
@@ -185,7 +217,7 @@
       {...selected}
       message={selected.target.type === 'message' ? (followed ?? inspected) : null}
       page={rest.pageOf(selected.target)}
-      onturn={(next: Selection) => turn(next, place)}
+      onturn={(next: Selection) => turn(next, spared)}
       onclose={() => (selected = null)}
     />
   {/if}
@@ -219,24 +251,6 @@
   .marked > :global(.button) {
     background: var(--accent);
     color: var(--on-accent);
-  }
-  .sentence {
-    flex: 1;
-    padding-inline-end: 8px;
-    font-size: 18px;
-    font-weight: 600;
-    line-height: 24px;
-    letter-spacing: -0.016em;
-    overflow-wrap: anywhere;
-  }
-  .sentence > span {
-    display: block;
-    animation: rise 0.2s ease-out;
-  }
-  @keyframes rise {
-    from {
-      translate: 0 5px;
-    }
   }
   .picture {
     display: grid;
@@ -281,10 +295,6 @@
       grid-template: 'top' auto 'picture' var(--height) 'logs' auto 'time' auto / minmax(0, 1fr);
       align-content: start;
     }
-    .sentence {
-      font-size: 16px;
-      line-height: 21px;
-    }
     .picture {
       margin-bottom: 12px;
     }
@@ -301,13 +311,6 @@
       background: var(--paper);
       gap: 4px;
       padding-bottom: 6px;
-    }
-    .sentence {
-      grid-column: 1 / -1;
-      min-height: 40px;
-      padding: 0;
-      font-size: 15px;
-      line-height: 20px;
     }
   }
 </style>

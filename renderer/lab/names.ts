@@ -1,3 +1,5 @@
+import { initialsOfNames } from '../ui/people/initials.ts';
+
 /** Real laptops have longer names than the drawings have room for. In font sizes. */
 const longestName = 8.5;
 
@@ -33,4 +35,12 @@ export function columnWidth(names: readonly string[], fontSize: number): number 
   return Math.round(Math.max(32, ...names.map((name) => textWidth(shortened(name), fontSize)))) + 12;
 }
 
-export const initialOf = (name: string): string => Array.from(name)[0] ?? '';
+/** Each frame of an animation asks for the same names. */
+let latest = { names: '', initials: [] as readonly string[] };
+
+/** Returns the letters in the circle of a member, which no other member has. */
+export function initialsOf(member: number, { names }: { readonly names: readonly string[] }): string {
+  const key = names.join('\n');
+  if (latest.names !== key) latest = { names: key, initials: initialsOfNames(names) };
+  return latest.initials[member] ?? '?';
+}

@@ -9,6 +9,7 @@ import { chromium, type Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { buildIfNeeded } from '../../build/build.ts';
 import { outputDirectory, projectDirectory } from '../../build/project.ts';
+import { englishIn } from '../check/support/english.ts';
 import { figure8 } from '../check/support/figure-8.ts';
 import { expectAccessible } from './support/appearance.ts';
 import { patienceMs } from './support/desktop.ts';
@@ -17,12 +18,12 @@ const model = pathToFileURL(join(projectDirectory, 'test', 'check', 'support', '
 const sourceWith = (...mistakes: string[]): string =>
   `process.argv.push(...${JSON.stringify(mistakes)}); await import(${JSON.stringify(model)});`;
 
-it('a student brings about figure 8 by hand, mends the program, and replays', { tags: 'browser' }, async () => {
+async function openPlay(mistake: string, ...options: string[]): Promise<{ page: Page; program: string }> {
   await buildIfNeeded(['command']);
   const folder = mkdtempSync(join(tmpdir(), 'raftpad-student-'));
   const program = join(folder, 'raft.mjs');
-  writeFileSync(program, sourceWith('commits old entries'));
-  const args = [join(outputDirectory, 'command.cjs'), 'check', '--play', '--', process.execPath, program];
+  writeFileSync(program, sourceWith(mistake));
+  const args = [join(outputDirectory, 'command.cjs'), 'check', '--play', ...options, '--', process.execPath, program];
   const command = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] });
   const ended = once(command, 'exit');
   const browser = await chromium.launch({ executablePath: process.env['RAFTPAD_BROWSER']! });
@@ -35,6 +36,36 @@ it('a student brings about figure 8 by hand, mends the program, and replays', { 
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce', locale: 'en' });
   page.setDefaultTimeout(patienceMs);
   await page.goto(address);
+  return { page, program };
+}
+
+it('a lesson in Chinese shows a mistake, and follows the mended code', { tags: 'browser' }, async () => {
+  const { page, program } = await openPlay('counts a vote twice', '--lang', 'zh-CN');
+  const get = (id: string) => page.getByTestId(id);
+  const scene = (result: string) => get('scenes-elections').locator(`[data-result=${result}]`);
+  await get('play-view-lessons').click();
+  await scene('failed').click();
+  await get('predict-no').click();
+  expect(await get('lesson-why').or(get('run-step')).count()).toBe(0);
+  const logsBefore = await get('lab-logs').boundingBox();
+  await get('lesson-next').click();
+  await get('lesson-why').waitFor();
+  expect(await get('run-breach').first().innerText()).toContain('只得到 5 票中的 2 票');
+  expect(englishIn(await get('lesson').innerText())).toEqual([]);
+  expect((await get('lab-logs').boundingBox())?.y).toBe(logsBefore?.y);
+  await get('lab-picture-diagram').click();
+  expect(await get('lab-diagram').textContent()).toContain('4 步');
+  await expectAccessible({ page }, 'play-lesson-zh-CN');
+
+  writeFileSync(program, sourceWith());
+  await get('lesson').locator('[data-result=passed]').waitFor();
+  await get('lesson-close').click();
+  await expect.poll(() => scene('passed').count()).toBe(3);
+  expect(await page.pageErrors()).toEqual([]);
+});
+
+it('a student brings about figure 8 by hand, mends the program, and replays', { tags: 'browser' }, async () => {
+  const { page, program } = await openPlay('commits old entries');
   const verdict = (type: string) => page.locator(`[data-testid=play-verdict][data-type=${type}]`).waitFor();
 
   for (const move of figure8) await perform(page, move);

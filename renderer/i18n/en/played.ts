@@ -1,3 +1,4 @@
+import type { SceneName } from '../../../src/api/checked-run/scenes.ts';
 import { count } from './grammar.ts';
 
 /** The page of `raftpad check --play`. Its readers write a Raft, so it has only the terms of the paper. */
@@ -15,6 +16,23 @@ export const playedEn = {
   openFailed: 'Open the failed run',
   save: 'Save this run as a file',
   notCopied: 'The browser does not allow copying. Save the run as a file instead.',
+  byHand: 'By hand',
+  lessons: {
+    title: (scene: SceneName): string => scene.charAt(0).toUpperCase() + scene.slice(1),
+    hint: 'Each lesson plays a scene with your program, and again when you save the code. raftpad check adds random runs.',
+    score: (passed: number, scenes: number): string => `${passed} of ${scenes} passed`,
+    withCrashes: 'In this stage, the servers must also save, and can crash.',
+    answer: { yes: 'Yes', no: 'No' },
+    start: 'Play with your program',
+    skip: 'Skip to the result',
+    continueByHand: 'Continue by hand',
+    results: {
+      passed: 'Your program passes this scene.',
+      failed: 'Your program fails here. Mend it, and save.',
+      playing: 'Playing with the new code…',
+      'not run': 'Your program ended in an earlier scene.',
+    },
+  },
   open: {
     item: 'Open a run…',
     title: 'Open a run',

@@ -12,6 +12,7 @@ export const stageEn = {
   zoomOut: 'Show a longer time',
   timeRuns: 'time →',
   ms: (ms: string): string => `${ms} ms`,
+  steps: (steps: number): string => count(steps, 'step', 'steps'),
   client: 'Client',
   clientAt: (name: string): string => `Client at ${name} · `,
   others: (laptops: number): string => `${laptops} others`,
@@ -29,6 +30,7 @@ export const stageEn = {
     vote: 'vote',
     'pre-request': '“May I?”',
     refusal: '“No”',
+    snapshot: 'all notes',
     beat: '“I am here”',
   },
 
@@ -49,6 +51,8 @@ export const stageEn = {
     latest: 'Latest ›',
     index: 'No.',
     value: 'Result',
+    store: 'store',
+    lastCommand: 'last applied',
     commit: 'counts',
     open: 'does not count here yet',
     'no-op': 'new leader',
@@ -64,14 +68,17 @@ export const stageEn = {
     snapshot: (index: number, term: number | null): string =>
       term === null ? `to ${index}` : `to ${index} · term ${term}`,
     entry: (index: number, term: number, content: string): string => `${index} · term ${term} · ${content}`,
-    summary: (names: string, last: number, committed: number, value: string | null): string =>
-      `${names}: the log ends at ${last}, and counts up to ${committed}.${value === null ? '' : ` Result: ${value}`}`,
+    summary: (names: string, last: number, committed: number): string =>
+      `${names}: the log ends at ${last}, and counts up to ${committed}.`,
   },
 
   facts: {
     votes: 'Votes',
     preVotes: 'Would be elected by',
     stateMachine: 'Result',
+    appliedCommands: 'Applied commands',
+    store: 'Store',
+    clients: 'Table of clients',
     configuration: 'Group',
     snapshotMembers: 'Group in its notes',
     empty: 'empty',

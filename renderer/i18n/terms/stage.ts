@@ -3,7 +3,7 @@ import type { Language } from '../../../src/api/shell/languages.ts';
 import type { Messages } from '../en/index.ts';
 import type { Terms } from '../vocabulary.ts';
 
-const rpcs = { change: 'AppendEntries', request: 'RequestVote', 'pre-request': 'PreVote' };
+const rpcs = { change: 'AppendEntries', request: 'RequestVote', 'pre-request': 'PreVote', snapshot: 'InstallSnapshot' };
 const indexes = { commit: 'commitIndex', match: 'matchIndex', next: 'nextIndex' };
 
 export const stageTerms: { readonly [L in Language]: Terms<Messages['stage']> } = {
@@ -26,8 +26,7 @@ export const stageTerms: { readonly [L in Language]: Terms<Messages['stage']> } 
       snapshotName: 'snapshot',
       contradicted: 'committed, but different',
       joint: 'joint',
-      summary: (names, last, committed, value) =>
-        `${names}: last index ${last}, commitIndex ${committed}.${value === null ? '' : ` State machine: ${value}`}`,
+      summary: (names, last, committed) => `${names}: last index ${last}, commitIndex ${committed}.`,
     },
     facts: {
       preVotes: 'Pre-votes',
@@ -55,8 +54,7 @@ export const stageTerms: { readonly [L in Language]: Terms<Messages['stage']> } 
       snapshotName: '快照',
       contradicted: '已提交，却不一致',
       joint: '联合',
-      summary: (names, last, committed, value) =>
-        `${names}：最后索引 ${last}，提交索引 ${committed}。${value === null ? '' : `状态机：${value}`}`,
+      summary: (names, last, committed) => `${names}：最后索引 ${last}，提交索引 ${committed}。`,
     },
     facts: {
       preVotes: '预投票',

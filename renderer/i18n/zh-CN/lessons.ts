@@ -116,7 +116,7 @@ export const lessonsZhCN: AllLessonWords = {
     tasks: {
       'wake-leader': {
         text: '安娜是领导者，可她的电脑刚刚休眠了。其他电脑还有耐心。点击她，把她唤醒。',
-        question: '她不经选举就能继续领导吗？',
+        question: '她会不经选举就继续领导吗？',
         solve: '唤醒安娜',
         statements: {
           'nobody-noticed': '她的“我在”及时到达。大家重新开始等待，任期没变',
@@ -124,7 +124,7 @@ export const lessonsZhCN: AllLessonWords = {
       },
       'restart-leader': {
         text: '这一次，安娜刚刚关机了。趁大家还有耐心，让她开机。',
-        question: '她不经选举就能继续领导吗？',
+        question: '她会不经选举就继续领导吗？',
         solve: '让安娜开机',
         statements: {
           'returns-as-follower': '她的磁盘记着任期和日志，却不记得她是领导者。现在没有领导者',

@@ -1,3 +1,4 @@
+import { sceneTitlesZhCN } from '../../../src/api/checked-run/zh-CN/scenes.ts';
 import type { playedEn } from '../en/played.ts';
 
 export const playedZhCN: typeof playedEn = {
@@ -14,6 +15,23 @@ export const playedZhCN: typeof playedEn = {
   openFailed: '打开失败的运行',
   save: '把这次运行存为文件',
   notCopied: '浏览器不允许复制。请改为把这次运行存为文件。',
+  byHand: '亲手操作',
+  lessons: {
+    title: (scene) => sceneTitlesZhCN[scene],
+    hint: '每一课都用你的程序运行一个场景，保存代码后会自动重跑。raftpad check 还会加上随机运行。',
+    score: (passed, scenes) => `通过 ${passed} 个，共 ${scenes} 个`,
+    withCrashes: '在这个阶段，服务器还必须保存状态，并且可能崩溃。',
+    answer: { yes: '是', no: '否' },
+    start: '用你的程序运行',
+    skip: '直接看结果',
+    continueByHand: '亲手继续',
+    results: {
+      passed: '你的程序通过了这个场景。',
+      failed: '你的程序没有通过。请修改后保存。',
+      playing: '正在用新代码运行…',
+      'not run': '你的程序在之前的场景里就结束了。',
+    },
+  },
   open: {
     item: '打开一次运行…',
     title: '打开一次运行',

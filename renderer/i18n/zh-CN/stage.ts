@@ -11,6 +11,7 @@ export const stageZhCN: typeof stageEn = {
   zoomOut: '显示更长的时间',
   timeRuns: '时间 →',
   ms: (ms) => `${ms} 毫秒`,
+  steps: (steps) => `${steps} 步`,
   client: '客户端',
   clientAt: (name) => `${name}的客户端 · `,
   others: (laptops) => `其余 ${laptops} 台`,
@@ -28,6 +29,7 @@ export const stageZhCN: typeof stageEn = {
     vote: '投票',
     'pre-request': '“我能参选吗？”',
     refusal: '“不行”',
+    snapshot: '全部笔记',
     beat: '“我在”',
   },
 
@@ -47,6 +49,8 @@ export const stageZhCN: typeof stageEn = {
     latest: '最新 ›',
     index: '序号',
     value: '结果',
+    store: '存储',
+    lastCommand: '最后应用',
     commit: '算数',
     open: '在这里还不算数',
     'no-op': '新领导者',
@@ -61,14 +65,16 @@ export const stageZhCN: typeof stageEn = {
     behind: (index) => `‹ 到 ${index} 为止`,
     snapshot: (index, term) => (term === null ? `到 ${index}` : `到 ${index} · 任期 ${term}`),
     entry: (index, term, content) => `${index} · 任期 ${term} · ${content}`,
-    summary: (names, last, committed, value) =>
-      `${names}：日志到第 ${last} 格，前 ${committed} 格算数。${value === null ? '' : `结果：${value}`}`,
+    summary: (names, last, committed) => `${names}：日志到第 ${last} 格，前 ${committed} 格算数。`,
   },
 
   facts: {
     votes: '得票',
     preVotes: '愿意选它的',
     stateMachine: '结果',
+    appliedCommands: '已应用的命令',
+    store: '存储',
+    clients: '客户端表',
     configuration: '小组',
     snapshotMembers: '笔记中的小组',
     empty: '空',

@@ -85,7 +85,7 @@
     white-space: nowrap;
   }
   .time {
-    width: 30%;
+    width: 20%;
     padding: 0;
   }
   span {

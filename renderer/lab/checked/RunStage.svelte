@@ -10,14 +10,14 @@
   import Timeline from '../time/Timeline.svelte';
   import RunCalls from './RunCalls.svelte';
   import type { RunPlayer } from './run-player.svelte.ts';
-  import { stepAt } from './run-replay.ts';
+  import { stepAt, stepMs } from './run-replay.ts';
   import { causeOf, effectOf, faultsAfter, findingsOf } from './step-sentences.ts';
 
   interface Props {
     player: RunPlayer;
     menuItems: Snippet;
     /** Only for a running program: returns what a person can do with an object. */
-    pageOf?: (target: FaultTarget) => FaultPage | null;
+    pageOf?: ((target: FaultTarget) => FaultPage | null) | undefined;
     /** Stands beside the buttons for the time. */
     children?: Snippet;
   }
@@ -52,6 +52,8 @@
   {t}
   roles={rolesOf(view.members, t)}
   source={isPlayed ? 'played' : 'program'}
+  legend={replay.legend}
+  {stepMs}
   isStill={player.isStill}
   history={historyMs === 0 ? [] : replay.messagesBetween(view.atMs - historyMs, view.atMs)}
   periods={replay.timeline.periods}

@@ -5,8 +5,13 @@
   import type { RunPlayer } from './run-player.svelte.ts';
   import { causeOf, effectOf, faultsAfter, findingsOf } from './step-sentences.ts';
 
-  /** Without `onclose`, the steps are a part of a larger page, which has the title. */
-  let { player, onclose }: { player: RunPlayer; onclose?: () => void } = $props();
+  interface Props {
+    player: RunPlayer;
+    /** Without it, the steps are a part of a larger page, which has the title. */
+    onclose?: () => void;
+    hasHeader?: boolean;
+  }
+  let { player, onclose, hasHeader = true }: Props = $props();
   const t = $derived(i18n.messages.lab.checked);
   const { run, steps } = $derived(player.replay);
   const findings = $derived(findingsOf(run, t));
@@ -21,26 +26,26 @@
 </script>
 
 <section class="pane" data-testid="run" data-step={shown}>
-  <header>
-    <h2 class:part={onclose === undefined}>{onclose === undefined ? t.steps : t.title}</h2>
-    {#if onclose !== undefined}
-      <button
-        type="button"
-        class="button quiet square"
-        aria-label={t.close}
-        title={t.close}
-        data-testid="run-close"
-        onclick={onclose}><Icon name="close" size={16} /></button
-      >
-    {/if}
-    <p>{t.origin(t.stages[run.stage], run.seed)} · {servers.join(', ')}</p>
-    {#each findings.filter(({ isRepeated }) => !isRepeated) as { kind, step, title } (title)}
-      {@const isCut = run.omittedSteps > 0 && step === player.lastStep}
-      <button type="button" class="link" data-testid="run-to-{kind}" onclick={() => player.show(step)}
-        >{isCut ? t.atOrLater(step, title) : t.at(step, title)}</button
-      >
-    {/each}
-  </header>
+  {#if hasHeader}<header>
+      <h2 class:part={onclose === undefined}>{onclose === undefined ? t.steps : t.title}</h2>
+      {#if onclose !== undefined}
+        <button
+          type="button"
+          class="button quiet square"
+          aria-label={t.close}
+          title={t.close}
+          data-testid="run-close"
+          onclick={onclose}><Icon name="close" size={16} /></button
+        >
+      {/if}
+      <p>{t.origin(t.stages[run.stage], run.seed)} · {servers.join(', ')}</p>
+      {#each findings.filter(({ isRepeated }) => !isRepeated) as { kind, step, title } (title)}
+        {@const isCut = run.omittedSteps > 0 && step === player.lastStep}
+        <button type="button" class="link" data-testid="run-to-{kind}" onclick={() => player.show(step)}
+          >{isCut ? t.atOrLater(step, title) : t.at(step, title)}</button
+        >
+      {/each}
+    </header>{/if}
   <ol bind:this={list} aria-label={t.steps}>
     {#each steps as step, position (position)}
       {@const { number, received, prints } = step}
@@ -57,8 +62,8 @@
         {#each isLastOfNumber ? findings.filter((each) => each.step === number) : [] as finding (finding)}
           <div class="finding" data-testid="run-{finding.kind}">
             <h3>{finding.title}</h3>
-            <p lang="en">{finding.text}</p>
-            {#if !finding.isRepeated}<p class="demand">{finding.demand}</p>{/if}
+            <p>{finding.text}</p>
+            {#if !finding.isRepeated && finding.demand !== ''}<p class="demand">{finding.demand}</p>{/if}
           </div>
         {/each}
         {#if step.faults.length > 0}<p class="note" data-testid="run-faults">
@@ -111,6 +116,7 @@
     font-size: 12px;
   }
   ol {
+    grid-row: 2;
     padding: 6px;
     overflow-y: auto;
     overflow-wrap: anywhere;
@@ -147,6 +153,7 @@
   .number {
     font-variant-numeric: tabular-nums;
     text-align: end;
+    white-space: nowrap;
   }
   pre,
   .finding,

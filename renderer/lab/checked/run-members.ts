@@ -21,17 +21,27 @@ export function unstartedMember(servers: number): MemberView {
     group: { voters: Array.from({ length: servers }, (_, server) => server), votersOutgoing: [], learners: [] },
     appliedIndex: 0,
     applied: [],
+    reported: {},
   };
 }
 
-/** The log stays visible, because the server should have it on its disk. */
+/** The log stays visible, because the server should have it on its disk. The state machine is lost. */
 export function crashedMember(member: MemberView): MemberView {
-  return { ...member, power: 'off', role: 'follower', votes: [], peers: [] };
+  return {
+    ...member,
+    power: 'off',
+    role: 'follower',
+    votes: [],
+    peers: [],
+    appliedIndex: 0,
+    applied: [],
+    reported: {},
+  };
 }
 
 /** Returns a server as its program reports it after one of its steps. Without an answer, the server stays as it was. */
 export function memberAfter(member: MemberView, step: ReplayedStep): MemberView {
-  const { state, event, applied, me } = step;
+  const { state, event, applied, me, store } = step;
   if (state === null) return member;
   const before = event.type === 'start' ? unstartedMember(member.group.voters.length) : member;
   const { role, currentTerm: term, votedFor, commitIndex, log, snapshot } = state;
@@ -54,6 +64,10 @@ export function memberAfter(member: MemberView, step: ReplayedStep): MemberView 
     log: entryViews(shownLog, log.length - shownLog.length + 1),
     appliedIndex: applied.at(-1)?.index ?? before.appliedIndex ?? 0,
     applied: appliedAfter(before, step, state).slice(-shownEntries),
+    reported: {
+      values: store?.values?.map(([key, value]) => `${key}=${value}`),
+      clients: store?.clients?.map(([client, call]) => `${client}: ${call}`),
+    },
     peers: role === 'leader' ? peersOf(state, me) : [],
   };
 }

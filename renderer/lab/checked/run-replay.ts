@@ -9,6 +9,7 @@ import type {
   LinkView,
   PastMessage,
 } from '../../../src/simulation/lab/view/view.ts';
+import type { Legend } from '../legend.ts';
 import { callLabels, callsUntil, callText, withLabels } from './run-calls.ts';
 import { describeCheckedMessage } from './run-messages.ts';
 import { crashedMember, memberAfter, unstartedMember } from './run-members.ts';
@@ -49,6 +50,19 @@ export class RunReplay {
     this.#flights = flightsOf(run, this.steps);
     const commitsMs = this.steps.filter(isCommitOfLeader).map(({ number }) => number * stepMs);
     this.timeline = { ...this.#members.timeline(shownMsOf(run.steps.length)), commitsMs };
+  }
+
+  /** The stage `elections` gives no commands, but a program can append no-ops, and a person can send commands. */
+  get legend(): Legend {
+    const { stage } = this.run;
+    const states = this.steps.flatMap(({ state }) => state ?? []);
+    return {
+      hasEntries: stage !== 'elections' || states.some(({ log }) => log.length > 0),
+      hasSnapshots: stage === 'snapshots' || stage === 'clients',
+      hasPreVotes: false,
+      hasConfigurations: false,
+      hasProgress: states.some(({ nextIndex, matchIndex }) => nextIndex !== undefined && matchIndex !== undefined),
+    };
   }
 
   view(atMs: number): LabView {

@@ -21,7 +21,7 @@ interface RunFinding {
   readonly title: string;
   /** The rule or the guarantee. */
   readonly demand: string;
-  /** The English sentence of the checker. */
+  /** The sentence of the checker. */
   readonly text: string;
 }
 
@@ -29,12 +29,21 @@ interface RunFinding {
 export function findingsOf(run: CheckedRun, t: RunWords): RunFinding[] {
   const findings = breachesOf(run).map(({ rule, step, text }, position, all): RunFinding => {
     const isRepeated = all.findIndex((each) => each.rule === rule) < position;
-    return { kind: 'breach', step, isRepeated, title: t.breach(t.rules[rule].title), demand: t.rules[rule].text, text };
+    return {
+      kind: 'breach',
+      step,
+      isRepeated,
+      title: t.breach(t.rules[rule].title),
+      demand: t.rules[rule].text,
+      text: t.finding(text),
+    };
   });
   if (run.damage === null) return findings;
-  const { kind, step, text } = run.damage;
-  const { title, text: demand } = t.damages[kind];
-  return [...findings, { kind: 'damage', step, isRepeated: false, title: t.damage(title), demand, text }];
+  const { kind, step, text, isLimit } = run.damage;
+  const heading = isLimit
+    ? { title: t.limit, demand: '' }
+    : { title: t.damage(t.damages[kind].title), demand: t.damages[kind].text };
+  return [...findings, { kind: 'damage', step, isRepeated: false, ...heading, text: t.finding(text) }];
 }
 
 export function causeOf({ me, event, received, number, wasDown }: ReplayedStep, t: RunWords): string {

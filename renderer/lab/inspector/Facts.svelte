@@ -57,6 +57,7 @@
     font-weight: 600;
     font-variant-numeric: tabular-nums;
     overflow-wrap: anywhere;
+    white-space: pre-line;
   }
   span {
     display: block;

@@ -7,6 +7,7 @@
   import type { FaultPage } from './fault-items.ts';
   import Inspector from './Inspector.svelte';
   import Outcome from './Outcome.svelte';
+  import type { Box } from './place-beside.ts';
   import type { Role, Selection, ViewSource } from './selection.ts';
   import { nameOf, type Words } from '../sentence.ts';
 
@@ -20,8 +21,7 @@
     /** Null: nothing can be done with the object. */
     page: FaultPage | null;
     source: ViewSource;
-    x: number;
-    y: number;
+    spared: readonly Box[];
     onturn: (target: Selection) => void;
     onclose: () => void;
   }
@@ -80,5 +80,6 @@
   {target}
   page={{ title, items: message?.fate === 'lost' ? [] : (page?.items ?? []) }}
   facts={member === undefined && message === null ? undefined : facts}
+  isNarrow={source === 'program' || source === 'played'}
   {...place}
 />

@@ -3,20 +3,22 @@
   import { tick, type Snippet } from 'svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { menuItems, moveInMenu, placeMenu } from '../../ui/menus/menu-keys.ts';
+  import { menuItems, moveInMenu } from '../../ui/menus/menu-keys.ts';
   import type { FaultItem, FaultPage, FaultTarget } from './fault-items.ts';
+  import { placeBeside, type Box } from './place-beside.ts';
 
   interface Props {
     target: FaultTarget;
     page: FaultPage;
-    /** Pixels in the window. */
-    x: number;
-    y: number;
+    /** The parts of the page that should stay visible, from the largest to the object itself. */
+    spared: readonly Box[];
+    /** Puts the menu below the facts, so that both fit beside the stage. */
+    isNarrow: boolean;
     facts: Snippet | undefined;
     onturn: (target: FaultTarget) => void;
     onclose: () => void;
   }
-  let { target, page, x, y, facts, onturn, onclose }: Props = $props();
+  let { target, page, spared, isNarrow, facts, onturn, onclose }: Props = $props();
   let popover: HTMLDivElement;
 
   $effect(() => popover.showPopover());
@@ -25,7 +27,9 @@
   $effect(() => {
     void target;
     void tick().then(() => {
-      placeMenu(popover, x, y);
+      const size = { width: popover.offsetWidth, height: popover.offsetHeight };
+      const { left = 0, top = 0 } = placeBeside(spared, size, { width: innerWidth, height: innerHeight }) ?? {};
+      Object.assign(popover.style, { left: `${left}px`, top: `${top}px` });
       (menuItems(popover)[0] ?? popover).focus({ preventScroll: true });
     });
   });
@@ -63,7 +67,7 @@
       onclick={() => popover.hidePopover()}><Icon name="close" size={16} /></button
     >
   </div>
-  <div class="columns">
+  <div class="columns" class:narrow={isNarrow}>
     {#if facts !== undefined}<div class="contents">{@render facts()}</div>{/if}
     {#if page.items.length > 0}
       <div class="menu items" role="menu" aria-label={page.title}>
@@ -121,6 +125,21 @@
   .contents + .items {
     padding-inline-start: 6px;
     border-inline-start: 1px solid var(--hair);
+  }
+  @media (min-width: 701px) {
+    .narrow {
+      display: block;
+      max-width: 350px;
+    }
+    .narrow > .contents {
+      width: 350px;
+    }
+    .narrow > .contents + .items {
+      width: auto;
+      padding: 4px 0 0;
+      border: 0;
+      border-top: 1px solid var(--hair);
+    }
   }
   /* A sheet at the bottom of a phone, whose menu stays within reach of the thumb. */
   @media (max-width: 700px) {

@@ -13,6 +13,7 @@ type FactWords = Messages['stage']['facts'];
 /** Leaves out what a trace does not tell. */
 export function memberFacts(member: MemberView, t: Words, words: FactWords): Fact[] {
   const { term, votedFor, votes, commitIndex, appliedIndex, applied, lastIndex, snapshot, snapshotIndex } = member;
+  const { reported } = member;
   const isLogKnown = lastIndex > 0 || applied !== undefined;
   if (term === 0 && !isLogKnown) return [];
   const facts: Record<string, string | number | false | undefined> = {
@@ -21,11 +22,14 @@ export function memberFacts(member: MemberView, t: Words, words: FactWords): Fac
     [member.role === 'pre-candidate' ? words.preVotes : words.votes]: votes.length > 0 && namesOf(votes, t, words),
     commitIndex: isLogKnown && commitIndex,
     lastApplied: appliedIndex,
-    [words.stateMachine]: applied && (applied.length > 4 ? '… ' : '') + (applied.slice(-4).join(' · ') || words.empty),
-    [words.configuration]: groupInWords(member.group, t, words),
+    [reported ? words.appliedCommands : words.stateMachine]:
+      applied && (applied.length > 4 ? '… ' : '') + (applied.slice(-4).join(' · ') || words.empty),
+    [words.store]: reported?.values && (reported.values.join('\n') || words.empty),
+    [words.clients]: reported?.clients && (reported.clients.join('\n') || words.empty),
+    [words.configuration]: !reported && groupInWords(member.group, t, words),
     lastIncludedIndex: snapshotIndex > 0 && snapshotIndex,
     lastIncludedTerm: snapshot?.lastTerm,
-    [words.snapshotMembers]: snapshot ? groupInWords(snapshot.group, t, words) : undefined,
+    [words.snapshotMembers]: snapshot && !reported ? groupInWords(snapshot.group, t, words) : undefined,
   };
   return Object.entries(facts).flatMap(([name, value]) =>
     value === false || value === undefined ? [] : { name, value: String(value) },

@@ -4,8 +4,8 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Entry from './Entry.svelte';
   import { groupInWords } from '../inspector/facts.ts';
-  import { fitted, initialOf, textWidth } from '../names.ts';
-  import { nameOf, type Words } from '../sentence.ts';
+  import { fitted, initialsOf, textWidth } from '../names.ts';
+  import type { Words } from '../sentence.ts';
   import { termColor } from '../terms.ts';
 
   interface Props {
@@ -29,7 +29,7 @@
   const xOf = (index: number): number => (index - origin) * cellWidth;
   const middleOf = (index: number): number => xOf(index) + (cellWidth - gap) / 2;
   const isVisible = (index: number): boolean => index >= origin && index <= end;
-  const initials = (members: readonly number[]): string => members.map((each) => initialOf(nameOf(each, t))).join('');
+  const initials = (members: readonly number[]): string => members.map((each) => initialsOf(each, t)).join('');
 
   function wordOf({ kind, text, group }: EntryView): string {
     if (kind === 'configuration') return group === undefined ? '' : groupWord(group);
@@ -52,7 +52,7 @@
 {#if snapshotIndex >= origin}
   {@const width = xOf(Math.min(snapshotIndex, end) + 1) - gap}
   {@const position = words.snapshot(snapshotIndex, snapshot?.lastTerm ?? null)}
-  {@const members = snapshot ? initials(snapshot.group.voters) : ''}
+  {@const members = snapshot && !member.reported ? initials(snapshot.group.voters) : ''}
   <g class="snapshot" style:--term={termColor(snapshot?.lastTerm ?? 0)} data-testid="lab-snapshot">
     <rect {width} {height} rx="3" />
     {#if snapshot}<rect class="edge" x={width - 5} width="5" {height} rx="2" />{/if}

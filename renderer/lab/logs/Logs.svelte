@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import { leaderIn, type MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import type { Legend } from '../legend.ts';
   import Log from './Log.svelte';
   import { cellWidthFor, contradictions, logRows, type LogRow } from './log-rows.ts';
   import LogsLegend from './LogsLegend.svelte';
@@ -14,9 +15,10 @@
     t: Words;
     /** The member whose inspector is open. If it leads, the marks are its own. */
     selected: number | null;
+    legend: Legend;
     children?: Snippet | undefined;
   }
-  let { members, t, selected, children }: Props = $props();
+  let { members, t, selected, legend, children }: Props = $props();
   const words = $derived(i18n.messages.stage.logs);
 
   /** People can scroll back this many entries. */
@@ -32,6 +34,11 @@
   const isGrouped = $derived(rows.length < members.length);
   /** Only the practice knows the words and the state machines. */
   const hasWords = $derived(members.some(({ applied }) => applied !== undefined));
+  /** The applied commands of a student's program do not tell its state. */
+  const valueKind = $derived.by(() => {
+    if (members.some(({ reported }) => reported?.values !== undefined)) return 'store';
+    return members.some(({ reported }) => reported !== undefined) ? 'lastCommand' : 'value';
+  });
   const contradicted = $derived(contradictions(rows.map(({ shown }) => shown)));
   const peers = $derived.by(() => {
     const inspected = members[selected ?? -1];
@@ -39,7 +46,7 @@
   });
 
   const nameWidth = $derived(Math.min(width * 0.3, Math.max(isGrouped ? 88 : 0, columnWidth(t.names, 13))));
-  const valueWidth = $derived(hasWords ? (width < 420 ? 54 : 66) : 0);
+  const valueWidth = $derived(hasWords ? (width < 420 ? 54 : 66) * (valueKind === 'store' ? 1.8 : 1) : 0);
   const logsWidth = $derived(width - nameWidth - valueWidth);
   const rowHeight = $derived(Math.max(isGrouped ? 36 : 24, Math.min(64, (height - rulerHeight - 1) / rows.length)));
   /** Otherwise no vertical scrollbar may appear, because two scrollbars keep each other on the screen. */
@@ -65,6 +72,11 @@
   function scrolled(): void {
     const index = first + Math.round(scroller.scrollLeft / cellWidth);
     chosenOrigin = index >= latestOrigin ? null : index;
+  }
+
+  function valueOf({ applied, reported }: MemberView): string | undefined {
+    if (valueKind !== 'store') return applied?.at(-1);
+    return reported?.values?.length ? reported.values.join(' ') : undefined;
   }
 
   const namesOf = (row: LogRow): string[] => row.members.map((member) => nameOf(member, t));
@@ -112,17 +124,19 @@
             <text x={nameWidth + (column + 0.5) * cellWidth - 2} y="14">{origin + column}</text>
           {/if}
         {/each}
-        {#if hasWords}<text class="caption end" x={width} y="14">{words.value}</text>{/if}
+        {#if hasWords}<text class="caption end" x={width} y="14">{words[valueKind]}</text>{/if}
       </g>
       {#each rows as row, position (position)}
         {@const { log, power, commitIndex, lastIndex, applied } = row.shown}
         {@const names = namesOf(row)}
+        {@const value = valueOf(row.shown)}
+        {@const summary = words.summary(i18n.list(names), lastIndex, commitIndex)}
         {@const middle = boxHeight / 2 + 4.5}
         <g
           class:off={power === 'off'}
           transform="translate(0 {Math.round(rulerHeight + rowHeight * position)})"
           role="img"
-          aria-label={words.summary(i18n.list(names), lastIndex, commitIndex, applied?.at(-1) ?? null)}
+          aria-label={value === undefined ? summary : `${summary} ${words[valueKind]}: ${value}`}
           data-testid="lab-log"
           data-last={log.at(-1)?.index}
           data-commit={commitIndex}
@@ -146,7 +160,6 @@
             />
           </g>
           {#if applied !== undefined}
-            {@const value = applied.at(-1)}
             {@const size = sizeToFit(value ?? '–', valueWidth - 14, 9, 12.5)}
             {@const pill = Math.min(24, boxHeight)}
             <g class="value" class:empty={value === undefined} transform="translate({width - valueWidth + 6})">
@@ -160,7 +173,7 @@
       {/each}
     </svg>
   </div>
-  <LogsLegend hasProgress={hasWords} hasContradiction={contradicted.size > 0} />
+  <LogsLegend {legend} hasContradiction={contradicted.size > 0} />
   {@render children?.()}
 </section>
 

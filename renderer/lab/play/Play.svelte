@@ -10,10 +10,11 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
+  import Segments from '../../ui/Segments.svelte';
   import RunStage from '../checked/RunStage.svelte';
   import RunSteps from '../checked/RunSteps.svelte';
   import type { FaultTarget } from '../inspector/fault-items.ts';
-  import { runKey } from '../keys/commands.ts';
+  import { command, playerCommands, runKey } from '../keys/commands.ts';
   import Keys from '../keys/Keys.svelte';
   import OpenMoment from '../practice/OpenMoment.svelte';
   import { practiceAddress } from '../practice/practice-address.ts';
@@ -25,16 +26,46 @@
   import type { PlayState } from './play-state.svelte.ts';
   import PlayMessages from './PlayMessages.svelte';
   import PlayRemark from './PlayRemark.svelte';
+  import type { SceneCourse } from './scene-course.svelte.ts';
+  import SceneLessons from './SceneLessons.svelte';
 
-  /** `children` stands at the end of the bar. */
-  let { play, toast, children }: { play: PlayState; toast: ToastState; children: Snippet } = $props();
+  interface Props {
+    play: PlayState;
+    course: SceneCourse;
+    toast: ToastState;
+    /** Stands at the end of the bar. */
+    children: Snippet;
+  }
+  let { play, course, toast, children }: Props = $props();
   const t = $derived(i18n.messages.lab);
   const words = $derived(t.played);
-  const commands = $derived(playCommands(play, t));
+  let view = $state<'hand' | 'lessons'>('hand');
+  const isByHand = $derived(view === 'hand');
+  const shown = $derived(isByHand ? play : course);
+  const run = $derived(shown.player.replay.run);
+  const commands = $derived(
+    isByHand
+      ? playCommands(play, t)
+      : [
+          ...playerCommands(course.player, t),
+          command('by-hand', 'turn', words.lessons.continueByHand, ['f'], continueByHand, true),
+          command('replay', 'play', words.replay, ['p'], () => course.replay()),
+        ],
+  );
   let dialog = $state<'keys' | 'open' | 'new' | null>(null);
   let hasFailedRun = $state(false);
 
   void findFailedRun();
+
+  function show(next: typeof view): void {
+    shown.player.pause();
+    view = next;
+  }
+
+  function continueByHand(): void {
+    play.replay(run);
+    show('hand');
+  }
 
   /** A check in another terminal may have written the file meanwhile. */
   async function findFailedRun(): Promise<Blob | null> {
@@ -57,7 +88,7 @@
   /** Not the address of this page, which contains the secret. */
   async function copyLink(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(`${practiceAddress}#${await encodeRunLink(play.run)}`);
+      await navigator.clipboard.writeText(`${practiceAddress}#${await encodeRunLink(run)}`);
       toast.show(t.checked.copied);
     } catch {
       toast.show(words.notCopied);
@@ -65,7 +96,7 @@
   }
 
   function saveFile(): void {
-    const href = URL.createObjectURL(new Blob([encodeRunFile(play.run)], { type: 'application/octet-stream' }));
+    const href = URL.createObjectURL(new Blob([encodeRunFile(run)], { type: 'application/octet-stream' }));
     Object.assign(document.createElement('a'), { href, download: `played.${runFileExtension}` }).click();
     URL.revokeObjectURL(href);
   }
@@ -76,45 +107,62 @@
   onfocus={() => void findFailedRun()}
 />
 
-<main data-testid="play" ontogglecapture={({ newState }) => newState === 'open' && play.player.pause()}>
+<main data-testid="play" ontogglecapture={({ newState }) => newState === 'open' && shown.player.pause()}>
   <Scaled width={1280} height={720}>
     <div class="page">
       <header>
         <h1>{words.title} <code title={play.command}>{play.command}</code></h1>
-        {#if hasFailedRun}
-          <button type="button" class="button" data-testid="play-failed" onclick={() => void openFailedRun()}
-            ><Icon name="warning" size={16} />{words.openFailed}</button
+        {#if isByHand}{#if hasFailedRun}
+            <button type="button" class="button" data-testid="play-failed" onclick={() => void openFailedRun()}
+              ><Icon name="warning" size={16} />{words.openFailed}</button
+            >
+          {/if}
+          <button type="button" class="button" data-testid="play-new" onclick={() => (dialog = 'new')}
+            >{words.newRun.item}</button
           >
-        {/if}
-        <button type="button" class="button" data-testid="play-new" onclick={() => (dialog = 'new')}
-          >{words.newRun.item}</button
-        >
-        <button
-          type="button"
-          class="button"
-          disabled={!play.canUndo}
-          data-testid="play-undo"
-          onclick={() => play.undo()}>{words.undo}</button
-        >
+          <button
+            type="button"
+            class="button"
+            disabled={!play.canUndo}
+            data-testid="play-undo"
+            onclick={() => play.undo()}>{words.undo}</button
+          >{/if}
         <button
           type="button"
           class="button soft"
           title={words.replayHint}
           disabled={play.isReplaying}
           data-testid="play-replay"
-          onclick={() => play.replay()}
+          onclick={() => shown.replay()}
           ><Icon name="again" size={16} />{play.isReplaying ? words.replaying : words.replay}</button
         >
+        <Segments
+          label={t.views}
+          choices={[
+            { value: 'hand', name: words.byHand },
+            { value: 'lessons', name: t.course },
+          ]}
+          current={view}
+          testId="play-view"
+          onchoose={show}
+        />
         {@render children()}
       </header>
       <div class="side" class:over={play.isOver}>
-        <PlayRemark {play} />
-        <PlayMessages {play} />
-        <RunSteps player={play.player} />
+        {#if isByHand}
+          <PlayRemark {play} />
+          <PlayMessages {play} />
+          <RunSteps player={play.player} />
+        {:else}
+          <SceneLessons {course} />
+        {/if}
       </div>
       <div class="pictures">
-        <RunStage player={play.player} pageOf={(target: FaultTarget) => playPage(target, play, t)}>
-          {#if play.isPast && !play.player.isPlaying}
+        <RunStage
+          player={shown.player}
+          pageOf={isByHand ? (target: FaultTarget) => playPage(target, play, t) : undefined}
+        >
+          {#if isByHand && play.isPast && !play.player.isPlaying}
             <button type="button" class="button soft" data-testid="lab-continue" onclick={() => play.continueFromHere()}
               >{t.continue}</button
             >
@@ -132,9 +180,11 @@
             <button type="button" role="menuitem" data-testid="play-save" onclick={saveFile}
               ><Icon name="export" />{words.save}</button
             >
-            <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open')}
-              ><Icon name="link" />{words.open.item}</button
-            >
+            {#if isByHand}
+              <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open')}
+                ><Icon name="link" />{words.open.item}</button
+              >
+            {/if}
             <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
               ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
             >

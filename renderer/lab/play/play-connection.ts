@@ -1,21 +1,29 @@
 /** The way from the page to `raftpad check --play`. The address of the page contains the secret, so the paths are relative. */
-import { playPaths, type PlayAnswer, type PlayRequest } from '../../../src/api/checked-run/play.ts';
+import type { CheckStage } from '../../../src/api/checked-run/checked-run.ts';
+import { playPaths, type PlayAnswer, type PlayRequest, type ScenesAnswer } from '../../../src/api/checked-run/play.ts';
 
-/** Returns null if the command has ended, or refuses the request. */
-export async function askCommand(request: PlayRequest): Promise<PlayAnswer | null> {
-  const headers = { 'Content-Type': 'application/json' };
-  try {
-    const response = await fetch(playPaths.request, { method: 'POST', headers, body: JSON.stringify(request) });
-    return response.ok ? ((await response.json()) as PlayAnswer) : null;
-  } catch {
-    return null;
-  }
+export const askCommand = (request: PlayRequest): Promise<PlayAnswer | null> => post(playPaths.request, request);
+
+export const askForScenes = (stage: CheckStage): Promise<ScenesAnswer | null> => post(playPaths.scenes, { stage });
+
+/** Returns a text that changes with the student's code, or null if the command has ended. */
+export async function fetchCodeVersion(): Promise<string | null> {
+  return (await (await fetchBody(playPaths.codeVersion))?.text()) ?? null;
 }
 
 /** Returns the file that the last failed check has written in the folder of the command, or null. */
-export async function fetchFailedRun(): Promise<Blob | null> {
+export const fetchFailedRun = (): Promise<Blob | null> => fetchBody(playPaths.failedRun);
+
+async function post<Answer>(path: string, request: object): Promise<Answer | null> {
+  const headers = { 'Content-Type': 'application/json' };
+  const body = await fetchBody(path, { method: 'POST', headers, body: JSON.stringify(request) });
+  return body && (JSON.parse(await body.text()) as Answer);
+}
+
+/** Returns null if the command has ended, refuses the request, or has nothing to send. */
+async function fetchBody(path: string, request?: RequestInit): Promise<Blob | null> {
   try {
-    const response = await fetch(playPaths.failedRun);
+    const response = await fetch(path, request);
     return response.status === 200 ? await response.blob() : null;
   } catch {
     return null;

@@ -127,8 +127,8 @@ export class PlayState implements RunFuture {
     void this.#inTurn(() => this.#change({ type: 'begin', ...setUp }));
   }
 
-  replay(): void {
-    if (!this.#isReplaying) void this.#inTurn(() => this.#replay(this.#version.original));
+  replay(run?: CheckedRun): void {
+    if (!this.#isReplaying) void this.#inTurn(() => this.#replay(run ?? this.#version.original));
   }
 
   /** Lets the program repeat the steps of a link or a file. */

@@ -16,6 +16,7 @@
   import { faultPage, type FaultTarget } from '../inspector/fault-items.ts';
   import Keys from '../keys/Keys.svelte';
   import { playerCommands, runKey } from '../keys/commands.ts';
+  import { tracedLegend } from '../legend.ts';
   import { labCommands } from './lab-commands.ts';
   import OpenMoment from './OpenMoment.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
@@ -150,6 +151,7 @@
               {t}
               {roles}
               source="simulation"
+              legend={{ ...tracedLegend, hasPreVotes: practice.extensions.preVote, hasProgress: true }}
               isStill={practice.isStill}
               history={practice.history}
               {periods}

@@ -1,9 +1,11 @@
 <!-- The current task of a lesson. It may ask for a prediction first, and ticks off each statement as soon as it is true. -->
 <script lang="ts">
+  import type { Answer } from '../../../src/simulation/lab/lessons/lesson.ts';
   import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
   import { extensionIds } from '../../../src/simulation/lab/moment.ts';
-  import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Prediction from '../lessons/Prediction.svelte';
+  import Tick from '../lessons/Tick.svelte';
   import Differences from './Differences.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
   import type { TaskState } from './session.ts';
@@ -23,7 +25,6 @@
     task?.statements.slice(0, task.prediction === undefined ? Infinity : current.ticked) ?? [],
   );
   const extensions = $derived(extensionIds.filter((id) => practice.extensions[id]).map((id) => t.extensions.each[id]));
-  const answers = ['yes', 'no'] as const;
 
   function next(): void {
     const following = lessons[position + 1];
@@ -45,35 +46,22 @@
 {#if current.wasReset}<p class="note" data-testid="lesson-reset">{t.wasReset}</p>{/if}
 <p class="text">{current.isWaiting ? words?.waiting : words?.text}</p>
 {#if task?.prediction !== undefined}
-  <div class="question" role="group" aria-label={t.predict} data-testid="lesson-question">
-    <p><b>{t.predict}</b> {words?.question}</p>
-    {#if current.answer !== null}
-      <p role="status" data-testid="lesson-answer">
-        <b>{t.answerIs(t.answer[current.answer])}</b>
-        {#if practice.prediction !== null}{practice.prediction === current.answer
-            ? t.asPredicted
-            : t.notAsPredicted}{/if}
-      </p>
-      {#if hasStrayed}<p data-testid="lesson-strayed">{t.strayed}</p>{/if}
-    {:else if current.ticked === 0}
-      {#each answers as answer (answer)}
-        <button
-          type="button"
-          class="button"
-          class:primary={practice.prediction === answer}
-          aria-pressed={practice.prediction === answer}
-          data-testid="predict-{answer}"
-          onclick={() => (practice.prediction = answer)}>{t.answer[answer]}</button
-        >
-      {/each}
-    {/if}
-  </div>
+  <Prediction
+    question={words?.question ?? ''}
+    labels={t.answer}
+    prediction={practice.prediction}
+    answer={current.answer}
+    isTooLate={current.ticked > 0}
+    onpredict={(answer: Answer) => (practice.prediction = answer)}
+  >
+    {#if hasStrayed}<p data-testid="lesson-strayed">{t.strayed}</p>{/if}
+  </Prediction>
 {/if}
 {#if statements.length > 0}<p class="caption">{t.watch}</p>{/if}
 <ul aria-live="polite">
   {#each statements as statement, number (statement.id)}
     <li class:next={number === current.ticked}>
-      <span class="tick" class:yes={number < current.ticked}><Icon name="check" size={13} /></span>
+      <Tick state={number < current.ticked ? 'yes' : number === current.ticked ? 'next' : 'open'} />
       <span
         >{words?.statements[statement.id]}
         {#if number < current.ticked}<span class="visually-hidden">({t.passed})</span>{/if}</span
@@ -102,20 +90,6 @@
     color: var(--ink-3);
     font-size: 11.5px;
   }
-  .question {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 8px;
-    margin-top: 10px;
-    padding: 10px 12px;
-    border-radius: var(--radius-small);
-    background: var(--accent-soft);
-    font-size: 14px;
-    line-height: 1.5;
-  }
-  .question > p {
-    grid-column: 1 / -1;
-  }
   li {
     display: grid;
     grid-template-columns: 18px minmax(0, 1fr);
@@ -127,9 +101,6 @@
   li.next {
     color: var(--ink);
     font-weight: 550;
-  }
-  li.next > .tick {
-    box-shadow: inset 0 0 0 1.5px var(--gold);
   }
   .go {
     width: 100%;

@@ -2,22 +2,21 @@
 <script lang="ts">
   import type { ClientRequest, MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { fitted, initialOf } from '../names.ts';
+  import { fitted } from '../names.ts';
   import type { Seat } from '../ring-layout.ts';
   import { isCampaigning } from './tally.ts';
 
   interface Props {
     name: string;
+    initials: string;
     member: MemberView;
     role: string;
     /** The role in words. */
     roleName: string;
     /** See `Role`. */
     way: string | undefined;
-    /** The name of the candidate that has the vote of this member in an open election. */
-    vote: string | null;
-    /** The name of the candidate that this member has refused, if it has voted for nobody. */
-    refusal: string | null;
+    /** In an open election: the candidate that has the vote of this member, or else the one that it has refused. */
+    ballot: { readonly name: string; readonly initials: string; readonly isGranted: boolean } | null;
     /** The latest request of a client at this member. */
     request: ClientRequest['state'] | undefined;
     atMs: number;
@@ -26,8 +25,21 @@
     isSelected: boolean;
     onselect: (event: MouseEvent | KeyboardEvent) => void;
   }
-  let { name, member, role, roleName, way, vote, refusal, request, atMs, seat, radius, isSelected, onselect }: Props =
-    $props();
+  let {
+    name,
+    initials,
+    member,
+    role,
+    roleName,
+    way,
+    ballot,
+    request,
+    atMs,
+    seat,
+    radius,
+    isSelected,
+    onselect,
+  }: Props = $props();
   const t = $derived(i18n.messages.stage);
   const label = $derived(seat.label);
   const corner = $derived(radius * 0.76);
@@ -43,7 +55,7 @@
 <g
   class="member {role}"
   class:selected={isSelected}
-  class:voted={vote !== null}
+  class:voted={ballot?.isGranted}
   class:small={label.type === 'spoke'}
   transform="translate({seat.x} {seat.y})"
   role="button"
@@ -82,7 +94,7 @@
     >
     {#if role === 'leader'}<path class="star" d={star} transform="scale({radius / 10})" />{/if}
   {:else}
-    <text aria-hidden="true" y={member.term === 0 ? 5.5 : -0.5}>{initialOf(name)}</text>
+    <text aria-hidden="true" y={member.term === 0 ? 5.5 : -0.5}>{initials}</text>
     <text class="name" x={label.x} y={label.y + 12}>{`${fitted(name, label.width, 13)} `}</text>
     <text class="role" x={label.x} y={label.y + 26}>{roleName}</text>
     {#if way !== undefined}
@@ -100,17 +112,17 @@
         <rect x="-13" y="-8.5" width="26" height="17" rx="8.5" />
         <text y="3.8">✓{member.votes.length}</text>
       </g>
-    {:else if vote !== null}
+    {:else if ballot?.isGranted}
       <g class="ballot" transform="translate({corner + 4} {-corner})" data-testid="lab-voted-for">
-        <title>{t.votedFor(vote)}</title>
+        <title>{t.votedFor(ballot.name)}</title>
         <rect x="-14" y="-8.5" width="28" height="17" rx="8.5" />
-        <text y="3.8">→{initialOf(vote)}</text>
+        <text y="3.8">→{ballot.initials}</text>
       </g>
-    {:else if refusal !== null}
+    {:else if ballot !== null}
       <g class="ballot refusal" transform="translate({corner + 4} {-corner})" data-testid="lab-refused">
-        <title>{t.refused(refusal)}</title>
+        <title>{t.refused(ballot.name)}</title>
         <rect x="-14" y="-8.5" width="28" height="17" rx="8.5" />
-        <text y="3.8">×{initialOf(refusal)}</text>
+        <text y="3.8">×{ballot.initials}</text>
       </g>
     {/if}
     {#if request !== undefined}

@@ -3,6 +3,7 @@
   import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
   import { leaderIn, type LabView, type MessageView } from '../../../src/simulation/lab/view/view.ts';
   import Dial from './Dial.svelte';
+  import { initialsOf } from '../names.ts';
   import Member from './Member.svelte';
   import { joined, lookOf, shapeOf } from '../message-looks.ts';
   import { clicked, placeIn, type Select } from '../pointer.ts';
@@ -138,12 +139,12 @@
         {@const ballot = ballotOf(member, members)}
         <Member
           name={nameOf(number, t)}
+          initials={initialsOf(number, t)}
           {member}
           role={role.id}
           roleName={role.name}
           way={role.way}
-          vote={ballot?.isGranted === true ? nameOf(ballot.candidate, t) : null}
-          refusal={ballot?.isGranted === false ? nameOf(ballot.candidate, t) : null}
+          ballot={ballot && { ...ballot, name: nameOf(ballot.candidate, t), initials: initialsOf(ballot.candidate, t) }}
           request={requests.filter((request) => request.member === number).at(-1)?.state}
           atMs={view.atMs}
           {seat}

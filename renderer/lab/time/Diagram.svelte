@@ -18,10 +18,12 @@
     /** With the times and members of `view`. */
     periods: readonly RolePeriod[];
     spanMs: number;
+    /** The time of one step, in a run without a clock. */
+    stepMs: number | undefined;
     selected: Selection | null;
     onselect: Select;
   }
-  let { view, t, roles, history, periods, spanMs, selected, onselect }: Props = $props();
+  let { view, t, roles, history, periods, spanMs, stepMs, selected, onselect }: Props = $props();
   const words = $derived(i18n.messages.stage);
 
   let width = $state(400);
@@ -43,6 +45,7 @@
   const fromMs = $derived(Math.max(0, atMs - spanMs));
   const xOf = (ms: number): number => short(left + ((ms - fromMs) / spanMs) * (right - left));
   const shownX = (ms: number): number => xOf(Math.max(fromMs, Math.min(atMs, ms)));
+  const scale = $derived(stepMs === undefined ? words.ms(i18n.number(spanMs / 5)) : words.steps(spanMs / 5 / stepMs));
 
   const arrows = $derived(history.map((each) => arrowOf(each, atMs, xOf, lanes)).filter(({ to }) => to.x >= left));
   const lines = $derived(joined(arrows, (arrow) => [lookOf(arrow.message.kind), lineOf(arrow)]));
@@ -128,7 +131,7 @@
     {/if}
     <path class="now" d="M{xOf(atMs)} 2V{bottom}" />
     <path class="scale" d="M{left} {height - 11}v4h{(right - left) / 5}v-4" />
-    <text class="small" x={left + (right - left) / 5 + 6} y={height - 4}>{words.ms(i18n.number(spanMs / 5))}</text>
+    <text class="small" x={left + (right - left) / 5 + 6} y={height - 4}>{scale}</text>
     <text class="small end" x={right} y={height - 4}>{words.timeRuns}</text>
   </svg>
   <svg role="group" aria-label={t.laptops}>

@@ -6,7 +6,21 @@ const charactersOf = (text: string): string[] => [...segmenter.segment(text)].ma
 /** A circle has room for only one of these. */
 const wide = /[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}\p{Extended_Pictographic}]/u;
 
-export const initialOf = (name: string): string => charactersOf(name.trim())[0]?.toLocaleUpperCase() ?? '?';
+/** 小王, 老李 and 阿明 begin with a form of address, which many people share. */
+const formOfAddress = /^[小老阿](?=\p{Script=Han})/u;
+
+export const initialOf = (name: string): string =>
+  charactersOf(name.trim().replace(formOfAddress, ''))[0]?.toLocaleUpperCase() ?? '?';
+
+/** Returns different initials for circles without colours, in the order of the names. */
+export function initialsOfNames(names: readonly string[]): string[] {
+  const usual = names.map(initialOf);
+  const initials = usual.map((each) => (usual.indexOf(each) === usual.lastIndexOf(each) ? each : ''));
+  for (const [position, name] of names.entries())
+    initials[position] ||=
+      choicesFor(name).find((each) => !initials.includes(each)) ?? `${initialOf(name)}${position + 1}`;
+  return initials;
+}
 
 /** Returns different initials for the people who share a colour, by member. All laptops get the same result. */
 export function distinctInitials(
@@ -26,8 +40,8 @@ export function distinctInitials(
 /** Returns the initials that suit a name, the best first. */
 function choicesFor(name: string): string[] {
   const first = initialOf(name);
-  const rest = charactersOf(name.trim()).slice(1);
-  if (wide.test(first)) return [first, ...rest.filter((each) => wide.test(each)).reverse()];
+  const characters = charactersOf(name.trim());
+  if (wide.test(first)) return [first, ...characters.filter((each) => wide.test(each)).reverse()];
   const number = /\d{1,2}$/.exec(name.trim()) ?? [];
   const laterWords = name
     .trim()
@@ -35,6 +49,6 @@ function choicesFor(name: string): string[] {
     .slice(1)
     .reverse()
     .map(initialOf);
-  const seconds = [...laterWords, ...rest].filter((each) => /\p{L}/u.test(each) && !wide.test(each));
+  const seconds = [...laterWords, ...characters.slice(1)].filter((each) => /\p{L}/u.test(each) && !wide.test(each));
   return [...number, ...seconds.map((second) => first + second), first];
 }

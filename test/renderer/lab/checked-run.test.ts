@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { checkedEn } from '../../../renderer/i18n/en/checked.ts';
+import { en } from '../../../renderer/i18n/en/index.ts';
 import { callsUntil } from '../../../renderer/lab/checked/run-calls.ts';
 import { RunReplay, shownMsOf } from '../../../renderer/lab/checked/run-replay.ts';
 import { causeOf, effectOf, faultsAfter, findingsOf } from '../../../renderer/lab/checked/step-sentences.ts';
+import { memberFacts } from '../../../renderer/lab/inspector/facts.ts';
+import { placeBeside } from '../../../renderer/lab/inspector/place-beside.ts';
+import { looksIn } from '../../../renderer/lab/legend.ts';
 import { exampleRun } from '../../api/checked-run/example-run.ts';
 import type { CheckedRun, CheckedState } from '../../../src/api/checked-run/checked-run.ts';
 
@@ -124,10 +128,42 @@ describe('a run of the later stages', () => {
     ]);
   });
 
+  it('shows the store that a program reports, and otherwise claims no state after a retry', () => {
+    const retried = { ...called, applied: [1, 2].map((index) => ({ index, command: log[0]!.command })) };
+    const factsAfter = (step: CheckedRun['steps'][number]) =>
+      memberFacts(withSteps(step).view(shownMsOf(1)).members[0]!, en.lab, en.stage.facts)
+        .slice(4)
+        .map(Object.values);
+    const commands = ['Applied commands', 'Tea · Tea'];
+    expect(factsAfter(retried)).toEqual([commands]);
+    expect(factsAfter({ ...retried, store: { values: [['x', 'Tea']], clients: [['1', '[1]']] } })).toEqual([
+      commands,
+      ['Store', 'x=Tea'],
+      ['Table of clients', '1: [1]'],
+    ]);
+  });
+
+  it.each([
+    ['elections', 'request vote refusal beat'],
+    ['persistence', 'change stored request vote refusal beat'],
+    ['clients', 'change stored request vote refusal beat snapshot'],
+  ] as const)('lists only the messages of the stage %s', (stage, looks) => {
+    expect(looksIn(new RunReplay({ ...exampleRun, stage }).legend).join(' ')).toBe(looks);
+  });
+
   it('has a finding for each broken rule', () => {
     const laterBreaches = [exampleRun.breach!, { rule: 'compaction', step: 1, text: '' } as const];
     expect(
       findingsOf({ ...exampleRun, laterBreaches }, checkedEn).map(({ kind, isRepeated }) => `${kind} ${isRepeated}`),
     ).toEqual(['breach false', 'breach true', 'breach false', 'damage false']);
   });
+});
+
+it('a menu stands beside the picture, or else beside its object, also at the edge of the window', () => {
+  const boxes = [
+    { left: 400, top: 50, right: 990, bottom: 650 },
+    { left: 900, top: 100, right: 960, bottom: 160 },
+  ];
+  const rightEdge = (width: number) => placeBeside(boxes, { width, height: 300 }, { width: 1000, height: 700 })?.right;
+  expect([300, 500].map(rightEdge)).toEqual([392, 892]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { flagsOf, shortWidth } from '../../../renderer/editor/people/flags.ts';
 import * as en from '../../../renderer/i18n/en/grammar.ts';
 import * as zhCN from '../../../renderer/i18n/zh-CN/grammar.ts';
-import { distinctInitials } from '../../../renderer/ui/people/initials.ts';
+import { distinctInitials, initialsOfNames } from '../../../renderer/ui/people/initials.ts';
 import { inOrder, nextColor } from '../../../renderer/ui/people/person.ts';
 
 const person = (name: string, color: number, number: number) => ({
@@ -73,4 +73,12 @@ describe('the flags of cursors', () => {
   it('show only initials if five people are in sight', () => {
     expect(flags([0, 0], [0, 27], [0, 54], [0, 81], [0, 108])).toEqual([0, 0, 0, 0, 0]);
   });
+});
+
+it.each([
+  [['小王', '小李', 'Bo'], '王 李 B'],
+  [['小王', '老王', '王芳', '芳芳'], '王 老 王3 芳'],
+  [['Ana', 'Amir', 'Bo'], 'An Am B'],
+])('the circles of %j differ without colours', (names, initials) => {
+  expect(initialsOfNames(names).join(' ')).toBe(initials);
 });

@@ -117,7 +117,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     tasks: {
       'wake-leader': {
         text: '领导者安娜刚刚暂停，还没有谁选举超时。让她恢复。',
-        question: '她不经选举就能继续领导吗？',
+        question: '她会不经选举就继续领导吗？',
         solve: '恢复安娜',
         statements: {
           'nobody-noticed': '她的心跳重置了所有计时器，任期不变。短暂的停顿和网络变慢没有区别（§5.6）',
@@ -125,7 +125,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
       },
       'restart-leader': {
         text: '这一次，安娜刚刚崩溃。趁还没有谁选举超时，重启她。',
-        question: '她不经选举就能继续领导吗？',
+        question: '她会不经选举就继续领导吗？',
         solve: '重启安娜',
         statements: {
           'returns-as-follower': '角色不会持久化：安娜以跟随者身份启动，她的任期现在没有领导者（§5.2）',

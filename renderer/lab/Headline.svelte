@@ -1,0 +1,53 @@
+<!-- The sentence above the pictures. A long one gets smaller letters instead of more room, so that the pictures stay in place. -->
+<script lang="ts">
+  import { sizeToFit } from './names.ts';
+
+  let { sentence, event }: { sentence: string; event: string | undefined } = $props();
+  let width = $state(600);
+  /** Two lines, less the room that a line break wastes. The smallest size has room for more lines. */
+  const size = $derived(Math.floor(sizeToFit(sentence, 1.9 * width, 13, width < 500 ? 16 : 18)));
+</script>
+
+<p
+  role="status"
+  title={sentence}
+  style:font-size="{size}px"
+  data-testid="lab-sentence"
+  data-event={event}
+  bind:clientWidth={width}
+>
+  {#key sentence}<span>{sentence}</span>{/key}
+</p>
+
+<style>
+  p {
+    --lines: 3;
+    display: grid;
+    flex: 1;
+    grid-column: 1 / -1;
+    align-content: center;
+    height: calc(var(--lines) * 16px);
+    font-weight: 600;
+    line-height: 1.23;
+    letter-spacing: -0.016em;
+    overflow-wrap: anywhere;
+  }
+  span {
+    display: -webkit-box;
+    overflow: hidden;
+    animation: rise 0.2s ease-out;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines);
+    line-clamp: var(--lines);
+  }
+  @container (min-width: 480px) and (max-width: 719px) {
+    p {
+      --lines: 4;
+    }
+  }
+  @keyframes rise {
+    from {
+      translate: 0 5px;
+    }
+  }
+</style>

@@ -1,0 +1,35 @@
+import type { Look } from './message-looks.ts';
+
+/** The things that can occur in a run. The legends list these, and no others. */
+export interface Legend {
+  readonly hasEntries: boolean;
+  readonly hasSnapshots: boolean;
+  readonly hasPreVotes: boolean;
+  readonly hasConfigurations: boolean;
+  /** The marks of `nextIndex` and `matchIndex`. */
+  readonly hasProgress: boolean;
+}
+
+/** Real laptops use all of Raft, but do not report the progress of followers. */
+export const tracedLegend: Legend = {
+  hasEntries: true,
+  hasSnapshots: true,
+  hasPreVotes: true,
+  hasConfigurations: true,
+  hasProgress: false,
+};
+
+type ListedLook = Exclude<Look, 'pre-vote' | 'pre-refusal'>;
+
+export function looksIn({ hasEntries, hasPreVotes, hasSnapshots }: Legend): ListedLook[] {
+  const when = (canOccur: boolean, ...looks: ListedLook[]): ListedLook[] => (canOccur ? looks : []);
+  return [
+    ...when(hasEntries, 'change', 'stored'),
+    'request',
+    'vote',
+    ...when(hasPreVotes, 'pre-request'),
+    'refusal',
+    'beat',
+    ...when(hasSnapshots, 'snapshot'),
+  ];
+}

@@ -1,0 +1,157 @@
+import type { CheckStage } from '../../../src/api/checked-run/checked-run.ts';
+import type { PlayAnswer, PlayedScene } from '../../../src/api/checked-run/play.ts';
+import type { Answer } from '../../../src/simulation/lab/lessons/lesson.ts';
+import { RunPlayer } from '../checked/run-player.svelte.ts';
+import { askForScenes, fetchCodeVersion } from './play-connection.ts';
+
+export interface SceneLesson extends PlayedScene {
+  readonly stage: CheckStage;
+  /** `playing`: the run is from before the last change of the code. */
+  readonly result: 'passed' | 'failed' | 'playing' | 'not run';
+}
+
+type LessonId = Pick<SceneLesson, 'stage' | 'name'>;
+
+const watchEveryMs = 1_000;
+
+/** The prepared scenes as lessons on the student's program. They are played again after each change of the code. */
+export class SceneCourse {
+  /** Shows the run of the open lesson. */
+  readonly player: RunPlayer;
+  /** The student's answer to the question of the open lesson. */
+  prediction = $state<Answer | null>(null);
+  #stages: readonly CheckStage[];
+  #scenes = $state.raw<Partial<Record<CheckStage, readonly PlayedScene[]>>>({});
+  /** The stages that were played with the newest code. */
+  #current = $state.raw<readonly CheckStage[]>([]);
+  #opened = $state.raw<LessonId | null>(null);
+  #closed: LessonId | null = null;
+  #isDecided = $state(false);
+  #isConnected = $state(true);
+  #version: string | null = null;
+  #isUpdating = false;
+
+  /** The pictures show the start of `run` until a lesson is opened. */
+  constructor({ stages, run }: Pick<PlayAnswer, 'stages' | 'run'>) {
+    this.#stages = $state.raw(stages);
+    this.player = new RunPlayer({ ...run, steps: [], faults: [], calm: null, breach: null, damage: null });
+    this.player.changeSpeed(2);
+  }
+
+  get stages(): readonly CheckStage[] {
+    return this.#stages;
+  }
+  get lessons(): SceneLesson[] {
+    return this.#stages.flatMap((stage) =>
+      (this.#scenes[stage] ?? []).map((scene) => ({
+        ...scene,
+        stage,
+        result: this.isPlaying(stage) ? 'playing' : resultOf(scene),
+      })),
+    );
+  }
+  get opened(): SceneLesson | undefined {
+    return this.lessons.find((lesson) => isSame(lesson, this.#opened));
+  }
+  get next(): SceneLesson | undefined {
+    const { lessons } = this;
+    return lessons
+      .slice(lessons.findIndex((lesson) => isSame(lesson, this.#opened)) + 1)
+      .find(({ run }) => run !== null);
+  }
+  /** The step that answers the question of the open lesson. */
+  get decisiveStep(): number {
+    return this.player.replay.run.breach?.step ?? this.player.lastStep;
+  }
+  /** Stays true when the student goes back to earlier steps. */
+  get isDecided(): boolean {
+    return this.#isDecided;
+  }
+  get isConnected(): boolean {
+    return this.#isConnected;
+  }
+
+  isPlaying(stage: CheckStage): boolean {
+    return !this.#current.includes(stage);
+  }
+
+  wasOpenLast(lesson: LessonId): boolean {
+    return isSame(lesson, this.#closed);
+  }
+
+  noteShownStep(): void {
+    if (this.player.shownStep >= this.decisiveStep) this.#isDecided = true;
+  }
+
+  open({ stage, name }: LessonId): void {
+    this.#opened = { stage, name };
+    this.prediction = null;
+    this.#isDecided = false;
+    this.#load();
+  }
+
+  close(): void {
+    this.#closed = this.#opened;
+    this.#opened = null;
+    this.player.pause();
+  }
+
+  /** Follows the changes of the code, until the returned function is called. */
+  watch(): () => void {
+    const timer = setInterval(() => void this.#update(), watchEveryMs);
+    void this.#update();
+    return () => clearInterval(timer);
+  }
+
+  /** For a change that the command cannot see, such as one in a library. */
+  replay(): void {
+    this.#version = null;
+    void this.#update();
+  }
+
+  async #update(): Promise<void> {
+    if (this.#isUpdating) return;
+    this.#isUpdating = true;
+    try {
+      while (await this.#playOutdatedStage());
+    } finally {
+      this.#isUpdating = false;
+    }
+  }
+
+  /** Takes the stage of the open lesson first. Returns false if there is nothing to do. */
+  async #playOutdatedStage(): Promise<boolean> {
+    const version = await fetchCodeVersion();
+    this.#isConnected = version !== null;
+    if (version === null) return false;
+    if (version !== this.#version) this.#current = [];
+    this.#version = version;
+
+    const outdated = this.#stages.filter((each) => this.isPlaying(each));
+    const stage = outdated.find((each) => each === this.#opened?.stage) ?? outdated[0];
+    const answer = stage === undefined ? null : await askForScenes(stage);
+    if (stage === undefined || answer === null) return false;
+    this.#stages = answer.stages ?? this.#stages;
+    this.#scenes = { ...this.#scenes, [stage]: answer.scenes };
+    this.#current = [...this.#current, stage];
+    if (stage === this.#opened?.stage) this.#load();
+    return true;
+  }
+
+  /** A scene that was not run shows the one in which the program has ended, for example with a syntax error. */
+  #load(): void {
+    const { opened } = this;
+    const run =
+      opened?.run ?? this.lessons.filter((each) => each.stage === opened?.stage && each.run !== null).at(-1)?.run;
+    if (!run) return;
+    this.player.load(run);
+    this.player.show(this.#isDecided || opened?.run === null ? this.decisiveStep : 0);
+  }
+}
+
+const isSame = (a: LessonId, b: LessonId | null): boolean => a.stage === b?.stage && a.name === b.name;
+
+function resultOf({ run }: PlayedScene): SceneLesson['result'] {
+  if (run === null) return 'not run';
+  return run.breach === null && run.damage === null ? 'passed' : 'failed';
+}
