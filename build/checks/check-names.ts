@@ -8,8 +8,8 @@ await runScript(() => {
     ...duplicateTypes(),
     ...globSync(['*.md', 'docs/*.md'], { cwd: projectDirectory }).flatMap(brokenLinks),
     ...unknownFileNames(),
-    ...unlistedPages('README.md', 'docs/guide.zh-CN.md'),
-    ...unlistedPages('README.zh-CN.md', 'docs/guide.md'),
+    ...unlistedPages('README.md', ['docs/guide.zh-CN.md', 'docs/own-raft.zh-CN.md']),
+    ...unlistedPages('README.zh-CN.md', ['docs/guide.md', 'docs/own-raft.md']),
   ];
   for (const problem of problems) console.error(problem);
   return Promise.resolve(problems.length === 0 ? 0 : 1);
@@ -54,11 +54,11 @@ function unknownFileNames(): string[] {
 }
 
 /** Each README lists the guide of its own language only. */
-function unlistedPages(readme: string, otherGuide: string): string[] {
+function unlistedPages(readme: string, inOtherLanguage: readonly string[]): string[] {
   const tableRows = read(readme).match(/^\|.*/gm) ?? [];
   return globSync('*.md', { cwd: path.join(projectDirectory, 'docs') })
     .map((name) => `docs/${name}`)
-    .filter((page) => page !== otherGuide && !tableRows.some((row) => row.includes(`](${page})`)))
+    .filter((page) => !inOtherLanguage.includes(page) && !tableRows.some((row) => row.includes(`](${page})`)))
     .map((page) => `The table of pages in ${readme} lacks ${page}.`);
 }
 
