@@ -155,7 +155,8 @@ export const readScenes: readonly PreparedScene[] = [
       const oldReply = director.repliesTo(ana).slice(-1);
       if (crashes) await director.restart(ana);
       await director.elect(ana, [bo]);
-      await director.serve(ana, [bo], director.call(writer, 'append'));
+      // A new leader may ignore this call, and the writer must stay free.
+      await director.serve(ana, [bo], director.call(reader, 'append'));
       // This refusal has the new term of Ana, and the round of the old one.
       await director.deliver(oldRequest);
       const refusal = director.repliesTo(ana).slice(-1);
@@ -170,9 +171,10 @@ export const readScenes: readonly PreparedScene[] = [
       await leadAndWrite(director, ana, [bo]);
       await director.exchange(ana, [bo]);
       await director.compact(ana);
-      await director.exchange(ana, [chen], { holds: 'InstallSnapshotReply' });
+      const replies = () => director.letters('InstallSnapshotReply', chen, ana);
+      await director.exchange(ana, [chen], { until: () => replies().length > 0 });
       await leadAndWrite(director, bo, [chen]);
-      await readWithOldReplies(director, director.letters('InstallSnapshotReply', chen, ana));
+      await readWithOldReplies(director, replies());
     },
   },
   {
