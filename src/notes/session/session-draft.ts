@@ -25,7 +25,6 @@ import { WaitingCommands, type TakenText } from './waiting-commands.ts';
 export interface RecentChange extends Edit {
   /** The version before the change. */
   readonly base: VersionId;
-  readonly before: StampedNote;
   /** Null: a merge, a new title, or an edit that was made again. */
   readonly step: DraftStep | null;
   readonly editor: EditorId | null;
@@ -38,6 +37,8 @@ export type DraftChange = Pick<EditName, 'editor' | 'visitor' | 'atMs'>;
 
 /** An edit that is older is made again by its author. */
 const recentChanges = 200;
+/** Steps share the memory of their text, but an adopted version is a whole copy. */
+const longestCopiedText = 20_000;
 
 /** A version of a note that is ahead of the log, and the edits of this laptop that are not steps of it yet. */
 export class SessionDraft {
@@ -62,6 +63,7 @@ export class SessionDraft {
   /** Leads from `#committed` to the draft. Null: not calculated yet. */
   #uncommitted: ChangeDesc | null = null;
   readonly #recent: RecentChange[] = [];
+  #recentVersions: StampedNote[] = [];
   #lastChange: DraftChange | null;
   /** The steps since `takeUnsaved`. Null: the draft has also changed in another way. */
   #unsaved: DraftStep[] | null = null;
@@ -175,11 +177,7 @@ export class SessionDraft {
 
   /** See `withRecalledLines`. */
   versionFor(theirs: StampedNote): StampedNote {
-    return withRecalledLines(
-      this.#version,
-      this.#recent.map(({ before }) => before),
-      theirs.clock,
-    );
+    return withRecalledLines(this.#version, this.#recentVersions, theirs.clock);
   }
 
   /** Returns the part of the session's entry in the outbox. The version has records of its own. */
@@ -302,6 +300,7 @@ export class SessionDraft {
     if (waiting !== null && disturbs(changes, waiting, text)) return null;
     const edit = { changes, continues: false };
     this.#replace(version, edit);
+    if (text.length > longestCopiedText) this.#recentVersions = [];
     this.#lastChange = lastChangeOf(version);
     return this.#waiting.replaced(edit);
   }
@@ -333,9 +332,9 @@ export class SessionDraft {
     this.#continueWith(version, { changes, continues: false, step: null, editor, appliedAtMs: 0 });
   }
 
-  #continueWith(version: StampedNote, change: Omit<RecentChange, 'base' | 'before'>): void {
-    if (this.#recent.push({ ...change, base: this.id, before: this.#version }) > 2 * recentChanges)
-      this.#recent.splice(0, recentChanges);
+  #continueWith(version: StampedNote, change: Omit<RecentChange, 'base'>): void {
+    if (this.#recent.push({ ...change, base: this.id }) > 2 * recentChanges) this.#recent.splice(0, recentChanges);
+    if (this.#recentVersions.push(this.#version) > recentChanges) this.#recentVersions.shift();
     this.#version = version;
     this.holders.clear();
   }
