@@ -90,7 +90,7 @@ export const sharingEn = {
     hint: 'It waits until no cursor has been in the tag for ten seconds, on any laptop.',
     heldTitle: 'Visitors get this note only if you share it',
     heldHint: (byTag: boolean): string =>
-      `It was in the bin when the link was made${byTag ? ', or an older Raftpad reads its tags differently' : ''}.`,
+      `It was deleted before the link was made${byTag ? ', or an older Raftpad reads its tags differently' : ''}.`,
     earlierLink: 'If Raftpad has found the tag only since its update, the note waits until you share it.',
     shareNow: 'Share now',
     remove: 'Remove the tag',

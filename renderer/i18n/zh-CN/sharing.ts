@@ -76,7 +76,7 @@ export const sharingZhCN: typeof sharingEn = {
     title: '网页访客将看到这篇笔记',
     hint: '所有电脑上的光标都离开标签十秒后，才会分享。',
     heldTitle: '只有你分享后，网页访客才能看到这篇笔记',
-    heldHint: (byTag) => `创建链接时它在回收站里${byTag ? '，或者旧版 Raftpad 对它的标签有不同的理解' : ''}。`,
+    heldHint: (byTag) => `它在创建链接之前已被删除${byTag ? '，或者旧版 Raftpad 对它的标签有不同的理解' : ''}。`,
     earlierLink: '如果这个标签是 Raftpad 更新后才识别出来的，笔记会等到你亲自分享。',
     shareNow: '立即分享',
     remove: '移除标签',

@@ -184,6 +184,11 @@ export class NotesState {
     return this.#notebook.deletedNotes();
   }
 
+  /** Returns the notes that have left the bin for ever. */
+  purgedNotes(): NoteId[] {
+    return this.#notebook.purgedNotes();
+  }
+
   /** True if the note is in the bin because it has moved to another group. */
   isMoved(note: NoteId): boolean {
     return this.#notebook.isMoved(note);

@@ -24,6 +24,28 @@ describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link 
     expect((await call(ana, 'visits.list', {})).visits[0]).not.toHaveProperty('held');
   });
 
+  it.each(['before', 'after'])('holds the rescued note if the bin is emptied %s the link is made', async (when) => {
+    const { office, time, ana, bo, mia, call, restart } = await sharedWork();
+    await time.finish(ReturningTag.prepare(office, 'bin', ana, ''));
+    const invite = async () => new Reader(ana, (await call(ana, 'visits.create', { scope })).visit, 'Noor');
+    if (when === 'before') await call(ana, 'bin.empty', {});
+    const noor = await invite();
+    if (when === 'after') await call(ana, 'bin.empty', {});
+    await time.pass(1_000);
+    for (const laptop of [ana, bo]) await restart(laptop);
+    await time.finish(noor.connect());
+    const { note } = (await office.gather()).find(({ title }) => title === 'Tender')!;
+    await time.pass(30_000);
+    const latecomer = await invite();
+    await time.finish(latecomer.connect());
+    expect([mia, noor, latecomer].map(({ titles }) => titles.includes('Tender'))).toEqual([true, false, true]);
+    expect(noor.hasSeen('Tender')).toBe(false);
+
+    await call(bo, 'visits.shareNow', { notes: [note] });
+    await time.pass(1_000);
+    expect(noor.hasSeen('13,000')).toBe(true);
+  });
+
   it.each(['the host alone', 'an older laptop'])('gets a note that a person restores on %s', async (where) => {
     const { office, time, ana, bo, offer, call } = await sharedWork();
     await call(ana, 'notes.delete', { note: offer });

@@ -4,6 +4,7 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { Documents } from '../editing/documents.ts';
+import { derivedNoteId } from '../editing/notes-driver.ts';
 import type { Decisions } from './decisions.ts';
 import type { EarlierLinks } from './earlier-links.ts';
 import type { GroupLinks, KeptLink } from './group-links.ts';
@@ -11,8 +12,8 @@ import type { TaggedNotes } from './tagged-notes.ts';
 
 export interface HeldNotesOptions {
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'deletedNotes' | 'featureLevel'>;
-  readonly documents: Pick<Documents, 'deletedNotes' | 'isArriving'>;
+  readonly notes: Pick<NotesState, 'deletedNotes' | 'purgedNotes' | 'featureLevel'>;
+  readonly documents: Pick<Documents, 'deletedNotes'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
   readonly earlier: Pick<EarlierLinks, 'foundBefore'>;
@@ -20,7 +21,7 @@ export interface HeldNotesOptions {
 }
 
 export interface SavedHolds {
-  /** For each link, the notes that were in the bin when it was made. */
+  /** For each link, the notes that were in the bin when it was made, and those that would rescue a deleted note. */
   readonly binned: readonly { readonly visit: string; readonly notes: readonly NoteId[] }[];
   /** The links that have run with an older laptop in the group. Its drafts can still arrive after its update. */
   readonly mixed: readonly string[];
@@ -32,7 +33,7 @@ const levelOfReading = 4;
 /**
  * Finds the notes that a link of this laptop gets only when a person shares them, because nobody could expect them there:
  *
- * - The note was in the bin when the link was made, and the late change of a colleague has brought it back.
+ * - The note was deleted before the link was made, and the late change of a colleague has brought it back, perhaps as a new note.
  * - An older laptop does not see the tag: it reads `tags: client complaints` as `#client-complaints`.
  */
 export class HeldNotes {
@@ -52,9 +53,11 @@ export class HeldNotes {
   }
 
   linkMade(visit: string): void {
-    const { notes, documents } = this.#options;
-    const committed = notes.deletedNotes().flatMap(({ note }) => (documents.isArriving(note) ? [] : note));
-    this.#binned.set(visit, new Set([...committed, ...documents.deletedNotes()]));
+    const { notes, documents, tagged } = this.#options;
+    const inBin = [...notes.deletedNotes().map(({ note }) => note), ...documents.deletedNotes()];
+    const rescued = [...inBin, ...notes.purgedNotes()].map(derivedNoteId);
+    const absent = [...inBin, ...rescued].filter((note) => tagged.textsOf([note]).length === 0);
+    this.#binned.set(visit, new Set(absent));
     this.changed.emit();
   }
 
