@@ -144,7 +144,7 @@ export const networkEn = {
       case 'falling-behind':
         return {
           title: verb(finding.names, 'lacks the latest changes', 'lack the latest changes'),
-          text: 'They may still be on their way. If this stays, test the connection in “Technical details”.',
+          text: 'The changes may still be on their way. If they do not arrive, test the connection in “Technical details”.',
         };
       case 'behind-router':
         return {

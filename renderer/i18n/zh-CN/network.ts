@@ -100,11 +100,11 @@ export const networkZhCN: typeof networkEn = {
       case 'large-packets-lost':
         return {
           title: '这个网络会丢失大数据包',
-          text: `较长的文字无法在这台电脑与 ${list(finding.names)} 之间传送。${smallerPackets}`,
+          text: `较长的文字无法在这台电脑与${list(finding.names)}之间传送。${smallerPackets}`,
         };
       case 'falling-behind':
         return {
-          title: `${list(finding.names)} 还没有收到最新的修改`,
+          title: `${list(finding.names)}还没有收到最新的修改`,
           text: '修改可能还在传送中。如果一直如此，请在“技术细节”中测试连接。',
         };
       case 'behind-router':
