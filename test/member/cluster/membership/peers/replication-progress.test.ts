@@ -58,7 +58,7 @@ it('the figures of an earlier leader count only for entries that were committed'
 it('a member is behind when it has lacked one entry for seconds, and not while it merely follows', () => {
   const [ana, bo, chen] = [asMemberId('Ana'), asMemberId('Bo'), asMemberId('Chen')];
   const status = { self: ana, leader: ana, term: 1 } as unknown as RaftStatus;
-  const peers = { broadcast: () => undefined, has: () => true, stretch: (ms: number) => ms };
+  const peers = { broadcast: () => undefined, has: () => true, pace: (ms: number) => ms };
   let second = 0;
   const clock = { ...systemClock, awakeMs: () => second * 1_000 };
   const progress = new ReplicationProgress(clock, { status: () => status }, peers, { updateCounters: () => undefined });
