@@ -27,6 +27,10 @@ export class LogMode {
     return this.#state.closenessOfWaiting() === 'same-place';
   }
 
+  get deletesText(): boolean {
+    return this.#state.waiting.edits.some(({ changes }) => deletedRanges(changes).length > 0);
+  }
+
   /** Returns the command to propose now, if any. Persist `toSave()` first. */
   takeForSending(): NoteCommand | null {
     return this.#state.mode.type === 'follows-log' ? this.#state.waiting.takeForSending() : null;
@@ -56,9 +60,9 @@ export class LogMode {
   /** The waiting edits are from a break. The log will return them if they miss the edits from another laptop's break. */
   guardEdits(): void {
     const state = this.#state;
-    const deletes = state.waiting.edits.some(({ changes }) => deletedRanges(changes).length > 0);
     // The letters of a crowd fit anyway, and need not wait for each other.
-    if (state.mode.type === 'follows-log' && (deletes || state.closeness !== 'same-place')) state.waiting.guardEdits();
+    if (state.mode.type === 'follows-log' && (this.deletesText || state.closeness !== 'same-place'))
+      state.waiting.guardEdits();
   }
 
   /** Returns true if guarded edits do not fit with the next accepted edit. Ask before `applied`. */

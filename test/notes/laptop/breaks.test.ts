@@ -278,3 +278,17 @@ it('two nearly equal sentences in a split paragraph stay at their places, with a
   );
   expect(a.notes.doubtsOf(note)).toHaveLength(1);
 });
+
+it('two changes of one word from a break of a second are not glued', () => {
+  const { office, a, b } = parted([everyone]);
+  office.arrange();
+  office.wait(500);
+  type(a, 'leave at ', 'ten', 'six');
+  type(b, 'leave at ', 'nine', 'six');
+  move(office, everyone);
+  expect(
+    committed(office)
+      .match(/leave at \w+/g)
+      ?.sort(),
+  ).toEqual(['leave at nine', 'leave at ten']);
+});
