@@ -10,8 +10,9 @@ export const elections: readonly Mutation[] = [
   {
     name: 'no CheckQuorum: a leader without answers of a quorum does not step down',
     file: 'election.ts',
-    snippet: "if (role.type !== 'leader' || !core.extensions.checkQuorum) return Infinity;\n  const heardByQuorumAtMs",
-    replacement: 'if (core.nowMs >= 0) return Infinity;\n  const heardByQuorumAtMs',
+    snippet:
+      "if (role.type !== 'leader' || !core.extensions.checkQuorum) return Infinity;\n  return quorumSilentSinceMs",
+    replacement: 'if (core.nowMs >= 0) return Infinity;\n  return quorumSilentSinceMs',
   },
   {
     name: 'votes and pre-votes are granted despite a present leader',

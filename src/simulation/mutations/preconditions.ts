@@ -35,7 +35,7 @@ export const preconditions: readonly Mutation[] = [
   {
     name: 'a leadership transfer waits for an answer of its target in this term',
     file: 'transfer.ts',
-    snippet: 'const isSilent = silentForMs(core, leader, target) >= core.timing.electionTimeoutMs;',
+    snippet: 'const isSilent = silentForMs(core, leader, target) >= electionTimeoutMs(core);',
     replacement: 'const isSilent = !isPresent(core, leader, target);',
   },
   {
@@ -65,8 +65,8 @@ export const preconditions: readonly Mutation[] = [
   {
     name: 'no heartbeats during a leadership transfer',
     file: 'replication.ts',
-    snippet: "if (role.type !== 'leader' || core.nowMs < role.heartbeatDueMs) return;",
-    replacement: "if (role.type !== 'leader' || role.transfer !== null || core.nowMs < role.heartbeatDueMs) return;",
+    snippet: "if (role.type !== 'leader' || core.nowMs < role.heartbeatDueMs ||",
+    replacement: "if (role.type !== 'leader' || role.transfer !== null || core.nowMs < role.heartbeatDueMs ||",
   },
   {
     name: 'a learner is promoted only when it has all entries',

@@ -39,7 +39,7 @@ let links: PeerLink[];
 let linkCount: number;
 /** The latest news of each link. */
 let overdue: boolean[];
-const connectionOf = (): Connection => ({ direct: true, abort: () => undefined }) as unknown as Connection;
+const connectionOf = (): Connection => ({ direct: true, streams: [], abort: () => undefined }) as unknown as Connection;
 let connection: Connection;
 beforeEach(() => {
   vi.useFakeTimers();
