@@ -30,7 +30,7 @@ describe('the processes of the app', () => {
         };
       });
       await app.close();
-      expect(throwIfCrashed).toThrow(/renderer crashed with SIGSEGV.*is running/s);
+      expect(throwIfCrashed).toThrow(/renderer crashed with SIGSEGV.*last output.*member was killed/s);
     });
   });
 
