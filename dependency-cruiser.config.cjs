@@ -60,7 +60,7 @@ const frozenText =
   '^src/notes/text/(added-lines|deleted-ranges|apply-changes|author-ids|change-json|critic-marks|doubts|edit-authors|names|rebase|splices|tags-and-links|unicode)\\.ts$';
 
 /** The files at the root of a module that its folders may import. */
-const sharedFiles = 'types|errors|feature-levels|app\\.css|synchronization';
+const sharedFiles = 'types|errors|feature-levels|timing|app\\.css|synchronization';
 
 /** All modules may import the size of a small cluster. */
 const smallCluster = 'raft/small-cluster\\.ts$';
