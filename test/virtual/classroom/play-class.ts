@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import type { NoteSession } from '../../../src/notes/session/note-session.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { languages, ProseTypist } from '../stalls/prose-typist.ts';
@@ -45,10 +46,12 @@ const usualSyncMs = 5;
 /** Up to ten people type in one note before, under and after a load, with slips, Backspace and Enter. All others read. */
 export async function playClass(run: ClassRun): Promise<ClassResult> {
   const office = await Office.open({ laptops: run.laptops, seed: run.seed, network: RadioNetwork });
+  const { network } = office;
+  assert(network instanceof RadioNetwork);
   try {
-    return await new Lesson(office, run).play();
+    return await new Lesson(office, network, run).play();
   } finally {
-    (office.network as RadioNetwork).restoreTimers();
+    network.restoreTimers();
     await office.close();
   }
 }
@@ -63,9 +66,9 @@ class Lesson {
   #longestMergeMs = 0;
   #note = '';
 
-  constructor(office: Office, run: ClassRun) {
+  constructor(office: Office, network: RadioNetwork, run: ClassRun) {
     this.#office = office;
-    this.#network = office.network as RadioNetwork;
+    this.#network = network;
     this.#run = run;
     this.#random = new Random(run.seed);
     this.#network.isUrgent = (name) => raftOf(office.laptops.find((each) => each.name === name)!).role !== 'follower';

@@ -93,8 +93,10 @@ export class Office {
     }
     for (const laptop of this.laptops) {
       if (laptop.isAsleep) continue;
-      if (laptop.hearsLeader !== this.#led.includes(laptop) && this.random.chance(notices))
-        laptop.local.reachChanged((laptop.hearsLeader = !laptop.hearsLeader) ? 'leader' : 'minority');
+      if (laptop.hearsLeader !== this.#led.includes(laptop) && this.random.chance(notices)) {
+        laptop.hearsLeader = !laptop.hearsLeader;
+        laptop.local.reachChanged(laptop.hearsLeader ? 'leader' : 'minority');
+      }
       if (!laptop.wantsTick) continue;
       laptop.wantsTick = false;
       laptop.local.tick();
