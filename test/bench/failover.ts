@@ -69,6 +69,8 @@ async function write(member: MemberProcess): Promise<void> {
 
 /** Waits until all members are connected, follow one leader and can write. */
 async function allRecovered(members: readonly MemberProcess[]): Promise<void> {
+  // Until its first commit, a leader that was cut off may still name itself.
+  for (const member of members) await write(member);
   const leader = await leaderOf(members);
   for (const member of members) {
     await member.until(
@@ -80,5 +82,4 @@ async function allRecovered(members: readonly MemberProcess[]): Promise<void> {
       30_000,
     );
   }
-  for (const member of members) await write(member);
 }
