@@ -1,0 +1,140 @@
+/**
+ * A suggestion is a thread whose first comment quotes the passage and its new words:
+ *
+ *     We meet at {==nine==}{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: "nine" → "ten"<<}.
+ *
+ * So the text, its tags and its merges stay as they are until someone accepts, and release 0.5 shows an ordinary comment.
+ */
+import { marksOfPlace, type CommentThread, type ThreadPlace } from './comment-threads.ts';
+import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks, type NoteComment } from './critic-marks.ts';
+import type { Splice } from './splices.ts';
+
+/** Both texts are Markdown without comments. An insertion quotes a neighbouring word, and a deletion has no `after`. */
+export interface Rewording {
+  readonly before: string;
+  readonly after: string;
+}
+
+export interface Suggestion extends Rewording {
+  readonly thread: CommentThread;
+  /**
+   * The words that differ, with their range in the note, which may contain marks of other threads. Each version of a line has its own.
+   * Empty: the passage has changed, so nobody can accept the suggestion.
+   */
+  readonly changes: readonly Splice[];
+}
+
+/** A string and a `ParsedNote` have this method. */
+interface SlicedText {
+  slice(from: number, to: number): string;
+}
+
+const separator = '" → "';
+
+/** Returns the text of the comment. An arrow within the words is doubled, so that only one separator exists. */
+export function writeRewording({ before, after }: Rewording): string {
+  return `"${[before, after].map((words) => words.replaceAll('→', '→→')).join(separator)}"`;
+}
+
+/** Returns null for an ordinary comment. New words have no marks, which could break a thread or forge a comment. */
+export function readRewording(comment: Pick<NoteComment, 'text'> | undefined): Rewording | null {
+  const text = comment?.text ?? '';
+  if (!text.startsWith('"') || !text.endsWith('"')) return null;
+  const quoted = text.slice(1, -1).split(separator);
+  const [before = '', after = ''] = quoted.map((words) => words.replaceAll('→→', '→'));
+  const isValid = quoted.length === 2 && before !== '' && before !== after && !mayHaveCriticMarks(after);
+  return isValid ? { before, after } : null;
+}
+
+/** Returns null for an ordinary thread. */
+export function suggestionOf(thread: CommentThread, note: SlicedText): Suggestion | null {
+  const rewording = readRewording(thread.comments[0]);
+  if (rewording === null) return null;
+  return { ...rewording, thread, changes: thread.places.flatMap((place) => changeAt(place, rewording, note) ?? []) };
+}
+
+/** Returns the suggestions in the order of their passages. */
+export function suggestionsAmong(threads: readonly CommentThread[], note: SlicedText): Suggestion[] {
+  const suggestions = threads.flatMap((thread) => suggestionOf(thread, note) ?? []);
+  return suggestions.sort((a, b) => a.thread.places[0].from - b.thread.places[0].from);
+}
+
+/** Returns those that can be accepted one after the other. Of two rivals, the first one changes the passage of the second. */
+export function acceptableAmong(suggestions: readonly Suggestion[]): Suggestion[] {
+  const acceptable: Suggestion[] = [];
+  let made: readonly Splice[] = [];
+  for (const suggestion of suggestions) {
+    const { places } = suggestion.thread;
+    made = made.filter(({ to }) => to > places[0].from);
+    const hasRival = places.some((place) => made.some(({ from, to }) => from < place.to && place.from < to));
+    if (hasRival || suggestion.changes.length === 0) continue;
+    acceptable.push(suggestion);
+    made = [...made, ...suggestion.changes];
+  }
+  return acceptable;
+}
+
+/** Returns one edit that makes the acceptable changes, and removes their threads. All other threads stay. */
+export function acceptSuggestions(suggestions: readonly Suggestion[], note: SlicedText): Splice[] {
+  const accepted = acceptableAmong(suggestions);
+  const words = accepted.flatMap(({ changes }) => changes).flatMap((change) => aroundMarks(change, note));
+  return [...words, ...rejectSuggestions(accepted)].sort(byPosition);
+}
+
+export function rejectSuggestions(suggestions: readonly Suggestion[]): Splice[] {
+  const marks = suggestions.flatMap(({ thread }) => thread.places).flatMap(marksOfPlace);
+  return marks.map(({ from, to }) => ({ from, to, insert: '' })).sort(byPosition);
+}
+
+const byPosition = (a: Splice, b: Splice): number => a.from - b.from;
+
+/** A word, or one character of a script without spaces, or one sign. */
+const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}\p{N}])+|[^](?:\p{M}|\p{EMod}|\u200d[^])*/gu;
+
+/** Returns the change of `before` in whole words: from `at nine sharp` to `at noon sharp`, it replaces `nine` with `noon`. */
+export function differingWords({ before, after }: Rewording): Splice {
+  const [old, wanted] = [before.match(token) ?? [], after.match(token) ?? []];
+  const shorter = Math.min(old.length, wanted.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && old[start] === wanted[start]) start += 1;
+  while (start + end < shorter && old.at(-1 - end) === wanted.at(-1 - end)) end += 1;
+  const lengthOf = (count: number): number => old.slice(0, count).join('').length;
+  const insert = wanted.slice(start, wanted.length - end).join('');
+  return { from: lengthOf(start), to: lengthOf(old.length - end), insert };
+}
+
+/** Like `differingWords`, but an insertion replaces its neighbour, because two equal insertions would both count. */
+function replacedWords(rewording: Rewording): Splice {
+  const { from, to, insert } = differingWords(rewording);
+  if (from < to) return { from, to, insert };
+  const previous = rewording.before.slice(0, from).match(token)?.at(-1);
+  if (previous !== undefined) return { from: from - previous.length, to, insert: previous + insert };
+  const next = rewording.before.match(token)?.[0] ?? '';
+  return { from, to: next.length, insert: insert + next };
+}
+
+function changeAt(place: ThreadPlace, rewording: Rewording, note: SlicedText): Splice | null {
+  const source = note.slice(place.from, place.to);
+  if (withoutCriticMarks(source) !== rewording.before) return null;
+  const marks = criticMarksIn(source);
+  const characterAt = (offset: number): number =>
+    place.from + marks.reduce((at, { from, to }) => (from <= at ? at + to - from : at), offset);
+  const { from, to, insert } = replacedWords(rewording);
+  return { from: characterAt(from), to: characterAt(to - 1) + 1, insert };
+}
+
+/**
+ * Replaces the first character, and deletes the others. Two people who accept at once so make an equal replacement, which counts once
+ * (rebase.ts), even if only one of them has seen a reply or a comment within the passage.
+ */
+function aroundMarks({ from, to, insert }: Splice, note: SlicedText): Splice[] {
+  const source = note.slice(from, to);
+  const [first = ''] = source;
+  const splices = [{ from, to: from + first.length, insert }];
+  let done = first.length;
+  for (const mark of [...criticMarksIn(source), { from: source.length, to: source.length }]) {
+    if (done < mark.from) splices.push({ from: from + done, to: from + mark.from, insert: '' });
+    done = mark.to;
+  }
+  return splices;
+}

@@ -1,0 +1,75 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { threadsOf } from '../../../src/notes/text/comment-threads.ts';
+import { writeComment } from '../../../src/notes/text/critic-marks.ts';
+import { rebaseOver } from '../../../src/notes/text/rebase.ts';
+import {
+  acceptSuggestions,
+  differingWords,
+  readRewording,
+  suggestionsAmong,
+  writeRewording,
+} from '../../../src/notes/text/suggestions.ts';
+
+const comment = (thread: string, text: string): string =>
+  writeComment({ name: 'Bo', time: '2026-03-14T09:30:00Z', thread: thread.repeat(6) }, text);
+const suggested = (before: string, after: string, passage = before, thread = 'a'): string =>
+  `{==${passage}==}${comment(thread, writeRewording({ before, after }))}`;
+const suggestionsIn = (text: string) => suggestionsAmong(threadsOf(criticMarksOf(ParsedNote.of(text))).threads, text);
+const acceptance = (text: string): ChangeSet => ChangeSet.of(acceptSuggestions(suggestionsIn(text), text), text.length);
+const applied = (changes: ChangeSet, text: string): string => changes.apply(Text.of(text.split('\n'))).toString();
+const accepted = (text: string): string => applied(acceptance(text), text);
+
+it.each([
+  ['nine', 'ten'],
+  ['nine', 'nine sharp'],
+  ['nine', 'about nine'],
+  ['nine', ''],
+  ['"a" → "b', 'c" →→ "d"'],
+  ['😀😁', '😀😂'],
+  ['周五出发', '周六早上出发'],
+  ['one\n\ntwo', '`1` | [[2]]\n{3} &#10;'],
+])('accepting turns %j into %j', (before, after) => {
+  expect(accepted(`At ${suggested(before, after)}.`)).toBe(`At ${after}.`);
+});
+
+it.each(['"nine"', '"a" → "b" → "c"', '"" → "a"', '"a" → "a"', 'Say "a" → "b"', '"a" → "{>>Ana: yes<<}"'])(
+  '%s is an ordinary comment',
+  (text) => expect(readRewording({ text })).toBeNull(),
+);
+
+it('only whole words differ, and single characters in Chinese', () => {
+  expect(differingWords({ before: 'at nine sharp', after: 'at noon sharp' })).toEqual({
+    from: 3,
+    to: 7,
+    insert: 'noon',
+  });
+  expect(differingWords({ before: '周五出发', after: '周六出发' })).toEqual({ from: 1, to: 2, insert: '六' });
+});
+
+it('a suggestion whose passage has changed stays as it is', () => {
+  const text = suggested('nine', 'ten', 'nineteen');
+  expect(accepted(text)).toBe(text);
+});
+
+it('a comment within the passage keeps its words', () => {
+  const inner = (words: string): string => `{==${words}==}${comment('b', 'Why?')}`;
+  expect(accepted(suggested('at nine', 'by nine', `at ${inner('nine')}`))).toBe(`by ${inner('nine')}`);
+  expect(accepted(suggested('at nine', 'at ten', `at ${inner('nine')}`))).toBe(`at ${inner('ten')}`);
+});
+
+it('of two rivals, only the first one is accepted', () => {
+  const text = suggested('nine', 'nine sharp', suggested('nine', 'nine or so', 'nine', 'b'));
+  expect(accepted(accepted(text))).toBe(suggested('nine', 'nine or so', 'nine sharp', 'b'));
+});
+
+it.each(['ten', 'nine sharp'])('%j applies once if two accept, and only one has seen a reply', (after) => {
+  const text = suggested('nine', after);
+  const reply = ChangeSet.of({ from: text.length, insert: comment('a', 'Yes') }, text.length);
+  const answered = applied(reply, text);
+  const edits = [acceptance(text), reply, acceptance(answered)].map((changes) => ({ changes, continues: false }));
+  const late = edits.reduce((edit, earlier) => rebaseOver(edit, earlier));
+  expect(applied(late.changes, accepted(answered))).toBe(after);
+});
