@@ -8,7 +8,7 @@
  * The highest level that this version supports. A log begins at level 1, and the leader raises the level as soon as every member
  * supports a higher one. The new rules apply from the entry that raises the level.
  */
-export const supportedFeatureLevel = 4;
+export const supportedFeatureLevel = 5;
 
 export interface LevelRules {
   /** See state-format.ts. */
@@ -39,6 +39,8 @@ export interface LevelRules {
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
   readonly separatesDeletions: boolean;
+  /** A revision stores who typed which range, and ends before someone deletes the words of another (typed-ranges.ts). */
+  readonly knowsTypists: boolean;
   /** No command of an observer takes a note out of the bin for ever: it neither empties the bin, nor makes it overflow. */
   readonly guardsBin: boolean;
   /** The size and the number of the revisions of one note. The oldest revisions leave first. */
@@ -64,6 +66,7 @@ const level1: LevelRules = {
   namesVisitors: false,
   keepsFormerNames: false,
   separatesDeletions: false,
+  knowsTypists: false,
   guardsBin: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
@@ -86,6 +89,7 @@ const level2: LevelRules = {
   namesVisitors: false,
   keepsFormerNames: false,
   separatesDeletions: true,
+  knowsTypists: false,
   guardsBin: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
   noteRevisionBytes: 8 * 1024 * 1024,
@@ -112,9 +116,12 @@ const level4: LevelRules = {
   keepsFormerNames: true,
 };
 
+const level5: LevelRules = { ...level4, snapshotFormat: 5, knowsTypists: true };
+
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */
 export function rulesOf(featureLevel: number): LevelRules {
   if (featureLevel < 2) return level1;
   if (featureLevel < 3) return level2;
-  return featureLevel < 4 ? level3 : level4;
+  if (featureLevel < 4) return level3;
+  return featureLevel < 5 ? level4 : level5;
 }

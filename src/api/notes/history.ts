@@ -54,7 +54,10 @@ export interface LineAuthors {
   }[];
 }
 
-/** The text of a note after a revision: writing without a pause of five minutes, for at most an hour, up to a large deletion. */
+/**
+ * The text of a note after a revision: writing without a pause of five minutes, for at most an hour, up to a large deletion or one of
+ * another person's words.
+ */
 export interface VersionLine {
   /** Identifies the version: the log entry that began the revision. */
   readonly index: number;

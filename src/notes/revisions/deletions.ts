@@ -125,7 +125,7 @@ export function joinPieces(pieces: Pieces, text: Text): Revision {
   const before = applyChanges(back, text);
   const earlier = joinPieces(allButLast(pieces), before);
   const reverse = extendReverse(earlier.reverse, back.invert(text), before);
-  return { ...earlier, atMs: last.atMs, durationMs: last.durationMs, authors: authorsOf(pieces), reverse };
+  return { ...last, index: earlier.index, kind: earlier.kind, authors: authorsOf(pieces), reverse };
 }
 
 /** Returns the change from `text`, the text after a revision, to the text before the revision. */

@@ -16,7 +16,8 @@ import {
 } from './deletions.ts';
 import type { Pieces, Regrouped } from './deletions.ts';
 import { extendReverse, noChange } from './reverse-change.ts';
-import type { Revision } from './revision-record.ts';
+import { typistsOf, type Revision } from './revision-record.ts';
+import { deletesWordsOfOthers, typedAfter, typedChanges } from './typed-ranges.ts';
 
 /** The origin of a command. Times are on the clock of the editor. */
 export interface Authorship {
@@ -35,16 +36,45 @@ export interface AuthoredEdit extends Authorship {
   readonly before: Text;
   readonly after: Text;
   /** The numbers of further people who have typed a part of the edit. */
-  readonly coauthors?: readonly number[];
+  readonly coauthors: readonly number[];
+  /** Returns the number of the person who has changed a range of `before`. */
+  readonly typistAt: (from: number, to: number) => number;
 }
 
 /** Adds an edit to the pieces of the newest revision, or begins a revision. */
 export function groupEdit(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelRules): Regrouped {
-  const grouped = groupByFirstAuthor(pieces, edit, rules);
-  if (edit.coauthors === undefined || edit.coauthors.length === 0) return grouped;
-  const [first, ...later] = grouped.pieces;
-  const last = withCoauthors(lastOf(grouped.pieces), edit.coauthors);
-  return { ...grouped, pieces: later.length === 0 ? [last] : [first, ...later.slice(0, -1), last] };
+  const { editor, coauthors } = edit;
+  const isAlone = coauthors.length === 0 && (pieces ?? []).every((piece) => isOnlyBy(editor, piece));
+  const grouped = (rules.knowsTypists && !isAlone ? groupByTypists : groupByFirstAuthor)(pieces, edit, rules);
+  return coauthors.length === 0 ? grouped : withLast(grouped, withCoauthors(lastOf(grouped.pieces), coauthors));
+}
+
+function isOnlyBy(editor: number, { authors, typed }: Revision): boolean {
+  return typed.length === 0 && authors.every((author) => author.editor === editor);
+}
+
+/**
+ * Begins a revision if Bo deletes words that Ana has typed in the newest one. All present words are then in a version, so his
+ * further deletions begin none.
+ */
+function groupByTypists(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelRules): Regrouped {
+  const { before, index, coauthors } = edit;
+  const changes = typedChanges(edit.changes.desc, edit.typistAt);
+  const typed = pieces === null ? [] : typistsOfPieces(pieces, before);
+  const mustBegin = deletesWordsOfOthers(typed, changes, (from, to) => before.sliceString(from, to));
+  const grouped = groupByFirstAuthor(pieces, edit, rules, mustBegin);
+  const hasBegun = grouped.pieces[0].index === index;
+  if (hasBegun && coauthors.length === 0) return grouped;
+  return withLast(grouped, { ...lastOf(grouped.pieces), typed: typedAfter(hasBegun ? [] : typed, changes) });
+}
+
+function typistsOfPieces(pieces: Pieces, text: Text): Revision['typed'] {
+  const { typed } = lastOf(pieces);
+  return typed.length > 0 ? typed : typistsOf(joinPieces(pieces, text));
+}
+
+function withLast({ ended, pieces: [first, ...later] }: Regrouped, last: Revision): Regrouped {
+  return { ended, pieces: later.length === 0 ? [last] : [first, ...later.slice(0, -1), last] };
 }
 
 function withCoauthors(piece: Revision, coauthors: readonly number[]): Revision {
@@ -53,7 +83,12 @@ function withCoauthors(piece: Revision, coauthors: readonly number[]): Revision 
   return { ...piece, authors: [...piece.authors, ...added.map((editor) => ({ editor, startMs }))] };
 }
 
-function groupByFirstAuthor(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelRules): Regrouped {
+function groupByFirstAuthor(
+  pieces: Pieces | null,
+  edit: AuthoredEdit,
+  rules: LevelRules,
+  mustBegin = false,
+): Regrouped {
   if (pieces === null) return beginAfter([], 'writing', edit);
   const [first] = pieces;
   const last = lastOf(pieces);
@@ -67,7 +102,7 @@ function groupByFirstAuthor(pieces: Pieces | null, edit: AuthoredEdit, rules: Le
     const meanwhile = joinPieces(pieces, edit.before);
     return beginAfter([{ ...meanwhile, kind: 'writing', authors: meanwhile.authors.slice(1) }], 'restore', edit);
   }
-  if (durationMs === null || places > rules.revisionPlaces) return endAll();
+  if (mustBegin || durationMs === null || places > rules.revisionPlaces) return endAll();
   const { editor, atMs } = edit;
   const author = authors.find((each) => each.editor === editor) ?? { editor, startMs: Math.max(0, atMs - durationMs) };
   const extend = (piece: Revision): Revision => ({
@@ -95,7 +130,7 @@ function groupByFirstAuthor(pieces: Pieces | null, edit: AuthoredEdit, rules: Le
 }
 
 export function emptyRevision(kind: Revision['kind'], { index, editor, atMs }: Authorship): Revision {
-  return { index, atMs, durationMs: 0, kind, authors: [{ editor, startMs: atMs }], reverse: noChange };
+  return { index, atMs, durationMs: 0, kind, authors: [{ editor, startMs: atMs }], reverse: noChange, typed: [] };
 }
 
 function beginAfter(ended: readonly Revision[], kind: Revision['kind'], edit: AuthoredEdit): Regrouped {

@@ -4,6 +4,7 @@ import { damaged } from '../encoding/snapshot-error.ts';
 import type { Splice } from '../text/splices.ts';
 import { limits } from '../types.ts';
 import type { ReverseChange } from './reverse-change.ts';
+import { mostTypedRanges, type TypedRange } from './typed-ranges.ts';
 
 /** Writing in one note without a pause. */
 export interface Revision {
@@ -21,27 +22,38 @@ export interface Revision {
   /** `editor`: the number of the editor in the note. `startMs`: the start of the revision on this editor's clock. */
   readonly authors: readonly { readonly editor: number; readonly startMs: number }[];
   readonly reverse: ReverseChange;
+  /**
+   * The typists of the new text, by their numbers, in the text after this record. A piece also has those of the pieces before it. Empty
+   * for a single author, for a draft, and below feature level 5.
+   */
+  readonly typed: readonly TypedRange[];
 }
 
 /** A record contains the position in this list. Feature level 1 has only the first two. */
 const kinds = ['writing', 'restore', 'before-restore', 'piece'] as const;
+
+/** Added to the kind of a record that has typed ranges. */
+const typedFlag = 64;
 
 const body = new ByteWriter();
 
 /**
  * Appends a revision as a record:
  *
- *     record = length of the rest in bytes, index, atMs, durationMs, kind, authors, (editor, startMs)*, splice*
+ *     record = length of the rest in bytes, index, atMs, durationMs, kind, authors, (editor, startMs)*, typed?, splice*
+ *     typed  = ranges, (units before it, units, editor + 1 or 0)*
  *     splice = unchanged units before it, replaced units, text
  */
 export function writeRevision(writer: ByteWriter, revision: Revision): void {
-  const { index, atMs, durationMs, kind, authors, reverse } = revision;
+  const { index, atMs, durationMs, kind, authors, reverse, typed } = revision;
+  const flaggedKind = kinds.indexOf(kind) + (typed.length > 0 ? typedFlag : 0);
   body.clear();
-  for (const value of [index, atMs, durationMs, kinds.indexOf(kind), authors.length]) body.number(value);
+  for (const value of [index, atMs, durationMs, flaggedKind, authors.length]) body.number(value);
   for (const { editor, startMs } of authors) {
     body.number(editor);
     body.number(startMs);
   }
+  if (typed.length > 0) writeTyped(typed);
   let end = 0;
   for (const { from, to, insert } of reverse.splices) {
     body.number(from - end);
@@ -53,9 +65,18 @@ export function writeRevision(writer: ByteWriter, revision: Revision): void {
   writer.bytes(body.view());
 }
 
+function writeTyped(typed: readonly TypedRange[]): void {
+  body.number(typed.length);
+  for (const [i, { from, to, by }] of typed.entries()) {
+    body.number(from - (typed[i - 1]?.to ?? 0));
+    body.number(to - from);
+    body.number(by === null ? 0 : by + 1);
+  }
+}
+
 /** Returns the size of a record in which each number has its greatest length. Needs no encoding. */
-export function mostBytesOf(authors: number, reverse: ReverseChange): number {
-  return 26 + 10 * authors + 9 * reverse.splices.length + reverse.textBytes;
+export function mostBytesOf(authors: number, reverse: ReverseChange, typedRanges = 0): number {
+  return 26 + 10 * (authors + typedRanges) + 9 * reverse.splices.length + reverse.textBytes;
 }
 
 /** Returns the next record without its length. */
@@ -69,11 +90,14 @@ export function readRevision(record: Uint8Array, textLength: number): Revision {
   const index = reader.number();
   const atMs = reader.number();
   const durationMs = reader.number(limits.revisionMs);
-  const kind = kinds[reader.number()];
+  const flaggedKind = reader.number();
+  const hasTyped = flaggedKind >= typedFlag;
+  const kind = kinds[hasTyped ? flaggedKind - typedFlag : flaggedKind];
   if (kind === undefined) throw damaged('a revision has an unknown kind');
   const authors = [];
   for (let left = reader.number(limits.editors); left > 0; left -= 1)
     authors.push({ editor: reader.number(limits.editors), startMs: reader.number() });
+  const typed = hasTyped ? readTyped(reader, textLength) : [];
   const splices: Splice[] = [];
   let textBytes = 0;
   for (let to = 0; !reader.atEnd;) {
@@ -86,5 +110,24 @@ export function readRevision(record: Uint8Array, textLength: number): Revision {
     splices.push({ from, to, insert });
     textBytes += bytes.length;
   }
-  return { index, atMs, durationMs, kind, authors, reverse: { splices, textBytes } };
+  return { index, atMs, durationMs, kind, authors, reverse: { splices, textBytes }, typed };
+}
+
+function readTyped(reader: ByteReader, textLength: number): TypedRange[] {
+  const typed: TypedRange[] = [];
+  for (let left = reader.number(mostTypedRanges), to = 0; left > 0; left -= 1) {
+    const from = to + reader.number(textLength - to);
+    to = from + reader.number(textLength - from);
+    const typist = reader.number(limits.editors);
+    typed.push({ from, to, by: typist === 0 ? null : typist - 1 });
+  }
+  if (typed.length === 0) throw damaged('a revision lacks its typed ranges');
+  return typed;
+}
+
+/** Returns who typed the new text of a revision, also if it has no typed ranges. */
+export function typistsOf({ typed, authors, reverse }: Revision): readonly TypedRange[] {
+  if (typed.length > 0) return typed;
+  const by = authors.length === 1 ? (authors[0]?.editor ?? null) : null;
+  return reverse.splices.map(({ from, to }) => ({ from, to, by }));
 }

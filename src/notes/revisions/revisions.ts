@@ -12,6 +12,7 @@ import { extendReverse, noChange } from './reverse-change.ts';
 import type { ReverseChange } from './reverse-change.ts';
 import { mostBytesOf, nextRecord, readRevision, writeRevision } from './revision-record.ts';
 import type { Revision } from './revision-record.ts';
+import { typedAfter, typedChanges } from './typed-ranges.ts';
 
 interface DraftRevision extends Pick<Revision, 'index' | 'atMs'> {
   /** The start of the revision for each number of an editor. */
@@ -57,6 +58,7 @@ export class Revisions {
     for (let start = starts.pop(); start !== undefined && later.length < mostPieces; start = starts.pop()) {
       const piece = readRevision(nextRecord(new ByteReader(bytes.subarray(start))), length);
       if (!rules.separatesDeletions && piece.kind !== 'writing' && piece.kind !== 'restore') break;
+      if (!rules.knowsTypists && piece.typed.length > 0) break;
       if (piece.kind !== 'piece') {
         const records = start === 0 ? Revisions.none.#records : bytes.slice(0, start);
         const revisions = new Revisions(records, starts.length, [piece, ...later]);
@@ -72,7 +74,8 @@ export class Revisions {
   /** The size that counts for the budgets. The result of `encode` is never longer. */
   get bytes(): number {
     let bytes = this.#records.length;
-    for (const { authors, reverse } of this.#newest ?? []) bytes += mostBytesOf(authors.length, reverse);
+    for (const { authors, reverse, typed } of this.#newest ?? [])
+      bytes += mostBytesOf(authors.length, reverse, typed.length);
     return bytes;
   }
 
@@ -121,7 +124,7 @@ export class Revisions {
     const starts = Array.from(authors, ([editor, startMs]) => ({ editor, startMs }));
     const durationMs = Math.min(atMs - Math.min(atMs, ...authors.values()), limits.revisionMs);
     const reverse = extendReverse(noChange, changes, before);
-    const revision = { index, atMs, durationMs, kind: 'writing', authors: starts, reverse } as const;
+    const revision = { index, atMs, durationMs, kind: 'writing', authors: starts, reverse, typed: [] } as const;
     return this.#with({ ended: this.#ended(before), pieces: [revision] }, rules);
   }
 
@@ -131,7 +134,9 @@ export class Revisions {
     const newest = joinPieces(this.#newest, before);
     if (newest.kind === 'before-restore') return null;
     const reverse = extendReverse(newest.reverse, changes, before);
-    return this.#with({ ended: [], pieces: [{ ...newest, reverse }] }, rules);
+    const byNobody = typedChanges(changes.desc, () => null);
+    const typed = newest.typed.length === 0 ? [] : typedAfter(newest.typed, byNobody);
+    return this.#with({ ended: [], pieces: [{ ...newest, reverse, typed }] }, rules);
   }
 
   withoutOldest(): Revisions {

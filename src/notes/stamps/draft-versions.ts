@@ -4,6 +4,7 @@
  */
 import { isLargeDeletion } from '../revisions/deletions.ts';
 import { isWithinPause } from '../revisions/grouping.ts';
+import { deletesWordsOfOthers, typedAfter, type TypedChange, type TypedRange } from '../revisions/typed-ranges.ts';
 import { authorId } from '../text/author-ids.ts';
 import type { Splice } from '../text/splices.ts';
 import { limits } from '../types.ts';
@@ -36,9 +37,11 @@ interface LineEvent {
   readonly edit: EditName | null;
   /** Never before the previous event of the line, whatever the authors' clocks say. */
   readonly atMs: number;
-  /** The number of characters that the event removes. */
-  readonly deleted: number;
-  readonly growth: number;
+  /** Orders the events of one time. Never before the previous event of the line either. */
+  readonly sequence: number;
+  /** The previous text with its line break, and the change of that text. */
+  readonly was: string;
+  readonly change: TypedChange<string>;
   /** The number of texts of this line that merges have replaced so far. See `inRounds`. */
   readonly round: number;
 }
@@ -49,7 +52,7 @@ export function draftVersions(draft: StampedNote, committed: StampedNote | null)
   const earlier = draft.earlier.filter(({ until }) => !hasSeen(known, until));
   const unseen = [...earlier, ...lines].filter(({ stamp }) => !hasSeen(known, stamp));
   const rounds = inRounds(eventsOf(old, unseen, lines, earlier));
-  const groups = rounds.flatMap((events) => grouped(events, committed?.text.length ?? 0));
+  const groups = rounds.flatMap((events) => grouped(events, committed?.text.length ?? 0)).flatMap(splitAtDeletedWords);
   const order = orderOf(old, earlier, lines);
   const texts = new Map<LineId, string | null>(old.map(({ id, text }) => [id, text]));
   const present = (): Pick<StampedLine, 'id' | 'text'>[] =>
@@ -76,20 +79,22 @@ function eventsOf(
   lines: readonly StampedLine[],
   earlier: readonly EarlierLine[],
 ): LineEvent[] {
-  const latest = new Map<LineId, Pick<LineEvent, 'text' | 'atMs' | 'round'>>(
-    old.map(({ id, text }) => [id, { text, atMs: 0, round: 0 }]),
+  const latest = new Map<LineId, Pick<LineEvent, 'text' | 'atMs' | 'sequence' | 'round'>>(
+    old.map(({ id, text }) => [id, { text, atMs: 0, sequence: 0, round: 0 }]),
   );
   /** The lines whose latest text went into a merge. */
   const merged = new Set<LineId>();
   const events: LineEvent[] = [];
   const add = (id: LineId, text: string | null, edit: EditName | null): void => {
-    const previous = latest.get(id) ?? { text: null, atMs: 0, round: 0 };
+    const previous = latest.get(id) ?? { text: null, atMs: 0, sequence: 0, round: 0 };
     const round = Math.min(previous.round + Number(merged.delete(id)), lastRound);
     if (previous.text === text) return;
     const [was, is] = [previous.text === null ? '' : `${previous.text}\n`, text === null ? '' : `${text}\n`];
     const { start, end } = sharedEnds(was, is);
     const atMs = Math.max(previous.atMs, edit?.atMs ?? Infinity);
-    const event = { id, text, edit, atMs, round, deleted: was.length - start - end, growth: is.length - was.length };
+    const sequence = Math.max(atMs === previous.atMs ? previous.sequence : 0, edit?.sequence ?? 0);
+    const change = { from: start, to: was.length - end, length: is.length - start - end, by: edit && authorId(edit) };
+    const event = { id, text, edit, atMs, sequence, round, was, change };
     latest.set(id, event);
     events.push(event);
   };
@@ -102,8 +107,7 @@ function eventsOf(
   );
   const remaining = new Set(lines.map(({ id }) => id));
   for (const id of [...latest.keys()]) if (!remaining.has(id)) add(id, null, deleters.get(id) ?? null);
-  const sequenceOf = ({ edit }: LineEvent): number => edit?.sequence ?? 0;
-  return events.sort((a, b) => (a.atMs === b.atMs ? sequenceOf(a) - sequenceOf(b) : a.atMs - b.atMs));
+  return events.sort((a, b) => (a.atMs === b.atMs ? a.sequence - b.sequence : a.atMs - b.atMs));
 }
 
 /**
@@ -130,13 +134,10 @@ function grouped(events: readonly LineEvent[], committedLength: number): LineEve
   let [length, startMs] = [committedLength, events[0]?.atMs ?? 0];
   /** The present series of edits that delete more than they add. */
   let deletion: { readonly start: number; readonly length: number; deleted: number } | null = null;
-  for (let i = 0, end = 0; i < events.length; i = end) {
-    const { edit, atMs } = events[i] ?? { edit: null, atMs: 0 };
-    let [deleted, growth] = [0, 0];
-    for (let next = events[end]; next !== undefined && sameEdit(next.edit, edit); next = events[++end]) {
-      deleted += next.deleted;
-      growth += next.growth;
-    }
+  for (const [i, ofEdit] of byEdit(events)) {
+    const [{ edit, atMs }] = ofEdit;
+    const deleted = ofEdit.reduce((sum, { change }) => sum + change.to - change.from, 0);
+    const growth = ofEdit.reduce((sum, { change }) => sum + change.length, -deleted);
     const isLater = !isWithinPause(atMs, events[i - 1]?.atMs ?? atMs) || atMs - startMs > limits.revisionMs;
     if (isLater && atMs !== Infinity) {
       starts.add(i);
@@ -150,6 +151,33 @@ function grouped(events: readonly LineEvent[], committedLength: number): LineEve
     length += growth;
   }
   return [...starts].sort((a, b) => a - b).map((start, i, all) => events.slice(start, all[i + 1]));
+}
+
+/** Begins a version before an edit that deletes words which another person has typed in the present one. */
+function splitAtDeletedWords(events: readonly LineEvent[]): LineEvent[][] {
+  const starts = [0];
+  const typed = new Map<LineId, readonly TypedRange<string>[]>();
+  const deletesWords = ({ id, was, change }: LineEvent): boolean =>
+    deletesWordsOfOthers(typed.get(id) ?? [], [change], (from, to) => was.slice(from, to));
+  for (const [start, ofEdit] of byEdit(events)) {
+    if (ofEdit.some(deletesWords)) {
+      starts.push(start);
+      typed.clear();
+    }
+    for (const { id, change } of ofEdit) typed.set(id, typedAfter(typed.get(id) ?? [], [change]));
+  }
+  return starts.map((start, i) => events.slice(start, starts[i + 1]));
+}
+
+/** Returns the consecutive events of each edit, by the index of the first one. */
+function byEdit(events: readonly LineEvent[]): Map<number, [LineEvent, ...LineEvent[]]> {
+  const edits = new Map<number, [LineEvent, ...LineEvent[]]>();
+  let last: [LineEvent, ...LineEvent[]] | undefined;
+  for (const [i, event] of events.entries()) {
+    if (last !== undefined && sameEdit(last[0].edit, event.edit)) last.push(event);
+    else edits.set(i, (last = [event]));
+  }
+  return edits;
 }
 
 /** Returns the IDs of all lines that a version can have. A deleted line follows the line that was above it. */

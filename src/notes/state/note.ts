@@ -268,7 +268,9 @@ export class Note {
     const [first = last.number, ...coauthors] = new Set(
       authors.map(({ visitor }) => this.#numberOfAuthor(authorOf(editor, visitor))),
     );
-    const by = { index: context.index, editor: first, coauthors, atMs, previousAtMs: last.atMs };
+    const typistAt = (from: number, to: number): number =>
+      coauthors.length === 0 ? first : this.#numberOfAuthor(authorOf(editor, visitorAt(rebased, from, to)));
+    const by = { index: context.index, editor: first, coauthors, typistAt, atMs, previousAtMs: last.atMs };
     const name = { ...editName(command, editor), ...authorsIn(rebased) };
     const stamped = this.stamped();
     const step =

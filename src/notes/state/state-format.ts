@@ -30,7 +30,7 @@
  * The feature level decides the format version (feature-levels.ts). In format 2, `past` may be larger, and has two more kinds of
  * records. A merge is an edit with the sequence 0, which may insert a whole note. An update of links also has the sequence 0, and `continues`.
  * Format 3 is format 2 with the stamps of feature level 3. Format 4 adds the doubts, and visitors: in the stamps, and as
- * an `editor` or as `changedBy` (text/author-ids.ts).
+ * an `editor` or as `changedBy` (text/author-ids.ts). In format 5, a record of `past` may have typed ranges.
  *
  * Numbers are LEB128 in their shortest form. Texts are UTF-8 after their number of bytes. IDs of notes are 16 bytes.
  * Every value has only one valid form, and the order comes from the log: equal states have equal bytes.

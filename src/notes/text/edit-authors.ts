@@ -34,7 +34,7 @@ export function movedAuthors({ authors }: WithAuthors, changes: ChangeDesc): Wit
   return { authors: authors.map(({ visitor, at }) => ({ visitor, at: changes.mapPos(Math.min(at, changes.length)) })) };
 }
 
-/** Returns the authors of two consecutive edits as one. Null: they are too many. */
+/** Returns the authors of two consecutive edits as one. Null: they are too many, or the history must see both edits. */
 export function joinedAuthors(first: AuthoredChanges, next: AuthoredChanges): WithAuthors | null {
   if (first.authors === undefined && next.authors === undefined) return {};
   const all = ({ authors, changes }: AuthoredChanges): readonly EditAuthor[] => authors ?? placesOf(null, changes);
@@ -42,7 +42,21 @@ export function joinedAuthors(first: AuthoredChanges, next: AuthoredChanges): Wi
   const isRepeated = ({ visitor, at }: EditAuthor): boolean =>
     later.some((each) => each.visitor === visitor && each.at === at);
   const authors = [...all(first).filter((author) => !isRepeated(author)), ...later];
-  return authors.length < limits.editAuthors ? { authors } : null;
+  return authors.length < limits.editAuthors && !deletesTextOfOther(first, next, { authors: later })
+    ? { authors }
+    : null;
+}
+
+/** `later`: the authors of `next`, with their places in the text before `first`. */
+function deletesTextOfOther(first: AuthoredChanges, next: AuthoredChanges, later: WithAuthors): boolean {
+  let deletes = false;
+  next.changes.iterChangedRanges((from, to) => {
+    first.changes.iterChangedRanges((fromA, toA, fromB, toB) => {
+      const overlaps = Math.max(from, fromB) < Math.min(to, toB);
+      deletes ||= overlaps && visitorAt(first, fromA, toA) !== visitorAt(later, fromA, toA);
+    });
+  });
+  return deletes;
 }
 
 /** Returns the visitor who has typed last in a range, or else last of all. Null: the person at the laptop. */

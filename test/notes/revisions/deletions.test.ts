@@ -10,6 +10,7 @@ import type { Splice } from '../../../src/notes/text/splices.ts';
 import { limits } from '../../../src/notes/types.ts';
 import { type Machine, machineWithNote, note, raiseLevel } from '../support/commands.ts';
 import { Random, seeds } from '../support/random.ts';
+import { snapshotOf } from '../support/snapshots.ts';
 
 const line = (n: number): string => `- Decision ${n}: we agreed on something.\n`;
 const minutes = Array.from({ length: 40 }, (_, n) => line(n)).join('');
@@ -235,5 +236,57 @@ describe('a restored version', () => {
     writing.edit('ann', { from: minutes.length, to: minutes.length + 3, insert: '.' });
     expect(writing.versions).toEqual([minutes, `${minutes}Bye`, `${minutes}.`]);
     expect(kindsOf(writing)[0]).toBe('restore');
+  });
+});
+
+describe('words that another person deletes', () => {
+  const report = 'The summer issue sold 950 copies, and the winter issue sold more.';
+  const figure = { from: 22, to: 25, insert: '905' };
+
+  it.each([
+    [4, 1],
+    [5, 2],
+  ])('at feature level %i, a review leaves %i versions', (level, count) => {
+    const writing = new Writing(level);
+    writing.type('ann', report);
+    writing.edit('bob', figure);
+    writing.backspace('bob', 6);
+    expect(writing.versions.slice(0, -1)).toEqual([report].slice(0, count - 1));
+  });
+
+  it('stay if they were typed before the level rose', () => {
+    const writing = new Writing(4);
+    writing.type('ann', report);
+    writing.type('bob', '!');
+    raiseLevel(writing.machine);
+    writing.edit('bob', figure);
+    expect(writing.versions[0]).toBe(`${report}!`);
+  });
+
+  it('are neither own typos nor white space', () => {
+    const writing = new Writing();
+    writing.type('ann', `${report} \n`);
+    writing.type('bob', 'Godo');
+    writing.backspace('bob', 6);
+    writing.edit('ann', figure);
+    expect(writing.versions).toHaveLength(1);
+  });
+
+  it.each(seeds(20))('are all in a version, and a snapshot knows their typists (seed %i)', (seed) => {
+    const random = new Random(seed);
+    const writing = new Writing();
+    const letters: { letter: string; by: string }[] = [];
+    const cut: string[] = [];
+    for (let step = 0, code = 0x4e00; step < 200; step += 1) {
+      const by = random.pick(['ann', 'ann', 'bob', 'eve']);
+      const from = random.below(letters.length + 1);
+      const added = Array.from({ length: random.below(6) }, () => ({ letter: String.fromCharCode(code++), by }));
+      const deleted = letters.splice(from, random.pick([0, 0, 0, 1, 1, 8]), ...added);
+      cut.push(...deleted.filter((each) => each.by !== by).map(({ letter }) => letter));
+      writing.edit(by, { from, to: from + deleted.length, insert: added.map(({ letter }) => letter).join('') });
+      if (step % 20 === 0) expect(restoreState([snapshotOf(writing.machine)]).digest()).toBe(writing.machine.digest());
+    }
+    const kept = writing.versions.join('');
+    expect(cut.filter((letter) => !kept.includes(letter))).toEqual([]);
   });
 });

@@ -1,0 +1,72 @@
+/** Follows who typed which part of a text, so that words which another person deletes can first become a version. */
+import type { ChangeDesc } from '@codemirror/state';
+
+export interface TypedRange<Typist = number> {
+  readonly from: number;
+  readonly to: number;
+  /** Null: any of several people. */
+  readonly by: Typist | null;
+}
+
+/** A change that replaces the range with `length` characters. */
+export interface TypedChange<Typist = number> extends TypedRange<Typist> {
+  readonly length: number;
+}
+
+/** Each keystroke moves all ranges. An hour of two people has about 80. */
+export const mostTypedRanges = 1_000;
+
+export function typedChanges(
+  changes: ChangeDesc,
+  typistAt: (from: number, to: number) => number | null,
+): TypedChange[] {
+  const list: TypedChange[] = [];
+  changes.iterChangedRanges((from, to, fromB, toB) =>
+    list.push({ from, to, length: toB - fromB, by: typistAt(from, to) }),
+  );
+  return list;
+}
+
+/** Returns true if a change deletes more than white space of another person. All lists here are in ascending order. */
+export function deletesWordsOfOthers<Typist>(
+  typed: readonly TypedRange<Typist>[],
+  changes: readonly TypedChange<Typist>[],
+  textAt: (from: number, to: number) => string,
+): boolean {
+  let first = 0;
+  for (const { from, to, by } of changes) {
+    while ((typed[first]?.to ?? Infinity) <= from) first += 1;
+    for (let i = first, range = typed[i]; range !== undefined && range.from < to; range = typed[++i])
+      if (range.by !== by && /[^ \t\n]/.test(textAt(Math.max(from, range.from), Math.min(to, range.to)))) return true;
+  }
+  return false;
+}
+
+/** Returns the ranges in the changed text. Too many become one, in which any deletion counts as that of another person. */
+export function typedAfter<Typist>(
+  typed: readonly TypedRange<Typist>[],
+  changes: readonly TypedChange<Typist>[],
+): TypedRange<Typist>[] {
+  const ranges: TypedRange<Typist>[] = [];
+  let [next, done, shift] = [0, 0, 0];
+  const add = (from: number, to: number, by: Typist | null): void => {
+    if (from >= to) return;
+    const last = ranges.at(-1);
+    const joined = last?.to === from + shift && last.by === by ? ranges.pop() : undefined;
+    ranges.push({ from: joined?.from ?? from + shift, to: to + shift, by });
+  };
+  const keepUpTo = (end: number): void => {
+    for (let range = typed[next]; range !== undefined; range = typed[++next]) {
+      add(Math.max(range.from, done), Math.min(range.to, end), range.by);
+      if (range.to > end) break;
+    }
+  };
+  for (const { from, to, length, by } of changes) {
+    keepUpTo(from);
+    add(from, from + length, by);
+    shift += length - (to - from);
+    done = to;
+  }
+  keepUpTo(Infinity);
+  return ranges.length > mostTypedRanges ? [{ from: 0, to: ranges.at(-1)?.to ?? 0, by: null }] : ranges;
+}
