@@ -76,8 +76,8 @@
   );
 
   $effect(() => {
-    void app.notes.selected;
-    untrack(() => void removeEmptyNotes(app, (note) => note === app.notes.selected));
+    void app.panes.notes;
+    untrack(() => void removeEmptyNotes(app, (note) => app.panes.shows(note)));
   });
 
   $effect(() => {
@@ -103,8 +103,7 @@
 
 <div
   class="window"
-  class:with-sidebar={cluster !== null && hasSidebar && !isNarrow}
-  class:with-rail={cluster !== null && !hasSidebar && !isNarrow}
+  class:with-sidebar={cluster !== null && !isNarrow}
   class:projected={app.projector.hidesNotes}
   class:with-strip={cluster !== null && isNarrow}
 >
@@ -256,14 +255,6 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
   .window.with-sidebar {
-    grid-template-columns: 264px minmax(0, 1fr);
-  }
-  @media (max-width: 1080px) {
-    .window.with-sidebar {
-      grid-template-columns: 232px minmax(0, 1fr);
-    }
-  }
-  .window.with-rail {
     grid-template-columns: auto minmax(0, 1fr);
   }
   .window.with-strip {

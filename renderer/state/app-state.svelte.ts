@@ -1,11 +1,11 @@
 import { privateFolder } from '../../src/api/shell/groups.ts';
 import type { Shell } from '../../src/api/shell/shell.ts';
-import { isWithin } from '../../src/notes/markdown/tags/tag-names.ts';
 import type { EditorView } from '@codemirror/view';
 import { createContext, untrack } from 'svelte';
 import { readingPlaceOf, returnToPlace, savePlace } from '../editor/reading-place.ts';
 import { removeEmptyNotes } from './notes/empty-notes.ts';
-import { NoteTrail, type TrailDirection, type TrailStop } from './notes/note-trail.svelte.ts';
+import type { TrailDirection, TrailStop } from './notes/note-trail.svelte.ts';
+import { rememberedNotes, type EditedNote, type Pane, type Panes } from './notes/panes.svelte.ts';
 import { FilesState } from './files/files-state.svelte.ts';
 import { ImagesState } from './files/images-state.ts';
 import { OpenNotes } from './sync/open-notes.ts';
@@ -13,7 +13,6 @@ import { ListFilter } from './notes/list-filter.svelte.ts';
 import { changeEach } from './organizing/note-actions.ts';
 import { ShownList } from './organizing/shown-list.svelte.ts';
 import { TagsState } from './organizing/tags-state.svelte.ts';
-import { textUnderTag } from './organizing/templates.ts';
 import { PresenceState } from './notes/presence-state.svelte.ts';
 import { BinState } from './notes/bin-state.svelte.ts';
 import { ClosingState, type ClosingWindow } from './closing-state.svelte.ts';
@@ -46,14 +45,6 @@ const detours: readonly Screen[] = ['network', 'missing', 'found'];
 
 export type HelpPage = 'guide' | 'shortcuts';
 
-/** The note on the screen, for the commands. `view` is null while the note opens. */
-export interface EditedNote {
-  readonly note: string;
-  readonly view: EditorView | null;
-  editTitle(): void;
-  toggleOutline(): void;
-}
-
 /** Everything that the screens show and do, one manager for each concern. */
 export class AppState {
   readonly connection = new MemberConnection();
@@ -83,13 +74,11 @@ export class AppState {
   readonly shares = new SharesState(this.connection);
   readonly toast = new ToastState();
   readonly tags = new TagsState(this.connection, this.listFilter, this.toast, this.shares);
-  readonly trail = new NoteTrail((note) => this.notes.find(note) !== null);
   help = $state<HelpPage | null>(null);
   isChoosingTemplate = $state(false);
   readonly shell: Shell;
   /** The screens above the notes. The last one is shown. */
   #screens = $state.raw<readonly Screen[]>([]);
-  #edited = $state.raw<EditedNote | null>(null);
   #onArrival: { readonly note: string; readonly run: (edited: EditedNote, view: EditorView) => void } | null = null;
   #putOff = $state.raw<readonly number[]>([]);
 
@@ -149,55 +138,62 @@ export class AppState {
     this.openedFiles.recording = null;
   }
 
-  get edited(): EditedNote | null {
-    return this.#edited;
+  get panes(): Panes {
+    return this.notes.panes;
   }
 
-  set edited(edited: EditedNote | null) {
-    this.#edited = edited;
+  /** The editor of the focused pane. */
+  get edited(): EditedNote | null {
+    return this.panes.focused.edited;
+  }
+
+  setEdited(pane: Pane, edited: EditedNote | null): void {
+    pane.edited = edited;
     untrack(() => this.#arrive());
   }
 
-  /** Shows a note, and leaves the focus where it is. Back then leads to the note before. */
-  showNote(note: string): void {
-    if (note !== this.notes.selected) this.markPlace();
+  /** Shows a note, and leaves the keyboard focus where it is. Back then leads to the note before. */
+  showNote(note: string, { isBeside = false } = {}): void {
+    if (isBeside) this.panes.turnAsideFor(note);
+    if (!this.panes.shows(note)) this.markPlace();
     this.#select(note);
   }
 
   /** Opens a note in the editor. `place`: the range of the text to select and to scroll to. */
-  openNote(note: string, place?: readonly [from: number, to: number]): void {
-    if (place !== undefined && note === this.notes.selected) this.markPlace();
-    this.showNote(note);
+  openNote(note: string, place?: readonly [from: number, to: number], { isBeside = false } = {}): void {
+    const isJump = place !== undefined && this.panes.shows(note);
+    this.showNote(note, { isBeside });
+    if (isJump) this.markPlace();
     this.openNotes.reveal(note, place);
+  }
+
+  /** Closes the pane of a note. The next key writes in the other pane. */
+  closeNote(note: string): void {
+    this.panes.close(note);
+    this.edited?.view?.focus();
   }
 
   editTitle(note: string): void {
     if (note !== this.edited?.note) this.showNote(note);
-    this.#whenEdited(note, (edited) => edited.editTitle());
+    this.whenEdited(note, (edited) => edited.editTitle());
   }
 
   /** Lets Back lead to the present place. Call it before a jump. */
   markPlace(): void {
-    const here = this.#here();
-    if (here !== null) this.trail.leave(here);
+    const here = stopIn(this.panes.focused);
+    if (here !== null) this.panes.focused.trail.leave(here);
   }
 
   /** Goes to the last or the next place in the notes. Back first leaves a page that covers the notes. */
   go(direction: TrailDirection): void {
     if (direction === 'back' && this.back()) return;
-    const stop = this.trail.step(direction, this.#here());
+    const stop = this.panes.focused.trail.step(direction, stopIn(this.panes.focused));
     if (stop === undefined) return;
     this.#select(stop.note);
-    this.#whenEdited(stop.note, (_edited, view) => {
+    this.whenEdited(stop.note, (_edited, view) => {
       if (stop.place !== null) returnToPlace(view, stop.place);
       view.focus();
     });
-  }
-
-  #here(): TrailStop | null {
-    const note = this.notes.selected;
-    const view = this.edited?.note === note ? this.edited.view : null;
-    return note === null ? null : { note, place: view && readingPlaceOf(view) };
   }
 
   #select(note: string): void {
@@ -208,13 +204,13 @@ export class AppState {
   }
 
   /** Calls `run` as soon as the text of the note is on the screen. */
-  #whenEdited(note: string, run: (edited: EditedNote, view: EditorView) => void): void {
+  whenEdited(note: string, run: (edited: EditedNote, view: EditorView) => void): void {
     this.#onArrival = { note, run };
     this.#arrive();
   }
 
   #arrive(): void {
-    const [edited, waiting] = [this.#edited, this.#onArrival];
+    const [edited, waiting] = [this.edited, this.#onArrival];
     if (edited === null || edited.view === null || waiting?.note !== edited.note) return;
     this.#onArrival = null;
     waiting.run(edited, edited.view);
@@ -255,25 +251,9 @@ export class AppState {
 
   async tidyUp(): Promise<void> {
     this.unread.save();
-    const here = this.#here();
-    if (here !== null && here.place !== null) savePlace(here.note, here.place);
+    for (const stop of this.panes.all.map(stopIn)) if (stop?.place) savePlace(stop.note, stop.place);
     await removeEmptyNotes(this, () => false);
     await this.unsent.save();
-  }
-
-  /** Creates a note without a title, and opens it. A note that begins under a tag gets the tag. */
-  async newNote(): Promise<void> {
-    const { tag } = this.listFilter;
-    const note = { title: i18n.messages.notes.untitled, text: textUnderTag(tag) };
-    // A link for all notes has said that it gets each new one.
-    const mayShare =
-      tag !== null && this.shares.all.some(({ scope }) => scope.type === 'tag' && isWithin(tag, scope.tag));
-    if (mayShare && !(await this.shares.allows({ type: 'new-notes', notes: [note] }))) return;
-    this.show('notes');
-    if (this.listFilter.active?.scope.type === 'search') this.listFilter.set(null);
-    this.markPlace();
-    await this.notes.createFresh(note.title, note.text);
-    await this.listFilter.active?.query.load();
   }
 
   /** Deletes notes, and offers to undo that. */
@@ -281,6 +261,7 @@ export class AppState {
     const t = i18n.messages;
     const title = this.notes.find(notes[0] ?? '')?.title || t.notes.untitled;
     const isUnfinished = notes.some((note) => this.shares.linksAwaiting(note).length > 0);
+    const isBeside = this.panes.other !== undefined && notes.some((note) => this.panes.shows(note));
     const knownLinks = this.shares.all.map(({ visit }) => visit);
     // The last note comes back first, so that they keep their order.
     const deleted = await changeEach([...notes].reverse(), (note) => this.notes.delete(note));
@@ -290,7 +271,7 @@ export class AppState {
       const sharesMore = isUnfinished || this.shares.all.some(({ visit }) => !knownLinks.includes(visit));
       if (sharesMore && !(await this.shares.allows({ type: 'restore-notes', notes: [...deleted] }))) return;
       await changeEach(deleted, (note) => this.connection.call('bin.restore', { note }));
-      if (only !== undefined) this.openNote(only);
+      if (only !== undefined) this.openNote(only, undefined, { isBeside });
     };
     const isNameless = only === undefined || this.projector.isOn;
     this.toast.show(isNameless ? t.list.deleted(deleted.length) : t.window.deleted(title), {
@@ -352,8 +333,14 @@ export class AppState {
   async start(): Promise<void> {
     // An editor keeps the texts with which it was made.
     await Promise.all([this.settings.load(), this.groups.load(), this.projector.load()]);
+    for (const note of rememberedNotes()) this.openNotes.prepare(note);
     await this.member.start();
   }
+}
+
+function stopIn({ note, edited }: Pane): TrailStop | null {
+  const view = edited?.note === note ? edited.view : null;
+  return note === null ? null : { note, place: view && readingPlaceOf(view) };
 }
 
 export const [useApp, provideApp] = createContext<AppState>();

@@ -1,13 +1,22 @@
 import { MediaQuery } from 'svelte/reactivity';
+import { innerWidth } from 'svelte/reactivity/window';
 import { remember, remembered } from '../ui/window-memory.ts';
 
-const memoryKey = 'sidebar-hidden';
+const hiddenKey = 'sidebar-hidden';
+const widthKey = 'sidebar-width';
 
-/** Shows and hides the sidebar. In a narrow window it covers the page, and only until the person has chosen something. */
+/** In pixels. From `forColumns` on, tags and notes each have a column. */
+export const sidebarWidths = { rail: 48, least: 232, usual: 264, forColumns: 420, wide: 480, most: 720 } as const;
+const leastPageWidth = 480;
+/** Up to this width of the window, the sidebar begins with its least width. */
+const smallWindow = 1080;
+
+/** Shows, hides and sizes the sidebar. In a narrow window it covers the page, and only until the person has chosen something. */
 export class SidebarState {
   readonly #narrow = new MediaQuery('(max-width: 719px)');
-  #isHidden = $state(remembered(memoryKey) === true);
+  #isHidden = $state(remembered(hiddenKey) === true);
   #isDrawnOut = $state(false);
+  #chosenWidth = $state(remembered(widthKey));
 
   get isNarrow(): boolean {
     return this.#narrow.current;
@@ -19,10 +28,43 @@ export class SidebarState {
 
   set isShown(isShown: boolean) {
     if (this.isNarrow) this.#isDrawnOut = isShown;
-    else remember(memoryKey, (this.#isHidden = !isShown));
+    else remember(hiddenKey, (this.#isHidden = !isShown));
+  }
+
+  /** A window that is too small for the chosen width does not forget it. */
+  get width(): number {
+    const first = windowWidth() > smallWindow ? sidebarWidths.usual : sidebarWidths.least;
+    const wanted = typeof this.#chosenWidth === 'number' ? this.#chosenWidth : first;
+    return Math.max(sidebarWidths.least, Math.min(wanted, this.mostWidth));
+  }
+
+  set width(width: number) {
+    this.#chosenWidth = width;
+    remember(widthKey, width);
+  }
+
+  get mostWidth(): number {
+    return Math.min(sidebarWidths.most, windowWidth() - leastPageWidth);
+  }
+
+  get isWide(): boolean {
+    return this.width >= sidebarWidths.forColumns;
+  }
+
+  /** The width that switches between one column and two. */
+  get otherWidth(): number {
+    return this.isWide ? sidebarWidths.usual : sidebarWidths.wide;
+  }
+
+  /** The room beside the sidebar. Measuring it would delay the start. */
+  get pageWidth(): number {
+    if (this.isNarrow) return windowWidth();
+    return windowWidth() - (this.isShown ? this.width : sidebarWidths.rail);
   }
 
   uncoverPage(): void {
     this.#isDrawnOut = false;
   }
 }
+
+const windowWidth = (): number => innerWidth.current ?? 0;

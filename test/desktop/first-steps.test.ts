@@ -38,9 +38,10 @@ describe('a new group', () => {
       await app.get('import-preview').getByRole('button', { name: 'Cancel' }).click();
     });
 
-    await step('can begin with a prepared note', async () => {
+    await step('can begin with a prepared note, in which the next key writes', async () => {
       await app.get('first-note').filter({ hasText: 'Groceries' }).click();
-      await app.untilText('- [ ] Milk\n- [ ] Bread\n');
+      await app.page.keyboard.type('Tea');
+      await app.untilText('- [ ] Milk\n- [ ] Bread\n- [ ] Tea');
     });
   });
 });

@@ -18,6 +18,7 @@ export const editorKeys = {
   larger: 'Mod-Alt-k',
   tick: 'Mod-Enter',
   openLink: 'Alt-Enter',
+  openBeside: 'Mod-Alt-Enter',
   showFile: 'Shift-Alt-Enter',
   moveUp: 'Alt-ArrowUp',
   moveDown: 'Alt-ArrowDown',

@@ -6,7 +6,7 @@ import type { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts'
 import { isTag } from '../../../src/notes/markdown/parsed-note.ts';
 import { placeInAddress } from '../../../src/notes/markdown/places.ts';
 import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
-import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
+import { asksForBeside, hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { nodesAt } from './links.ts';
 import type { Preview } from './preview.ts';
@@ -21,7 +21,7 @@ export interface LinkTargets {
   tags(): Promise<readonly string[]>;
   people(): readonly string[];
   names(): GroupNames;
-  openLink(link: Pick<NoteLink, 'title' | 'heading'>): void;
+  openLink(link: Pick<NoteLink, 'title' | 'heading'>, isBeside: boolean): void;
   openTag(tag: string): void;
 }
 
@@ -45,25 +45,27 @@ export function decorateFootnote(node: SyntaxNode, preview: Preview): undefined 
 
 /** A click opens a link or a tag, unless the cursor is in it to edit it. Ctrl+click and Alt+Enter always do. */
 export function openNoteLinks(targets: LinkTargets): Extension {
-  const open = (state: EditorState, node: SyntaxNode | undefined): boolean => {
+  const open = (state: EditorState, node: SyntaxNode | undefined, isBeside = false): boolean => {
     if (node === undefined) return false;
     const link = linkOf(state, node);
     if (link === null) targets.openTag(tagKey(state.sliceDoc(node.from + 1, node.to)));
-    else targets.openLink(link);
+    else targets.openLink(link, isBeside);
     return true;
   };
   return [
     keymap.of([
       { key: editorKeys.openLink, run: ({ state }) => open(state, nodeAt(state, state.selection.main.head)) },
+      { key: editorKeys.openBeside, run: ({ state }) => open(state, nodeAt(state, state.selection.main.head), true) },
     ]),
     EditorView.domEventHandlers({
       mousedown(event, view) {
         const { target, shiftKey } = event;
         const element = target instanceof Element ? target.closest('.cm-tag, .cm-note-link') : null;
-        if (element === null || !isMainClick(event) || shiftKey) return false;
+        const isBeside = asksForBeside(event);
+        if (element === null || !isMainClick(event) || (shiftKey && !isBeside)) return false;
         const node = nodeAt(view.state, view.posAtDOM(element));
         const isEdited = view.hasFocus && nodeAt(view.state, view.state.selection.main.head)?.from === node?.from;
-        return (hasModKey(event) || !isEdited) && open(view.state, node);
+        return (hasModKey(event) || isBeside || !isEdited) && open(view.state, node, isBeside);
       },
     }),
   ];

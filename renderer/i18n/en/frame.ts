@@ -87,6 +87,7 @@ export const frameEn = {
     keys: {
       tick: 'Tick a task, or leave a table',
       openLink: 'Open the link or tag at the cursor, or save the file',
+      openBeside: 'Open the linked note beside this one',
       showFile: 'Show the file at the cursor in a folder',
       moveUp: 'Move the line, item or row up',
       moveDown: 'Move the line, item or row down',

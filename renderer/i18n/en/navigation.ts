@@ -1,11 +1,24 @@
 /** The ways through a long note, and the page with the people of the group. */
+import { count } from './grammar.ts';
+
 export const navigationEn = {
   outline: {
     empty: 'No headings yet. Begin a line with # to make one.',
     fold: 'Fold',
     unfold: 'Unfold',
-    lines: (count: number): string => (count === 1 ? '1 line' : `${count} lines`),
+    lines: (lines: number): string => (lines === 1 ? '1 line' : `${lines} lines`),
   },
+
+  panes: {
+    choose: 'Find a note to open beside this one',
+    tabs: 'Open notes',
+    divider: 'Width of the left note',
+    sidebarWidth: 'Width of the sidebar',
+    tagColumn: 'Tags in their own column',
+  },
+
+  noteLength: (words: number, characters: number): string =>
+    `${count(words, 'word', 'words')} · ${count(characters, 'character', 'characters')}`,
 
   findBar: {
     count: (current: number | null, hits: string): string =>

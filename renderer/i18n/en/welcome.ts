@@ -96,8 +96,8 @@ export const welcomeEn = {
       togetherLead: (group: string): string => `Everyone in **${group}** sees it.`,
       notes: [
         { title: 'Hello, everyone', text: 'What we share here,\nand who is who\n' },
-        { title: 'Monday meeting', text: '- [ ] Decisions\n- [ ] Who does what\n' },
-        { title: 'Groceries', text: '- [ ] Milk\n- [ ] Bread\n' },
+        { title: 'Monday meeting', text: '- [ ] Decisions\n- [ ] Who does what\n- [ ] ' },
+        { title: 'Groceries', text: '- [ ] Milk\n- [ ] Bread\n- [ ] ' },
       ],
     },
   },

@@ -81,6 +81,7 @@ export const frameZhCN: typeof frameEn = {
     keys: {
       tick: '勾选任务，或离开表格',
       openLink: '打开光标处的链接或标签，或保存文件',
+      openBeside: '在旁边打开链接的笔记',
       showFile: '在文件夹中显示光标处的文件',
       moveUp: '上移这一行或列表项',
       moveDown: '下移这一行或列表项',

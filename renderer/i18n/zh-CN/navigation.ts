@@ -1,4 +1,5 @@
 import type { navigationEn } from '../en/navigation.ts';
+import { number } from './grammar.ts';
 
 export const navigationZhCN: typeof navigationEn = {
   outline: {
@@ -7,6 +8,16 @@ export const navigationZhCN: typeof navigationEn = {
     unfold: '展开',
     lines: (count) => `${count} 行`,
   },
+
+  panes: {
+    choose: '查找要在旁边打开的笔记',
+    tabs: '打开的笔记',
+    divider: '左侧笔记的宽度',
+    sidebarWidth: '侧边栏的宽度',
+    tagColumn: '标签单独一栏',
+  },
+
+  noteLength: (words, characters) => `${number(words)} 字 · ${number(characters)} 个字符`,
 
   findBar: {
     count: (current, hits) => (current === null ? `共 ${hits} 处` : `第 ${current} 处，共 ${hits} 处`),

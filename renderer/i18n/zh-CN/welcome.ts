@@ -91,8 +91,8 @@ export const welcomeZhCN: typeof welcomeEn = {
       togetherLead: (group) => `**${group}**里的每个人都能看到。`,
       notes: [
         { title: '大家好', text: '我们在这里分享什么，\n大家都是谁\n' },
-        { title: '周一例会', text: '- [ ] 决定\n- [ ] 谁做什么\n' },
-        { title: '购物清单', text: '- [ ] 牛奶\n- [ ] 面包\n' },
+        { title: '周一例会', text: '- [ ] 决定\n- [ ] 谁做什么\n- [ ] ' },
+        { title: '购物清单', text: '- [ ] 牛奶\n- [ ] 面包\n- [ ] ' },
       ],
     },
   },

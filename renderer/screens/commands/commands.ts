@@ -18,10 +18,11 @@ import { toggleAllFolds, toggleFold } from '../../editor/outline/folding.ts';
 import { chooseFiles, chooseImages } from '../../editor/paste/dropped-files.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
+import { createNote, createUntitledNote } from '../../state/new-notes.ts';
 import { isFreeEscape } from '../../ui/input/free-escape.ts';
 import type { IconName } from '../../ui/icons.ts';
 import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
-import { changeEach, duplicateNote } from '../../state/organizing/note-actions.ts';
+import { changeEach, duplicateOf } from '../../state/organizing/note-actions.ts';
 import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
 import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
 import { focusNextPart, toggleSidebar } from './window-parts.ts';
@@ -50,9 +51,12 @@ const inText =
     edited?.view && run(edited.view);
 
 const actions: Readonly<Record<AppCommandId, CommandAction>> = {
-  'new-note': { icon: 'plus', run: (app) => app.newNote() },
+  'new-note': { icon: 'plus', run: (app) => createUntitledNote(app) },
   'from-template': { icon: 'notes', run: (app) => (app.isChoosingTemplate = true) },
   search: { icon: 'search', run: (app) => app.search.open() },
+  beside: { icon: 'beside', run: (app) => app.search.open({ isBeside: true }) },
+  'open-beside': { icon: 'beside', run: onNote((note, app) => app.openNote(note, undefined, { isBeside: true })) },
+  'close-pane': { icon: 'close', run: (app) => app.notes.selected === null || app.closeNote(app.notes.selected) },
   back: { icon: 'back', run: (app) => app.go('back') },
   forward: { icon: 'forward', run: (app) => app.go('forward') },
   people: { icon: 'invite', run: (app) => app.show('people') },
@@ -126,11 +130,8 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   duplicate: {
     icon: 'copy',
     run: onNote(async (note, app) => {
-      app.markPlace();
-      const copy = await duplicateNote(app, note);
-      if (copy === null) return;
-      await app.listFilter.active?.query.load();
-      app.editTitle(copy);
+      const copy = await duplicateOf(app, note);
+      if (copy !== null) await createNote(app, { ...copy, cursor: 'title' });
     }),
   },
   tag: { icon: 'tag', run: inText(beginTag) },
@@ -223,7 +224,12 @@ export function applies(app: AppState, id: AppCommandId): boolean {
   if (needs === undefined) return true;
   if (app.projector.isOn && !besideProjector.includes(id)) return false;
   const hasGroup = app.member.cluster !== null;
-  const holds = { group: true, 'selected-note': app.notes.selected !== null, 'edited-note': app.edited !== null };
+  const holds = {
+    group: true,
+    'selected-note': app.notes.selected !== null,
+    'edited-note': app.edited !== null,
+    'two-panes': app.screen === 'notes' && app.panes.other !== undefined,
+  };
   return hasGroup && holds[needs];
 }
 

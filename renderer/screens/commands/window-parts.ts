@@ -1,4 +1,4 @@
-/** Moves the focus between the sidebar, the list of notes, the page, and a message with Undo. */
+/** Moves the focus between the sidebar, the list of notes, the page with its panes, and a message with Undo. */
 import { tick } from 'svelte';
 import type { AppState } from '../../state/app-state.svelte.ts';
 
@@ -10,10 +10,19 @@ const find = (selector: string): HTMLElement | null => document.querySelector<HT
 
 /** Skips a part without a control, such as an empty list. A hidden sidebar appears. */
 export async function focusNextPart(app: AppState, step: 1 | -1): Promise<void> {
+  const { panes } = app;
+  const shownPanes = app.screen === 'notes' ? panes.all : [];
+  const nextPane = focusedPart() === 'page' ? shownPanes[shownPanes.indexOf(panes.focused) + step] : undefined;
+  if (nextPane !== undefined) {
+    panes.focus(nextPane);
+    await tick();
+    if (focusPart(app, 'page')) return;
+  }
   const start = parts.indexOf(focusedPart());
   for (const distance of [1, 2, 3]) {
     const part = parts[(start + step * distance + parts.length) % parts.length] ?? 'page';
     if (part === 'sidebar' || part === 'list') app.sidebar.isShown = true;
+    if (part === 'page') panes.focus(shownPanes.at(step > 0 ? 0 : -1) ?? panes.focused);
     await tick();
     if (focusPart(app, part)) return;
   }
@@ -51,10 +60,10 @@ function targetIn(part: WindowPart): HTMLElement | null {
   if (part === 'sidebar') return find('#sidebar-start');
   if (part === 'message') return find('#toast-action');
   if (part === 'list') return find('#sidebar [data-note][tabindex="0"]');
-  const shown = [...document.querySelectorAll<HTMLElement>(`main ${controls}`)].find((each) =>
+  const page = find('.note-pane.focused') ?? find('main');
+  const shown = [...(page?.querySelectorAll<HTMLElement>(controls) ?? [])].find((each) =>
     each.checkVisibility({ checkVisibilityCSS: true }),
   );
-  const page = find('main');
   if (shown === undefined) page?.setAttribute('tabindex', '-1');
   return shown ?? page;
 }

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { EditorView } from '@codemirror/view';
   import { onMount, untrack } from 'svelte';
-  import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
-  import Menu from '../../ui/menus/Menu.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
+  import { createNote } from '../../state/new-notes.ts';
+  import type { Pane } from '../../state/notes/panes.svelte.ts';
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { isFocusFree } from '../../ui/input/keep-focus.ts';
@@ -21,8 +21,6 @@
   import { diagrams } from '../../editor/preview/diagrams.ts';
   import { namesChanged } from '../../editor/preview/mentions.ts';
   import { twoVersions } from '../../editor/preview/two-versions.ts';
-  import CommandButton from '../commands/CommandButton.svelte';
-  import CommandItem from '../commands/CommandItem.svelte';
   import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
   import { commentButton, commentHost } from './comments/app-comments.ts';
   import Comments from './comments/Comments.svelte';
@@ -33,29 +31,33 @@
   import Backlinks from './organizing/Backlinks.svelte';
   import { linkTargets } from './organizing/link-targets.ts';
   import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
-  import { isOwnChange } from '../../state/notes/own-change.ts';
-  import { authorName, markedLine } from './author-name.ts';
   import Following from './presence/Following.svelte';
   import LineAuthors from './presence/LineAuthors.svelte';
   import { notePresence } from './presence/note-presence.ts';
-  import PeopleHere from './presence/PeopleHere.svelte';
   import { noteSpelling } from './note-spelling.ts';
+  import NoteBar from './NoteBar.svelte';
   import NoteGone from './NoteGone.svelte';
   import NoteTitle from './NoteTitle.svelte';
   import Outline from './Outline.svelte';
   import { pendingRanges, showPending } from '../../state/sync/pending-ranges.ts';
-  import SavedState from './SavedState.svelte';
-  import SharedMark from './SharedMark.svelte';
   import WaitingShare from './WaitingShare.svelte';
   import { tableMenu } from './table-menu.ts';
 
-  let { note: selected }: { note: string } = $props();
+  interface Props {
+    note: string;
+    pane: Pane;
+    isNarrow: boolean;
+    /** The other pane covers this one. */
+    isCovered: boolean;
+  }
+  let { note: selected, pane, isNarrow, isCovered }: Props = $props();
   /** Another note is another editor. The title is sent while this one is removed, when the prop already names the next note. */
   const note = untrack(() => selected);
 
   const app = useApp();
   const t = $derived(i18n.messages);
   const line = $derived(app.notes.find(note));
+  const isFocused = $derived(app.panes.focused === pane);
   /** A deleted note is not in the list any more. */
   let lastTitle = $state('');
   const title = $derived(line?.title ?? lastTitle);
@@ -73,9 +75,6 @@
 
   /** The last change was refused, because the note would be too long. */
   let isTooLong = $state(false);
-  let isMenuOpen = $state(false);
-  const tagsOf = (isShown: boolean): string =>
-    isShown && view !== null ? tagsAndLinksOf(view.state.doc.toString()).tags.join(', ') : '';
   const doubts = new OpenDoubts(app.connection, note);
 
   $effect(() => {
@@ -87,7 +86,7 @@
   });
 
   $effect(() => {
-    if (line !== null && phase.type === 'open')
+    if (line !== null && phase.type === 'open' && !isCovered)
       untrack(() => {
         seenComments.see(line);
         app.unread.see(line);
@@ -140,6 +139,7 @@
             notePresence({
               note,
               session: () => opened,
+              isFocused: () => app.notes.selected === note,
               member: app.connection,
               presence: app.presence,
               shell: app.shell,
@@ -180,6 +180,11 @@
     untrack(() => view?.dispatch(showPending(ranges)));
   });
 
+  // The update reports the cursor of this pane, even if the keyboard focus is not in its text.
+  $effect(() => {
+    if (isFocused && app.presence.shownNote !== null) untrack(() => view?.dispatch({}));
+  });
+
   let markedNames = app.member.names;
   $effect(() => {
     const { names } = app.member;
@@ -205,7 +210,7 @@
     shown.scrollDOM.prepend(heading);
     // Moving the title takes its focus. The person may have typed its first letters already.
     if (focused !== null) focused.focus();
-    else if (app.notes.fresh === note && !textIsNext) editTitle();
+    else if (app.notes.fresh === note && isFocused && !textIsNext) editTitle();
     else if (textIsNext && isFocusFree()) shown.focus();
     textIsNext = false;
   }
@@ -217,16 +222,16 @@
 
   $effect(() => {
     if (phase.type === 'deleted') return;
-    app.edited = { note, view, editTitle, toggleOutline: () => outline?.toggle() };
-    return () => (app.edited = null);
+    app.setEdited(pane, { note, view, editTitle, toggleOutline: () => outline?.toggle() });
+    return () => app.setEdited(pane, null);
   });
 
   $effect(() => (view === null || phase.type === 'deleted' ? undefined : tableMenu(app, view)));
 
   let showedHistory = false;
   $effect(() => {
-    if (showedHistory && !app.notes.showsHistory) view?.focus();
-    showedHistory = app.notes.showsHistory;
+    if (showedHistory && !pane.showsHistory) view?.focus();
+    showedHistory = pane.showsHistory;
   });
 
   // A restored note returns to the list.
@@ -244,31 +249,15 @@
       view?.focus();
     } catch (error) {
       if (failureCode(error) !== 'unknown-note') throw error;
-      if (await app.shares.allows({ type: 'new-notes', notes: [{ title, text }] })) await app.notes.create(title, text);
+      if (await app.shares.allows({ type: 'new-notes', notes: [{ title, text }] }))
+        await createNote(app, { title, text });
     }
   }
 </script>
 
 <article class="screen">
   <h1 class="visually-hidden">{title === '' ? t.notes.untitled : title}</h1>
-  <div class="bar">
-    {#if app.trail.leads('back') || app.trail.leads('forward')}
-      <div class="trail">
-        <CommandButton id="back" disabled={!app.trail.leads('back')} data-testid="go-back" />
-        <CommandButton id="forward" disabled={!app.trail.leads('forward')} data-testid="go-forward" />
-      </div>
-    {/if}
-    <span class="edited">
-      {#if line !== null && line.changedAtMs > 0}
-        {@const author = { name: app.member.nameOf(line.changedByMember), visitor: line.changedByVisitor }}
-        {@const by = isOwnChange(line, app.member.self) ? null : authorName(author)}
-        {@const time = i18n.isJustNow(line.changedAtMs) ? null : i18n.shortTime(line.changedAtMs)}
-        {markedLine(t.window.edited(time, by), author.visitor !== undefined)}
-      {/if}
-    </span>
-    <SavedState {line} />
-    <SharedMark {note} />
-    <PeopleHere {note} />
+  <NoteBar {note} {pane} {view} {isNarrow} isDeleted={phase.type === 'deleted'}>
     {#if phase.type === 'open'}<Backlinks {note} {title} />{/if}
     {#if view !== null}
       {@const shown = view}
@@ -285,26 +274,9 @@
       {/key}
     {/if}
     {#if view !== null}<Outline bind:this={outline} {view} />{/if}
-    <CommandButton id="history" aria-expanded={app.notes.showsHistory} data-testid="history-button" />
-    {#if phase.type !== 'deleted'}
-      <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
-        <CommandItem id="insert" data-testid="insert" />
-        <CommandItem id="pin" isHeld={isMenuOpen} data-testid="pin-note" />
-        <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tagsOf(isMenuOpen)}</small></CommandItem>
-        <CommandItem id="authors" data-testid="show-authors" />
-        <hr />
-        <CommandItem id="duplicate" />
-        <CommandItem id="export" data-testid="export-note" />
-        <CommandItem id="print" data-testid="print-note" />
-        <hr />
-        <CommandItem id="share" data-testid="share-note" />
-        <CommandItem id="transfer" data-testid="transfer-note" />
-        <CommandItem id="delete" class="danger" data-testid="delete-note" />
-      </Menu>
-    {/if}
-  </div>
+  </NoteBar>
 
-  <div class="text" bind:this={parent}>
+  <div class="text" class:narrow={isNarrow} bind:this={parent}>
     <div class="heading" bind:this={heading}>
       <NoteTitle
         {note}
@@ -318,8 +290,8 @@
     </div>
   </div>
 
-  <WaitingShare {note} ondone={() => view?.focus()} />
-  <Following />
+  {#if !isCovered}<WaitingShare {note} ondone={() => view?.focus()} />{/if}
+  {#if isFocused}<Following />{/if}
   {#if authorsSwitch.isOn && view !== null && session !== null && phase.type !== 'deleted'}
     <LineAuthors {note} {view} {session} />
   {/if}
@@ -352,27 +324,6 @@
     grid-template-columns: minmax(0, 1fr);
     position: relative;
   }
-  .bar {
-    display: flex;
-    align-items: center;
-    gap: 2px;
-    padding: 0 14px 0 24px;
-    color: var(--ink-3);
-    font-size: 12.5px;
-    white-space: nowrap;
-  }
-  .bar > :global(.menu:last-child) {
-    width: 272px;
-  }
-  .trail {
-    display: flex;
-    margin-inline: -10px 6px;
-  }
-  .edited {
-    flex: 1;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
   .text {
     /* A centred column of 680 px. The scrollbar takes 10 px at the end. */
     --start: max(40px, (100% - 670px) / 2);
@@ -385,10 +336,8 @@
     --start: max(40px, min((100% - 670px) / 2, 100% - 976px));
     --end: max(296px, (100% - 690px) / 2);
   }
-  @media (max-width: 719px) {
-    .text {
-      --start: 32px;
-    }
+  .narrow {
+    --start: 32px;
   }
   .heading {
     position: absolute;

@@ -33,8 +33,7 @@
     data-testid="restore-open"
     onclick={() => void restoring.run(restore)}>{t.window.bin.restore}</button
   >
-  <button type="button" class="button" data-testid="let-go" onclick={() => app.notes.select(null)}>{t.app.close}</button
-  >
+  <button type="button" class="button" data-testid="let-go" onclick={() => app.closeNote(note)}>{t.app.close}</button>
 </div>
 {#if restoring.failure !== null}<p class="error" role="alert">{t.failures[restoring.failure]}</p>{/if}
 

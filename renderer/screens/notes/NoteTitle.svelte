@@ -48,7 +48,7 @@
     );
   });
   $effect(() => {
-    if (isFresh) input.focus();
+    if (isFresh && untrack(() => app.notes.selected) === note) input.focus();
   });
   // The title of a new note arrives a moment after its field. Typed text then replaces this title.
   $effect(() => {

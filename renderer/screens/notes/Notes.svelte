@@ -1,4 +1,4 @@
-<!-- The open note, or the first steps of a new group. -->
+<!-- The open notes, or the first steps of a new group. -->
 <script lang="ts">
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -6,7 +6,7 @@
   import { command } from '../commands/commands.ts';
   import FirstSteps from '../group/welcome/FirstSteps.svelte';
   import FirstPrivateSteps from '../group/welcome/FirstPrivateSteps.svelte';
-  import NoteEditor from './NoteEditor.svelte';
+  import NotePanes from './NotePanes.svelte';
   import SavedState from './SavedState.svelte';
 
   const app = useApp();
@@ -32,12 +32,7 @@
   <!-- While the notes are loaded again, the editor keeps typed text, but nothing is shown. -->
   <div class="open" class:hidden={isReloading} inert={isReloading}>
     {#if selected !== null}
-      {#key selected}
-        {#if app.isUnsentLoaded}<NoteEditor note={selected} />{/if}
-        {#if app.notes.showsHistory}
-          {#await import('./history/History.svelte') then { default: History }}<History note={selected} />{/await}
-        {/if}
-      {/key}
+      <NotePanes />
     {:else if app.notes.notes?.length === 0}
       <section class="screen">
         <div class="bar"><SavedState line={null} /></div>

@@ -55,13 +55,15 @@
   <span
     class="saved"
     role="status"
-    title={hint}
+    title={hint ?? sentence(cluster)}
     data-testid="saved"
     data-standing={standing}
     data-waiting={waitingEdits}
   >
     <Icon name={icons[standing]} size={15} />
-    {sentence(cluster)}{#if i18n.isTechnical}{t.upToEntry(cluster.commitIndex)}{/if}
+    <span class="words"
+      >{sentence(cluster)}{#if i18n.isTechnical}{t.upToEntry(cluster.commitIndex)}{/if}</span
+    >
   </span>
 {/if}
 
@@ -71,6 +73,17 @@
     align-items: center;
     gap: 6px;
     margin-inline-end: 10px;
+    line-height: 1.1;
+    white-space: normal;
+  }
+  /* Only the icon is left. Screen readers still get the words. */
+  @container sentences (max-width: 112px) {
+    .words {
+      position: absolute;
+      width: 1px;
+      overflow: hidden;
+      opacity: 0;
+    }
   }
   [data-standing='safe'] > :global(svg) {
     color: var(--accent);

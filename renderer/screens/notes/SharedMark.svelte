@@ -37,12 +37,7 @@
   span {
     max-width: 180px;
   }
-  @media (max-width: 899px) {
-    button {
-      padding-inline: 8px;
-    }
-    span {
-      display: none;
-    }
+  :global(.note-pane.narrow) span {
+    display: none;
   }
 </style>

@@ -5,7 +5,8 @@
   import { Steady } from '../../ui/steady.svelte.ts';
   import Audience from '../shared/Audience.svelte';
 
-  let { note, ondone }: { note: string; ondone: () => void } = $props();
+  /** `title` names a note that is out of sight. */
+  let { note, title, ondone }: { note: string; title?: string; ondone: () => void } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.sharing.waiting);
   const links = $derived(app.shares.linksAwaiting(note));
@@ -29,6 +30,7 @@
   {#if waits.holds && links.length > 0}
     <div class="card" data-testid="waiting-share">
       <div class="words">
+        {#if title !== undefined}<p class="caption one-line" dir="auto">{title}</p>{/if}
         <b>{isHeld ? t.heldTitle : t.title}</b>
         <Audience {links} />
         <p class="hint">{isHeld ? t.heldHint(tags.length > 0) : t.hint}</p>

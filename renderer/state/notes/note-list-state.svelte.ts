@@ -3,15 +3,14 @@ import { Action } from '../../ui/action.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
 import { asWritten, isBulk, lastChangedFirst, linesByNote, updateNoteList, type ListChange } from './note-list.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
-import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
+import { Panes } from './panes.svelte.ts';
 
-/** The list of notes and which of them is open. */
+/** The list of notes and which of them are open. */
 export class NoteListState {
   readonly #connection: MemberConnection;
   #notes = $state.raw<readonly NoteLine[] | null>(null);
   #failure = $state.raw<FailureCode | null>(null);
-  #selected = $state<string | null>(null);
-  #showsHistory = $state(false);
+  readonly panes = new Panes((note) => this.find(note) !== null);
   #fresh = $state<string | null>(null);
   /** The note that was open before the last restart or switch, until its editor is shown. */
   #resumed: string | null = null;
@@ -45,9 +44,9 @@ export class NoteListState {
     return this.#failure;
   }
 
-  /** The id of the open note. It stays when someone deletes that note, so that its text can be saved. */
+  /** The note of the focused pane. */
   get selected(): string | null {
-    return this.#selected;
+    return this.panes.focused.note;
   }
 
   /** The ids of notes whose last changes are only in this window: they could not be kept on the disk. */
@@ -59,22 +58,20 @@ export class NoteListState {
     this.#unkept = [...notes];
   }
 
-  select(note: string | null): void {
+  select(note: string): void {
     this.#showHeldBack();
-    this.#showsHistory = false;
-    this.#selected = note;
+    this.panes.show(note);
     this.#fresh = null;
     this.#resumed = null;
-    if (note !== null) remember(groupKey('note'), note);
   }
 
   /** True if the history is open beside the selected note. */
   get showsHistory(): boolean {
-    return this.#showsHistory;
+    return this.panes.focused.showsHistory;
   }
 
-  toggleHistory(isShown = !this.#showsHistory): void {
-    this.#showsHistory = isShown;
+  toggleHistory(isShown = !this.showsHistory): void {
+    this.panes.focused.showsHistory = isShown;
   }
 
   /** A note that was just created without a title: the title comes first. */
@@ -82,10 +79,14 @@ export class NoteListState {
     return this.#fresh;
   }
 
+  beginWithTitle(note: string): void {
+    this.#fresh = note;
+  }
+
   /** Returns true once, for the note with which the window has started. The person can go on typing there. */
   takeResumed(note: string): boolean {
     const isResumed = this.#resumed === note;
-    this.#resumed = null;
+    if (isResumed) this.#resumed = null;
     return isResumed;
   }
 
@@ -111,21 +112,6 @@ export class NoteListState {
     return note;
   }
 
-  /** Like `add`, and opens the note. */
-  async create(title: string, text = ''): Promise<string> {
-    const note = await this.add(title, text);
-    this.select(note);
-    return note;
-  }
-
-  /** Creates a note for which the person still has to type a title. */
-  async createFresh(title: string, text: string): Promise<void> {
-    await this.creating.run(async () => {
-      this.#fresh = await this.create(title, text);
-      this.unnamed.set(this.#fresh, { title, text });
-    });
-  }
-
   async rename(note: string, title: string): Promise<void> {
     this.unnamed.delete(note);
     await this.#connection.call('notes.rename', { note, title, timeoutMs: writeTimeoutMs });
@@ -137,7 +123,7 @@ export class NoteListState {
 
   async delete(note: string, reason: { readonly moved?: true } = {}): Promise<void> {
     await this.#connection.call('notes.delete', { note, ...reason, timeoutMs: writeTimeoutMs });
-    if (this.#selected === note) this.#selected = null;
+    this.panes.close(note);
   }
 
   #changed(event: ListChange): void {
@@ -149,7 +135,7 @@ export class NoteListState {
       if (next !== undefined) this.onReplace(line, next);
     }
     this.#heldBack.push(change);
-    const isUrgent = !isBulk(change) || change.notes.some(({ note }) => note === this.#selected);
+    const isUrgent = !isBulk(change) || change.notes.some(({ note }) => this.panes.shows(note));
     if (isUrgent || this.#holding === null) this.#showHeldBack();
     if (!isBulk(change)) return;
     this.#holding ??= setTimeout(() => this.#hold(), bulkIntervalMs);
@@ -168,12 +154,9 @@ export class NoteListState {
     this.#heldBack = [];
     this.#notes = notes;
     this.#failure = null;
-    if (this.#selected !== null) return;
-    // The note that was open before the last restart or switch.
-    const last = remembered(groupKey('note'));
-    this.#selected = (notes.find(({ note }) => note === last) ?? notes[0])?.note ?? null;
-    if (this.#selected === last) this.#resumed = this.#selected;
-    if (this.#selected !== null) remember(groupKey('note'), this.#selected);
+    if (this.selected !== null) return;
+    if (this.panes.restore()) this.#resumed = this.selected;
+    else if (notes[0] !== undefined) this.panes.show(notes[0].note);
   }
 }
 

@@ -22,6 +22,7 @@ export class PresenceState {
   #places = $state.raw<readonly Omit<PersonLine, 'selection'>[]>([]);
   #followed = $state<string | null>(null);
   #lines: readonly PersonLine[] = [];
+  #shownNote: string | null = null;
   #hasLeader = false;
   #reunitedAtMs = -Infinity;
   #listeners: readonly (() => void)[] = [];
@@ -76,15 +77,22 @@ export class PresenceState {
     this.#followed = null;
   }
 
+  /** The note in which the others see this person. */
+  get shownNote(): string | null {
+    return this.#shownNote;
+  }
+
   /** Tells the others which part of a note this window shows. Returns the committed version of the note. */
   async show(selection: NoteSelection): Promise<number | null> {
     clearTimeout(this.#leaving);
+    this.#shownNote = selection.note;
     return (await this.#options.connection.call('presence.show', { selection })).version;
   }
 
   /** The note was closed. */
   leave(): void {
     clearTimeout(this.#leaving);
+    this.#shownNote = null;
     const show = (): Promise<unknown> => this.#options.connection.call('presence.show', { selection: null });
     // A member that is away has told the others already.
     this.#leaving = setTimeout(() => void show().catch(() => undefined), leaveMs);

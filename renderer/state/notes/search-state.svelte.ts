@@ -23,14 +23,15 @@ const mayHaveOperator = /(?:^|\s)(?:-|(?:tag|is)[:：])/i;
 /** The palette with notes and commands. Open it with `open`. */
 export class SearchState {
   readonly #member: Member;
-  readonly #notes: Pick<NoteListState, 'notes'>;
+  readonly #notes: Pick<NoteListState, 'notes' | 'selected'>;
   readonly #projector: { readonly isOn: boolean };
   #isOpen = $state(false);
+  #isBeside = $state(false);
   #answer = $state.raw<SearchAnswer>({ query: '', hits: [], failure: null });
   #latest: Promise<void> = Promise.resolve();
   #query = '';
 
-  constructor(member: Member, notes: Pick<NoteListState, 'notes'>, projector = { isOn: false }) {
+  constructor(member: Member, notes: Pick<NoteListState, 'notes' | 'selected'>, projector = { isOn: false }) {
     this.#projector = projector;
     this.#member = member;
     this.#notes = notes;
@@ -44,8 +45,14 @@ export class SearchState {
     return this.#answer;
   }
 
-  open(): void {
+  /** True if the chosen note opens beside the focused one, which is then no choice. */
+  get isBeside(): boolean {
+    return this.#isBeside;
+  }
+
+  open({ isBeside = false } = {}): void {
     if (this.#isOpen) return;
+    this.#isBeside = isBeside;
     this.find('');
     this.#isOpen = true;
   }
@@ -74,7 +81,7 @@ export class SearchState {
     // The member uses an empty query to prepare for the next ones.
     const searching = this.#member.call('search', { text: query, operators: true });
     if (query.trim() === '') {
-      const recent = (this.#notes.notes ?? []).slice(0, recentNotes);
+      const recent = (this.#notes.notes ?? []).filter((line) => this.#isChoice(line)).slice(0, recentNotes);
       this.#answer = { query, hits: recent.map((line) => titleHit(line, [])), failure: null };
       await searching.catch(() => undefined);
       return;
@@ -97,7 +104,11 @@ export class SearchState {
         indexes.map((index) => [index, index + 1] as const),
       ),
     );
-    this.#answer = { ...answer, hits: [...answer.hits, ...hits] };
+    this.#answer = { ...answer, hits: [...answer.hits, ...hits].filter(({ line }) => this.#isChoice(line)) };
+  }
+
+  #isChoice({ note }: NoteLine): boolean {
+    return !this.#isBeside || note !== this.#notes.selected;
   }
 }
 

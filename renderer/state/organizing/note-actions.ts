@@ -2,13 +2,11 @@
 import { withSuffix } from '../../../src/notes/text/names.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
-import type { NoteListState } from '../notes/note-list-state.svelte.ts';
 import type { SharesState } from '../notes/shares-state.svelte.ts';
 import type { OpenNotes } from '../sync/open-notes.ts';
 
 interface DuplicateSources {
   readonly connection: Pick<MemberConnection, 'call'>;
-  readonly notes: Pick<NoteListState, 'create'>;
   readonly openNotes: Pick<OpenNotes, 'sessionOf'>;
   readonly shares: Pick<SharesState, 'allows'>;
 }
@@ -17,16 +15,19 @@ interface DuplicateSources {
 const notesAtOnce = 16;
 
 /**
- * Returns the ID of the copy, which is then open. The copy has a title of its own, so links stay with the original. Null: the person
+ * Returns the contents for a copy of a note. The copy has a title of its own, so links stay with the original. Null: the person
  * does not want visitors to get a copy.
  */
-export async function duplicateNote(sources: DuplicateSources, note: string): Promise<string | null> {
-  const { connection, notes, openNotes, shares } = sources;
+export async function duplicateOf(
+  sources: DuplicateSources,
+  note: string,
+): Promise<{ title: string; text: string } | null> {
+  const { connection, openNotes, shares } = sources;
   const original = await connection.call('notes.read', { note, local: true });
   const { list, notes: words } = i18n.messages;
   const title = withSuffix(original.title || words.untitled, list.copySuffix);
   const text = openNotes.sessionOf(note)?.text ?? original.text;
-  return (await shares.allows({ type: 'new-notes', notes: [{ title, text }] })) ? notes.create(title, text) : null;
+  return (await shares.allows({ type: 'new-notes', notes: [{ title, text }] })) ? { title, text } : null;
 }
 
 /** Changes all notes, also if some fail. Returns the changed ones, and throws the first failure if there are none. */

@@ -46,6 +46,13 @@ export function textFromTemplate(template: string, values: TemplateValues, tag: 
   return isLineOfTags(tagged.slice(tagged.lastIndexOf('\n') + 1)) ? `${tagged}\n` : tagged;
 }
 
+/** Returns the first place that a template leaves to be filled in: the end of an empty item, or of a line such as `**Present:** `. */
+export function firstGapIn(text: string): number | undefined {
+  const bodyFrom = /^---\n[^]*?\n---\n/.exec(text)?.[0].length ?? 0;
+  const gap = /(?:^[ \t]*(?:[-+*]|\d+\.)(?: \[ \])?|[:：]\**) $/m.exec(text.slice(bodyFrom));
+  return gap === null ? undefined : bodyFrom + gap.index + gap[0].length;
+}
+
 /** Returns the text of an empty note under a tag. The first and the last line are left to the person. */
 export function textUnderTag(tag: string | null): string {
   if (tag === null) return '';

@@ -44,7 +44,8 @@ export class EditorSlot implements EventPace {
 
   /** Makes the first editor, with the member's text at `version`. */
   fill(text: string, version: number): void {
-    this.#content = { type: 'complete', editor: this.#view.makeEditor(text, synchronization(version)) };
+    const editor = this.#view.makeEditor(text, synchronization(version));
+    this.#content = this.#view === noView ? { type: 'bare', editor, packed: null } : { type: 'complete', editor };
   }
 
   /** Makes the first editor, with the edits of an earlier page. */

@@ -28,6 +28,8 @@ export class OpenNotes {
   readonly #sessions = new Map<string, DocumentSession>();
   /** The titles of notes that are still open, but have no editor. */
   readonly #left = new Map<string, string>();
+  /** The notes that are open ahead of their first editor. */
+  readonly #prepared = new Set<string>();
   /** Closed notes with their undo history. The last one was closed last. */
   readonly #resting = new Map<string, DocumentSession>();
   /** Notes whose last changes cannot be kept at present. */
@@ -48,9 +50,17 @@ export class OpenNotes {
     });
   }
 
+  /** Lets the first connection ask for a note, so that its text arrives together with the list. */
+  prepare(note: string): void {
+    if (this.#sessions.has(note)) return;
+    this.#prepared.add(note);
+    this.#sessions.set(note, this.#newSession(note, noView));
+    void this.#sessions.get(note)?.open();
+  }
+
   /** Like `DocumentSession.reveal`, also for a note that opens next. */
   reveal(note: string, range?: Range): void {
-    const session = this.#left.has(note) ? undefined : this.#sessions.get(note);
+    const session = this.#left.has(note) || this.#prepared.has(note) ? undefined : this.#sessions.get(note);
     if (session === undefined) this.#toReveal = { note, range };
     else session.reveal(range);
   }
@@ -62,10 +72,18 @@ export class OpenNotes {
 
   /** Opens a note in an editor, including text that still waits. A note has at most one editor. */
   enter(note: string, view: SessionView): DocumentSession {
+    this.#dropIfPreparedInVain(note);
     const session = this.#enter(note, view);
-    if (this.#toReveal?.note === note) session.reveal(this.#toReveal.range);
+    if (this.#toReveal?.note !== note) return session;
+    session.reveal(this.#toReveal.range);
     this.#toReveal = null;
     return session;
+  }
+
+  /** The note may have been missing at the start, for example while the laptop was being repaired. */
+  #dropIfPreparedInVain(note: string): void {
+    const session = this.#prepared.delete(note) ? this.#sessions.get(note) : undefined;
+    if (session?.state.type === 'failed' || session?.state.type === 'deleted') this.#end(note, session);
   }
 
   #enter(note: string, view: SessionView): DocumentSession {

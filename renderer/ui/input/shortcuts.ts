@@ -27,6 +27,11 @@ export function isMainClick(click: Click): boolean {
   return click.button === 0 && !isMenuClick(click);
 }
 
+/** True if a click or Enter opens a note beside the focused one. Some desktops keep Alt+click for themselves, so Ctrl+Shift works too. */
+export function asksForBeside(event: Omit<KeyPress, 'key' | 'keyCode'>): boolean {
+  return event.altKey || (hasModKey(event) && event.shiftKey);
+}
+
 export function isShortcut(event: KeyPress, key: string): boolean {
   const parts = key.toLowerCase().split('-');
   const [modifier, other] = isMac ? [event.metaKey, event.ctrlKey] : [event.ctrlKey, event.metaKey];

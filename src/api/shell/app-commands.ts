@@ -19,7 +19,7 @@ export interface AppCommand {
   /** Replaces `keys` on macOS. */
   readonly macKeys?: readonly string[];
   /** A selected note may be behind another screen. An edited note is on the screen. */
-  readonly needs?: 'group' | 'selected-note' | 'edited-note';
+  readonly needs?: 'group' | 'selected-note' | 'edited-note' | 'two-panes';
   /** The place in the application menu. */
   readonly menu?: 'file' | 'view' | 'help';
   readonly inPalette?: false;
@@ -34,6 +34,20 @@ const declared = {
     menu: 'file',
   },
   search: { name: { en: 'Search notes', 'zh-CN': '搜索笔记' }, keys: ['Mod-k'], menu: 'view', inPalette: false },
+  beside: {
+    name: { en: 'Open a note beside…', 'zh-CN': '在旁边打开笔记…' },
+    keywords: 'split pane second two side 分屏 并排 分栏',
+    keys: ['Mod-t'],
+    needs: 'selected-note',
+    menu: 'view',
+  },
+  'open-beside': { name: { en: 'Open beside', 'zh-CN': '在旁边打开' }, needs: 'group', inPalette: false },
+  'close-pane': {
+    name: { en: 'Close this side', 'zh-CN': '关闭这一侧' },
+    keywords: 'split pane note 分屏 分栏 笔记',
+    keys: ['Mod-Shift-t'],
+    needs: 'two-panes',
+  },
   'for-me': {
     name: { en: 'For me', 'zh-CN': '与我相关' },
     keywords: 'tasks todo mentions replies inbox 任务 待办 提及 回复',
@@ -104,7 +118,7 @@ const declared = {
     needs: 'group',
   },
   'next-part': {
-    name: { en: 'Go to the sidebar, the list, the text or a message', 'zh-CN': '转到侧边栏、列表、正文或消息' },
+    name: { en: 'Go to the sidebar, the list, each note or a message', 'zh-CN': '转到侧边栏、列表、各篇笔记或消息' },
     keys: ['F6'],
     needs: 'group',
     inPalette: false,

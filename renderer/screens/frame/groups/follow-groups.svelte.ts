@@ -2,8 +2,8 @@ import { untrack } from 'svelte';
 import type { MemberStatus } from '../../../../src/api/contract.ts';
 import type { Arrival } from '../../../../src/api/shell/shell.ts';
 import { failureCode } from '../../../client/failure.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
+import { createUntitledNote } from '../../../state/new-notes.ts';
 
 /** Carries out the arrival after a switch, and gives each cluster a page of its own. Call it while a component starts. */
 export function followGroups(app: AppState): void {
@@ -32,7 +32,7 @@ export function followGroups(app: AppState): void {
 }
 
 function startAfresh(app: AppState): void {
-  app.notes.select(null);
+  app.panes.closeAll();
   void app.closing.switchTo(app.groups.shown);
 }
 
@@ -44,10 +44,7 @@ function isReadyFor(app: AppState, { type }: Arrival, { phase }: MemberStatus): 
 async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus): Promise<void> {
   switch (arrival.type) {
     case 'write': {
-      const title = i18n.messages.notes.untitled;
-      const note = await app.notes.create(title);
-      app.notes.unnamed.set(note, { title, text: '' });
-      app.openNote(note);
+      await createUntitledNote(app, { cursor: 0 });
       // Later invites suggest this name.
       if (arrival.laptopName !== '') await app.connection.call('setName', { name: arrival.laptopName });
       return;

@@ -3,11 +3,17 @@
   import { onDestroy, tick } from 'svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import { continueInText } from '../../../state/new-notes.ts';
   import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
   import { TitleOrder } from '../../../state/notes/title-order.ts';
   import { futureNote } from '../../../state/notes/unsent-words.ts';
   import { allBranches } from '../../../state/organizing/tag-rows.ts';
-  import { templateTagsAmong, textFromTemplate, titleFromTemplate } from '../../../state/organizing/templates.ts';
+  import {
+    firstGapIn,
+    templateTagsAmong,
+    textFromTemplate,
+    titleFromTemplate,
+  } from '../../../state/organizing/templates.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
@@ -59,13 +65,13 @@
     const values = { title: title.trim() || t.notes.untitled, now: new Date(), language: i18n.language };
     const text = textFromTemplate(await textOf(template), values, app.listFilter.tag);
     if (!(await app.shares.allows({ type: 'new-notes', notes: [{ title: values.title, text }] }))) return;
-    app.markPlace();
-    const note = await app.notes.create(values.title, text);
+    const note = await app.notes.add(values.title, text);
     await app.listFilter.active?.query.load();
     close();
     // The text can take the focus only after the dialog has gone.
     await tick();
-    app.openNote(note);
+    app.showNote(note);
+    continueInText(app, note, { cursor: firstGapIn(text) });
   }
 
   function close(): void {

@@ -5,7 +5,7 @@
   import { SearchElsewhere } from '../../../state/group/search-elsewhere.svelte.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import { isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
+  import { asksForBeside, isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { applies, commandOfKey } from '../../commands/commands.ts';
@@ -22,11 +22,16 @@
   let list: HTMLElement;
 
   const answer = $derived(app.search.answer);
+  const prompt = $derived(app.search.isBeside ? t.panes.choose : t.search.placeholder);
   const isQuery = $derived(answer.query.trim() !== '');
   const commands = $derived(app.search.isOpen ? commandsFor(app, answer.query) : []);
   const elsewhere = new SearchElsewhere(app.groups);
   const offersElsewhere = $derived(
-    isQuery && !app.projector.isOn && elsewhere.answers === null && app.groups.openOthers.length > 0,
+    isQuery &&
+      !app.search.isBeside &&
+      !app.projector.isOn &&
+      elsewhere.answers === null &&
+      app.groups.openOthers.length > 0,
   );
   const hitsElsewhere = $derived(
     (elsewhere.answers ?? []).flatMap(({ folder, hits }) => (hits ?? []).map((hit) => ({ folder, hit }))),
@@ -63,7 +68,7 @@
     if (event.key === 'ArrowDown') void select((selected + 1) % count);
     else if (event.key === 'ArrowUp') void select((selected + count - 1) % count);
     else if (isShortcut(event, allHitsKey)) void showAllHits();
-    else if (event.key === 'Enter') void runSoon(() => selected);
+    else if (event.key === 'Enter') void runSoon(() => selected, asksForBeside(event));
     else if (event.key === 'Escape') app.search.close();
     else if (commandOfKey(event) === 'new-note' && applies(app, 'new-note'))
       void runSoon(() => answer.hits.length + commands.findIndex(({ id }) => id === 'new-note'));
@@ -90,13 +95,13 @@
   }
 
   /** A person may press Enter before the search for the last letter has ended. */
-  async function runSoon(index: () => number): Promise<void> {
+  async function runSoon(index: () => number, isBeside = false): Promise<void> {
     await app.search.settled();
     await tick();
-    await run(index());
+    await run(index(), isBeside);
   }
 
-  async function run(index: number): Promise<void> {
+  async function run(index: number, isBeside = false): Promise<void> {
     if (index >= ownCount) return await runElsewhere(index - ownCount);
     const hit = answer.hits[index];
     const command = commands[index - answer.hits.length];
@@ -104,7 +109,7 @@
     // Closing returns the focus to the element that had it. After that, the opened note can take it.
     await tick();
     if (hit === undefined) command?.run();
-    else app.openNote(hit.line.note, hit.match?.place);
+    else app.openNote(hit.line.note, hit.match?.place, { isBeside: isBeside || app.search.isBeside });
   }
 
   async function runElsewhere(position: number): Promise<void> {
@@ -127,7 +132,7 @@
     aria-selected={index === selected}
     data-testid="search-hit"
     onpointermove={() => (selected = index)}
-    onclick={() => void run(index)}
+    onclick={(event) => void run(index, asksForBeside(event))}
   >
     <Icon name="note" />
     <b><MarkedText text={line.title || t.notes.untitled} matches={titleMatches} /></b>
@@ -160,12 +165,12 @@
       bind:this={input}
       type="text"
       role="combobox"
-      aria-label={t.search.placeholder}
+      aria-label={prompt}
       aria-expanded="true"
       aria-autocomplete="list"
       aria-controls="{id}-list"
       aria-activedescendant={selected >= count ? undefined : `${id}-${selected}`}
-      placeholder={t.search.placeholder}
+      placeholder={prompt}
       maxlength="200"
       autocomplete="off"
       spellcheck="false"

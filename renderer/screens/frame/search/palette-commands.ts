@@ -2,6 +2,7 @@ import fuzzysort from 'fuzzysort';
 import { appCommandIds, appCommands, type AppCommandId } from '../../../../src/api/shell/app-commands.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
+import { createNote, createUntitledNote } from '../../../state/new-notes.ts';
 import { applies, command, type ShownCommand } from '../../commands/commands.ts';
 import { beginsWords, isName } from './command-words.ts';
 
@@ -10,6 +11,7 @@ const aboutOtherLaptops: readonly AppCommandId[] = ['people', 'laptops', 'networ
 /** Returns the commands for a query: those that it names, then a new note with this title, then similar ones. */
 export function commandsFor(app: AppState, query: string): readonly ShownCommand[] {
   const title = query.trim();
+  if (app.search.isBeside) return [newNoteCommand(app, title)];
   const all = appCommandIds
     .filter((id) => appCommands[id].inPalette !== false && applies(app, id))
     .filter((id) => !(app.groups.isPrivate && aboutOtherLaptops.includes(id)))
@@ -17,17 +19,20 @@ export function commandsFor(app: AppState, query: string): readonly ShownCommand
   if (title === '') return all;
   const keywords = ({ id }: ShownCommand): string => `${appCommands[id].name.en} ${appCommands[id].keywords ?? ''}`;
   const others = all.filter(({ id }) => id !== 'new-note');
-  const newNote: ShownCommand = {
-    ...command(app, 'new-note'),
-    label: i18n.messages.search.newNoteTitled(title),
-    run: () => void app.toasting(async () => app.openNote(await app.notes.create(title))),
-  };
   const ranked = [
     ...all.filter(({ label }) => isName(title, label)),
     ...others.filter(({ label }) => beginsWords(title, label)),
     ...others.filter((each) => beginsWords(title, `${each.label} ${keywords(each)}`)),
-    ...(applies(app, 'new-note') ? [newNote] : []),
+    ...(applies(app, 'new-note') ? [newNoteCommand(app, title)] : []),
     ...fuzzysort.go(title, others, { keys: [({ label }) => label, keywords], threshold: 0.3 }).map(({ obj }) => obj),
   ];
   return ranked.filter(({ id }, index) => ranked.findIndex((each) => each.id === id) === index);
+}
+
+function newNoteCommand(app: AppState, title: string): ShownCommand {
+  const { isBeside } = app.search;
+  const usual = command(app, 'new-note');
+  if (title === '') return { ...usual, run: () => void app.toasting(() => createUntitledNote(app, { isBeside })) };
+  const label = i18n.messages.search.newNoteTitled(title);
+  return { ...usual, label, run: () => void app.toasting(() => createNote(app, { title, isBeside })) };
 }

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import { sidebarWidths } from '../../../state/sidebar-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Menu from '../../../ui/menus/Menu.svelte';
   import CommandItem from '../../commands/CommandItem.svelte';
@@ -59,6 +60,16 @@
           onclick={() => (app.list.order = order)}><Icon name="check" />{t.list.sortBy[order]}</button
         >
       {/each}
+    {/if}
+    {#if app.tags.tree?.tags.length && app.sidebar.mostWidth >= sidebarWidths.forColumns}
+      <hr />
+      <button
+        type="button"
+        role="menuitemcheckbox"
+        aria-checked={app.sidebar.isWide}
+        data-testid="tag-column"
+        onclick={() => (app.sidebar.width = app.sidebar.otherWidth)}><Icon name="check" />{t.panes.tagColumn}</button
+      >
     {/if}
   </Menu>
 </div>

@@ -9,7 +9,7 @@
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { aiming } from '../../../ui/input/aiming.ts';
   import { rowAfterKey } from '../../../ui/input/list-keys.ts';
-  import { hasModKey, isShortcut } from '../../../ui/input/shortcuts.ts';
+  import { asksForBeside, hasModKey, isShortcut } from '../../../ui/input/shortcuts.ts';
   import { menuPlaceOf, type MenuPlace } from '../../../ui/menus/menu-keys.ts';
   import { command } from '../../commands/commands.ts';
   import { beginDrag } from './dragging.ts';
@@ -110,11 +110,15 @@
   /** A menu or a drag that begins on a selected note applies to the whole selection. */
   const meant = (note: string): readonly string[] => (shown.chosen.has(note) ? shown.chosenNotes : [note]);
 
+  const hitIn = (note: string): readonly [number, number] | undefined => filter?.query.answer?.get(note)?.match?.place;
+  const openBeside = (note: string): void => app.openNote(note, hitIn(note), { isBeside: true });
+
   function click(event: MouseEvent, note: string): void {
+    if (asksForBeside(event)) return openBeside(note);
     if (event.shiftKey) return shown.chosen.extendTo(note, app.notes.selected, shown.listed());
     if (hasModKey(event)) return shown.chosen.toggle(note, app.notes.selected);
     shown.chosen.set([]);
-    const place = filter?.query.answer?.get(note)?.match?.place;
+    const place = hitIn(note);
     // By keyboard, the next input belongs to the text.
     if (place !== undefined || event.detail === 0) app.openNote(note, place);
     else app.showNote(note);
@@ -125,6 +129,7 @@
     const listed = shown.listed();
     const next = rowAfterKey(event, listed, note);
     if (place !== null) menu = { ...place, notes: meant(note) };
+    else if (event.key === 'Enter' && asksForBeside(event)) openBeside(note);
     else if (isShortcut(event, 'Mod-a')) shown.chosen.set(listed);
     else if (event.key === ' ' && (isChoosing || hasModKey(event))) shown.chosen.toggle(note, null);
     else if (event.key === 'Escape' && isChoosing) shown.chosen.set([]);
@@ -138,7 +143,8 @@
     if (event.shiftKey) shown.chosen.extendTo(note, from, shown.listed());
     else if (!hasModKey(event)) {
       shown.chosen.set([]);
-      app.showNote(note);
+      // Otherwise, the next rows would replace the note of the other pane.
+      if (note !== app.panes.other?.note) app.showNote(note);
     }
     (await reveal(note))?.focus();
   }

@@ -17,6 +17,13 @@
 </script>
 
 <ContextMenu {label} {...place}>
+  {#if isOne}
+    {#if notes[0] === app.notes.selected}<CommandItem id="beside" />{:else}<CommandItem
+        id="open-beside"
+        {notes}
+        data-testid="open-beside"
+      />{/if}
+  {/if}
   {#if isOne}<CommandItem id="rename" {notes} />{/if}
   <CommandItem id="pin" isHeld {notes} />
   <button type="button" role="menuitem" onclick={() => (app.tags.question = { type: 'add', notes })}

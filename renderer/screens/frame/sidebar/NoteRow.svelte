@@ -25,7 +25,7 @@
   const people = $derived(app.presence.peopleIn(line.note));
   const links = $derived(app.shares.linksOf(line.note));
   const waits = $derived(app.shares.linksAwaiting(line.note).length > 0);
-  const isOpen = $derived(line.note === app.notes.selected && app.screen === 'notes');
+  const isOpen = $derived(app.panes.shows(line.note) && app.screen === 'notes');
   // Each change of any note reaches all rows. Only a new title or preview needs to be parsed.
   const { title, preview } = $derived(line);
   const firstWords = $derived(previewBelowTitle({ title, preview }));
@@ -34,9 +34,10 @@
 <button
   id="row-{line.note}"
   type="button"
-  aria-current={isOpen ? 'page' : undefined}
+  aria-current={isOpen && line.note === app.notes.selected ? 'page' : undefined}
   data-testid="note-item"
   data-note={line.note}
+  class:is-open={isOpen}
   class:has-menu={hasMenu}
   class:is-hit={Boolean(hit?.match)}
   class:is-shared={links.length > 0 || waits}
@@ -107,6 +108,9 @@
   button:is(:hover, .has-menu) {
     --ink-3: var(--ink-2);
     background: var(--hover);
+  }
+  .is-open {
+    box-shadow: 0 0 0 1px var(--line);
   }
   button[aria-current] {
     background: var(--raised);

@@ -6,6 +6,8 @@
   import Icon from '../../../ui/Icon.svelte';
   import CommandButton from '../../commands/CommandButton.svelte';
   import { useApp, type Screen } from '../../../state/app-state.svelte.ts';
+  import { sidebarWidths } from '../../../state/sidebar-state.svelte.ts';
+  import Divider from '../../../ui/Divider.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { command } from '../../commands/commands.ts';
   import GroupMenu from '../../shared/GroupMenu.svelte';
@@ -22,6 +24,7 @@
   const people = $derived(command(app, 'people'));
   const current = (screen: Screen): 'page' | undefined => (app.screen === screen ? 'page' : undefined);
   const forMe = $derived(command(app, 'for-me'));
+  const hasColumns = $derived(app.sidebar.isWide && (app.tags.tree?.tags.length ?? 0) > 0);
 
   /** A sidebar that covers the page gives way to the page that the person has chosen. */
   function closeAfterChoice(nav: HTMLElement): () => void {
@@ -36,6 +39,8 @@
   id="sidebar"
   class:hidden={!app.sidebar.isShown}
   class:covering={app.sidebar.isNarrow}
+  class:columns={hasColumns}
+  style:width={app.sidebar.isNarrow ? undefined : `${app.sidebar.width}px`}
   {@attach closeAfterChoice}
   aria-label={t.app.navigation}
   data-testid="sidebar"
@@ -82,8 +87,8 @@
     >
     <CommandButton id="sidebar" data-testid="hide-sidebar" />
   </div>
-  <TagTree />
-  <NoteList />
+  <div class="tags"><TagTree /></div>
+  <div class="notes"><NoteList /></div>
   <footer>
     <RunningShares />
     <GroupState {cluster} />
@@ -93,16 +98,62 @@
       <CommandButton id="settings" aria-current={current('settings')} data-testid="nav-settings" />
     </div>
   </footer>
+  {#if !app.sidebar.isNarrow}
+    <Divider
+      label={t.panes.sidebarWidth}
+      width={app.sidebar.width}
+      least={sidebarWidths.least}
+      most={app.sidebar.mostWidth}
+      preset={app.sidebar.otherWidth}
+      testId="sidebar-edge"
+      onresize={(width: number) => (app.sidebar.width = width)}
+    />
+  {/if}
 </nav>
 
 <style>
   nav {
     --surface: var(--paper-2);
+    position: relative;
     display: flex;
     flex-direction: column;
     min-width: 0;
     min-height: 0;
     background: var(--paper-2);
+  }
+  .tags,
+  .notes {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .tags {
+    grid-area: tags;
+    flex: none;
+    /* Leaves room for eight notes in a window that is 800 pixels high. */
+    max-height: 30vh;
+  }
+  .notes {
+    grid-area: notes;
+    flex: 1 1 0;
+  }
+  .columns {
+    display: grid;
+    grid-template:
+      'head find' auto 'personal notes' auto 'tags notes' minmax(0, 1fr) 'footer notes' auto / minmax(0, 46%)
+      minmax(0, 1fr);
+  }
+  .columns > :is(.find, .notes) {
+    border-inline-start: 1px solid var(--hair);
+  }
+  .columns > .find {
+    padding-top: 11px;
+  }
+  .columns > .tags {
+    max-height: none;
+  }
+  .columns > .tags > :global([role='tree']) {
+    border: 0;
   }
   .hidden {
     display: none;

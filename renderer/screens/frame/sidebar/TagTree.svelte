@@ -266,9 +266,6 @@
 
 <style>
   .tree {
-    flex: none;
-    /* Leaves room for eight notes in a window that is 800 pixels high. */
-    max-height: 30vh;
     padding: 0 8px 6px;
     overflow-y: auto;
     border-bottom: 1px solid var(--hair);

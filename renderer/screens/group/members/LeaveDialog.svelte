@@ -22,7 +22,7 @@
     await leaving.run(async () => {
       const { keptIn } = await app.connection.call('leave', params);
       app.notices.add({ type: 'left', keptIn });
-      app.notes.select(null);
+      app.panes.closeAll();
       app.show('notes');
       onclose();
     });

@@ -7,6 +7,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import { createNote } from '../../../state/new-notes.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { nextColor } from '../../../ui/people/person.ts';
   import ImportOffer from './ImportOffer.svelte';
@@ -104,10 +105,10 @@
         type="button"
         disabled={writing.busy}
         data-testid="first-note"
-        onclick={() => void writing.run(() => app.notes.create(title, text))}
+        onclick={() => void writing.run(() => createNote(app, { title, text, cursor: text.length }))}
       >
         <b>{title}</b>
-        <span>{text.replaceAll('- [ ]', '☐')}</span>
+        <span>{text.replace(/- \[ \] $/, '').replaceAll('- [ ]', '☐')}</span>
       </button>
     {/each}
   </div>

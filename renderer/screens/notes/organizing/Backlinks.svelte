@@ -4,6 +4,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import Menu from '../../../ui/menus/Menu.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import { asksForBeside } from '../../../ui/input/shortcuts.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
 
@@ -34,7 +35,11 @@
   >
     <!-- Thousands of notes may link here, so a closed menu has only the item that gets the focus. -->
     {#each isOpen ? links : links.slice(0, 1) as link (link.note)}
-      <button type="button" role="menuitem" data-testid="backlink" onclick={() => app.openNote(link.note, link.place)}
+      <button
+        type="button"
+        role="menuitem"
+        data-testid="backlink"
+        onclick={(event) => app.openNote(link.note, link.place, { isBeside: asksForBeside(event) })}
         ><Icon name="note" /><span class="one-line" dir="auto">{link.title || t.notes.untitled}</span></button
       >
     {/each}

@@ -3,6 +3,7 @@ import { findPlace, placesOf } from '../../../../src/notes/markdown/places.ts';
 import { titleKey, type NoteLink } from '../../../../src/notes/text/tags-and-links.ts';
 import type { LinkTargets } from '../../../editor/preview/note-links.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
+import { createNote } from '../../../state/new-notes.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { Range } from '../../../state/sync/editor-positions.ts';
 
@@ -18,7 +19,7 @@ export function linkTargets(app: AppState, note: string): LinkTargets {
       ),
     people: () => app.member.mentionable,
     names: () => app.member.names,
-    openLink: (link) => void app.toasting(() => openLink(app, note, link)),
+    openLink: (link, isBeside) => void app.toasting(() => openLink(app, note, link, isBeside)),
     openTag(tag) {
       app.tags.show(tag);
       app.sidebar.isShown = true;
@@ -35,26 +36,27 @@ async function openLink(
   app: AppState,
   source: string,
   { title, heading }: Pick<NoteLink, 'title' | 'heading'>,
+  isBeside: boolean,
 ): Promise<void> {
   const note =
     titleKey(title) === '' ? source : (await app.connection.call('links.targets', { title })).targets[0]?.note;
-  if (note === undefined) return explainMissingNote(app, title.trim());
-  if (heading === null) return app.openNote(note);
+  if (note === undefined) return explainMissingNote(app, title.trim(), isBeside);
+  if (heading === null) return app.openNote(note, undefined, { isBeside });
   const { text } = await app.connection.call('notes.read', { note, local: true });
-  app.openNote(note, placeOf(heading, text));
+  app.openNote(note, placeOf(heading, text), { isBeside });
 }
 
-async function explainMissingNote(app: AppState, title: string): Promise<void> {
+async function explainMissingNote(app: AppState, title: string, isBeside: boolean): Promise<void> {
   const { notes } = await app.connection.call('bin.list', {});
   const deleted = notes.find((line) => titleKey(line.title) === titleKey(title));
   if (deleted?.moved === true) app.toast.show(i18n.messages.groups.movedAway.link(deleted.title));
-  else offerNewNote(app, title);
+  else offerNewNote(app, title, isBeside);
 }
 
-function offerNewNote(app: AppState, title: string): void {
-  const { missingNote, createNote } = i18n.messages.organizing;
-  const create = async (): Promise<void> => app.openNote(await app.notes.create(title));
-  app.toast.show(missingNote(title), { label: createNote, run: () => void app.toasting(create) });
+function offerNewNote(app: AppState, title: string, isBeside: boolean): void {
+  const { missingNote, createNote: label } = i18n.messages.organizing;
+  const create = (): Promise<string> => createNote(app, { title, isBeside });
+  app.toast.show(missingNote(title), { label, run: () => void app.toasting(create) });
 }
 
 function placeOf(heading: string, text: string): Range | undefined {

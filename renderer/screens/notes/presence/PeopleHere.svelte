@@ -6,11 +6,12 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
 
-  let { note }: { note: string } = $props();
+  /** `most`: the number of places, including that of the menu with the other people. */
+  let { note, most }: { note: string; most: number } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.presence);
   const people = $derived(app.presence.peopleIn(note));
-  const shown = $derived(people.length > 4 ? people.slice(0, 3) : people);
+  const shown = $derived(people.length > most ? people.slice(0, most - 1) : people);
 </script>
 
 {#if people.length > 0}

@@ -16,6 +16,8 @@ export interface NotePresenceOptions {
   readonly note: string;
   /** Not available yet while the editor is made. */
   readonly session: () => Pick<DocumentSession, 'selection' | 'toEditor' | 'catchUp'>;
+  /** The member keeps one cursor for each person, so only the focused pane reports its own. */
+  readonly isFocused: () => boolean;
   readonly member: Member;
   readonly presence: PresenceState;
   readonly shell: Pick<Shell, 'onClosing'>;
@@ -39,7 +41,8 @@ class NotePresence {
   /** A window that closes does not destroy its editor. */
   readonly #stopSavingAtClosing: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #reported: NoteSelection | null = null;
+  /** The selection at the last look. */
+  #known: NoteSelection | null = null;
   /** The version that this laptop showed before it received missed text. */
   #seenVersion: number | null = null;
   #reunitedAtMs = -Infinity;
@@ -66,7 +69,8 @@ class NotePresence {
     this.#visits.saveNow();
     this.#stopListening();
     this.#stopSavingAtClosing();
-    this.#options.presence.leave();
+    const { note, presence } = this.#options;
+    if (presence.shownNote === note) presence.leave();
   }
 
   #synchronize(): void {
@@ -76,21 +80,23 @@ class NotePresence {
     const { selection } = this.#options.session();
     if (selection === null) return; // the next update follows when the note is open
     this.#markMissedText(selection);
-    if (JSON.stringify(selection) !== JSON.stringify(this.#reported)) void this.#report(selection);
+    const { note, presence, isFocused } = this.#options;
+    const isNews = presence.shownNote !== note || JSON.stringify(selection) !== JSON.stringify(this.#known);
+    this.#known = selection;
+    if (isNews && isFocused()) void this.#report(selection);
     this.#showPeople();
   }
 
   #markMissedText({ note, epoch, version }: NoteSelection): void {
     const { reunitedAtMs } = this.#options.presence;
-    const isVisit = this.#reported === null || reunitedAtMs !== this.#reunitedAtMs;
-    const hasNewText = epoch !== this.#reported?.epoch || version !== this.#reported.version;
+    const isVisit = this.#known === null || reunitedAtMs !== this.#reunitedAtMs;
+    const hasNewText = epoch !== this.#known?.epoch || version !== this.#known.version;
     if (isVisit) this.#seenVersion = this.#visits.versionOf(note);
     this.#reunitedAtMs = reunitedAtMs;
     if (isVisit || (hasNewText && performance.now() - reunitedAtMs < catchUpMs)) void this.#showNewText();
   }
 
   async #report(selection: NoteSelection): Promise<void> {
-    this.#reported = selection;
     try {
       const version = await this.#options.presence.show(selection);
       if (version !== null) this.#visits.save(selection.note, version);

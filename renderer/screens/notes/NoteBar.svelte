@@ -1,0 +1,143 @@
+<!-- The bar above a note: its state, its people and its menu. A sentence that has no room disappears as a whole. -->
+<script lang="ts">
+  import type { EditorView } from '@codemirror/view';
+  import type { Snippet } from 'svelte';
+  import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { isOwnChange } from '../../state/notes/own-change.ts';
+  import type { Pane } from '../../state/notes/panes.svelte.ts';
+  import Menu from '../../ui/menus/Menu.svelte';
+  import CommandButton from '../commands/CommandButton.svelte';
+  import CommandItem from '../commands/CommandItem.svelte';
+  import { authorName, markedLine } from './author-name.ts';
+  import PeopleHere from './presence/PeopleHere.svelte';
+  import SavedState from './SavedState.svelte';
+  import SharedMark from './SharedMark.svelte';
+
+  interface Props {
+    note: string;
+    pane: Pane;
+    view: EditorView | null;
+    isNarrow: boolean;
+    isDeleted: boolean;
+    /** The buttons that lead to places in the text. */
+    children: Snippet;
+  }
+  let { note, pane, view, isNarrow, isDeleted, children }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const line = $derived(app.notes.find(note));
+  let isMenuOpen = $state(false);
+  /** Only an open menu reads the text. */
+  const text = $derived(isMenuOpen ? view?.state.doc.toString() : undefined);
+  const tags = $derived(text === undefined ? '' : tagsAndLinksOf(text).tags.join(', '));
+
+  async function describeLength(counted: string): Promise<string> {
+    const { lengthOf } = await import('./note-length.ts');
+    const { words, characters } = lengthOf(counted);
+    return t.noteLength(words, characters);
+  }
+</script>
+
+<div class="bar" class:narrow={isNarrow}>
+  {#if pane.trail.leads('back') || pane.trail.leads('forward')}
+    <div class="trail">
+      <CommandButton id="back" disabled={!pane.trail.leads('back')} data-testid="go-back" />
+      <CommandButton id="forward" disabled={!pane.trail.leads('forward')} data-testid="go-forward" />
+    </div>
+  {/if}
+  <div class="sentences">
+    <SavedState {line} />
+    <span class="edited">
+      {#if line !== null && line.changedAtMs > 0}
+        {@const author = { name: app.member.nameOf(line.changedByMember), visitor: line.changedByVisitor }}
+        {@const by = isOwnChange(line, app.member.self) ? null : authorName(author)}
+        {@const time = i18n.isJustNow(line.changedAtMs) ? null : i18n.shortTime(line.changedAtMs)}
+        {markedLine(t.window.edited(time, by), author.visitor !== undefined)}
+      {/if}
+    </span>
+  </div>
+  <SharedMark {note} />
+  <PeopleHere {note} most={isNarrow ? 2 : 4} />
+  {@render children()}
+  <CommandButton id="history" aria-expanded={pane.showsHistory} data-testid="history-button" />
+  {#if !isDeleted}
+    <div class="more">
+      <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
+        <CommandItem id="insert" data-testid="insert" />
+        <CommandItem id="pin" isHeld={isMenuOpen} data-testid="pin-note" />
+        <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tags}</small></CommandItem>
+        <CommandItem id="authors" data-testid="show-authors" />
+        <hr />
+        <CommandItem id="beside" data-testid="choose-beside" />
+        <CommandItem id="duplicate" />
+        <CommandItem id="export" data-testid="export-note" />
+        <CommandItem id="print" data-testid="print-note" />
+        <hr />
+        <CommandItem id="share" data-testid="share-note" />
+        <CommandItem id="transfer" data-testid="transfer-note" />
+        <CommandItem id="delete" class="danger" data-testid="delete-note" />
+        <hr />
+        <div class="hint" role="menuitem" aria-disabled="true" tabindex="-1" data-testid="note-length">
+          {#if text !== undefined}{#await describeLength(text)}…{:then length}{length}{/await}{/if}
+        </div>
+      </Menu>
+    </div>
+  {/if}
+  {#if app.panes.other !== undefined}<CommandButton id="close-pane" data-testid="close-pane" />{/if}
+</div>
+
+<style>
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    padding: 0 14px 0 24px;
+    overflow: auto hidden;
+    color: var(--ink-3);
+    font-size: 12.5px;
+    white-space: nowrap;
+  }
+  .narrow {
+    gap: 0;
+    padding: 0 8px 0 18px;
+  }
+  .narrow :global(.button:not(.square)) {
+    gap: 3px;
+    padding-inline: 6px;
+  }
+  .trail {
+    display: flex;
+    margin-inline: -10px 6px;
+  }
+  /* Without room, the second sentence wraps into a row that is cut off. */
+  .sentences {
+    container: sentences / size;
+    display: flex;
+    flex: 1 0 26px;
+    flex-flow: row-reverse wrap;
+    column-gap: 12px;
+    height: 100%;
+    overflow: clip;
+  }
+  .sentences > :global(*) {
+    height: 100%;
+  }
+  .edited {
+    display: flex;
+    flex: auto;
+    align-items: center;
+    overflow: hidden;
+  }
+  .more {
+    display: flex;
+  }
+  .more > :global(.menu) {
+    width: 272px;
+  }
+  .hint {
+    padding: 2px 8px 4px;
+    border-radius: 7px;
+  }
+</style>
