@@ -17,6 +17,13 @@ export const editTiming = {
   /** A laptop that has not caught up asks again. */
   catchUpAgainMs: 3_000,
 
+  // The outbox
+
+  /** An edit whose caller awaits the commit is saved on this laptop if the commit takes longer. */
+  unsavedEditMs: 1_000,
+  /** The last edit of a note leaves the outbox this long after its commit. */
+  committedInOutboxMs: 10_000,
+
   // Neighbours
 
   /** A laptop without a leader tells its neighbours so. */

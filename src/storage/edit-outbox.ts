@@ -44,7 +44,7 @@ export async function openOutbox(
     if (tail !== null && !tail.couldBeUnfinishedWrite) {
       throw new OutboxDamagedError(path, end, `${tail.reason}, and later writes follow`);
     }
-    const file = await files.open(path, 'write');
+    const file = await files.open(path, 'cached-write');
     if (tail !== null) await file.truncate(end);
     await file.sync(); // the last writes of a killed process may not be on the disk yet
     writer = new JournalWriter(path, file, salt, end);
@@ -128,6 +128,9 @@ class JournalOutbox implements EditOutbox {
   readonly #space: DiskSpace;
   #writer: JournalWriter;
   #closed: Promise<void> | null = null;
+  /** The newest record that is not in the file yet. */
+  #lastUnwritten: Uint8Array | null = null;
+  readonly #onCached: (() => void)[] = [];
 
   constructor(
     clock: LaptopClock,
@@ -159,6 +162,10 @@ class JournalOutbox implements EditOutbox {
     return this.#submit({ type: 'delete', key });
   }
 
+  cached(): Promise<void> {
+    return this.#lastUnwritten === null ? Promise.resolve() : new Promise((resolve) => this.#onCached.push(resolve));
+  }
+
   close(): Promise<void> {
     this.#space.close();
     this.#closed ??= this.#group.close().then(() => this.#writer.close());
@@ -167,19 +174,26 @@ class JournalOutbox implements EditOutbox {
 
   #submit(change: OutboxChange): Promise<void> {
     const record = encode(change);
+    this.#lastUnwritten = record;
     return this.#group.submit(record, record.length);
   }
 
   async #commit(records: readonly Uint8Array[]): Promise<void> {
     // Before the write: a failed rewrite then never concerns records that are already durable.
     if (this.#isMostlyDead()) await this.#compact();
-    await this.#space.retryWhileFull(() => this.#writer.append(records));
+    await this.#space.retryWhileFull(() => this.#writer.append(records, () => this.#wrote(records)));
     if (!this.#space.isAvailable) this.#space.report(true);
     for (const record of records) {
       const change = decode(record);
       if (change === null) throw new Error('The outbox cannot read its own record');
       this.#live.apply(change);
     }
+  }
+
+  #wrote(records: readonly Uint8Array[]): void {
+    if (records.at(-1) !== this.#lastUnwritten) return;
+    this.#lastUnwritten = null;
+    for (const resolve of this.#onCached.splice(0)) resolve();
   }
 
   #isMostlyDead(): boolean {
@@ -196,7 +210,7 @@ class JournalOutbox implements EditOutbox {
     } catch (error) {
       // Without space for a second file, keep using the old one.
       if (!isDiskFull(error)) throw error;
-      this.#writer = new JournalWriter(this.#path, await this.#files.open(this.#path, 'write'), salt, end);
+      this.#writer = new JournalWriter(this.#path, await this.#files.open(this.#path, 'cached-write'), salt, end);
     }
   }
 }

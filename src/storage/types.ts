@@ -271,6 +271,8 @@ export interface EditOutbox {
   entries(): ReadonlyMap<string, Uint8Array>;
   put(key: string, value: Uint8Array): Promise<void>;
   delete(key: string): Promise<void>;
+  /** Resolves before the sync, when all changes so far survive the end of this process. Only `put` and `delete` report errors. */
+  cached(): Promise<void>;
   close(): Promise<void>;
 }
 

@@ -31,7 +31,10 @@ export interface LocalHost {
   propose(command: Command | WithheldLines): 'proposed' | 'busy' | 'too-large';
   /** Stops sending a proposed command. The log may have the command already. */
   withdraw(command: Command): void;
-  /** Asks for a call of `caughtUp` when this laptop has applied all that is committed now. May fail silently. */
+  /**
+   * Asks for a call of `caughtUp` when this laptop has applied all that is committed now, and the log has decided all its proposals,
+   * also those from before this start. May fail silently.
+   */
   catchUp(): void;
   send(peer: EditorId, message: DraftMessage): void;
   report(event: LocalEvent): void;
@@ -96,4 +99,6 @@ export interface LocalWrite {
   readonly found: readonly FoundText[];
   /** Entries of the outbox. Null deletes one. */
   readonly records: readonly (readonly [key: string, value: Uint8Array | null])[];
+  /** Call this when all records survive the end of the process, before their sync. */
+  readonly cached: () => void;
 }

@@ -45,8 +45,6 @@ export class NotesInUse {
   readonly #behind = new Map<NoteId, unknown>();
   /** Notes that were read from the outbox or rescued, and have not sent anything yet. */
   readonly #arrived: NoteInUse[] = [];
-  /** Notes whose entry in the outbox still has an edit that is committed: see `confirmed`. */
-  readonly #unsaved = new Set<NoteInUse>();
   /** The number of sessions at which the idle ones are dropped. */
   #dropAt = idleSessions;
 
@@ -84,6 +82,11 @@ export class NotesInUse {
   /** Returns true if the note has left the bin for ever. */
   isPurged(note: NoteId): boolean {
     return this.#parts.notes.isDeleted(note) && this.document(note) === null;
+  }
+
+  /** Returns false for a session that has ended. */
+  has(session: NoteSession): boolean {
+    return this.#open.get(session.note)?.session === session;
   }
 
   isKnown(note: NoteId): boolean {
@@ -133,7 +136,6 @@ export class NotesInUse {
   changed(open: NoteInUse): void {
     const { outbox, host } = this.#parts;
     open.title = open.session.title ?? open.title;
-    this.#unsaved.delete(open);
     outbox.save(open.session);
     host.report({ type: 'changed', note: open.session.note });
   }
@@ -145,25 +147,17 @@ export class NotesInUse {
     this.changed(open);
   }
 
-  /**
-   * Like `settled`, when the log has accepted the last waiting edit. The edit leaves the outbox with the next change of the note, or
-   * with `saveConfirmed`. An edit that follows at once so waits for one write instead of two. After a crash, a start finds the edit
-   * in the log, or sends it again with the same number.
-   */
-  confirmed(open: NoteInUse, index: number): void {
-    const { note, settledCount: upTo } = open.session;
-    const { host } = this.#parts;
-    this.#unsaved.add(open);
-    this.#parts.wantsTick();
-    host.report({ type: 'settled', note, upTo, result: index });
-    host.report({ type: 'changed', note });
+  /** Like `changed`: see `OutboxWriter.saveLater`. */
+  changedWithoutPromise({ session }: NoteInUse): void {
+    this.#parts.outbox.saveLater(session);
+    this.#parts.host.report({ type: 'changed', note: session.note });
   }
 
-  /** Removes the confirmed edits from the outbox. */
-  saveConfirmed(): void {
-    for (const { session } of this.#unsaved)
-      if (this.#open.get(session.note)?.session === session) this.#parts.outbox.save(session);
-    this.#unsaved.clear();
+  /** Like `settled`, when the log has accepted the last waiting edit. After a crash, a start finds the edit in the log. */
+  confirmed(open: NoteInUse, index: number): void {
+    const { note, settledCount: upTo } = open.session;
+    this.#parts.host.report({ type: 'settled', note, upTo, result: index });
+    this.changedWithoutPromise(open);
   }
 
   emit({ session }: NoteInUse, change: DocumentChange, by?: EditorId): void {
@@ -240,7 +234,8 @@ export class NotesInUse {
     if (this.#open.size <= this.#dropAt) return;
     for (const [note, open] of this.#open) {
       if (this.#open.size <= idleSessions) break;
-      if (open.clients === 0 && !open.session.isWaiting && !this.#unsaved.has(open)) this.#open.delete(note);
+      if (open.clients === 0 && !open.session.isWaiting && !this.#parts.outbox.isDeferred(note))
+        this.#open.delete(note);
     }
     // Thousands of drafts must not be searched again for each new session.
     this.#dropAt = Math.floor(this.#open.size / idleSessions) + Math.max(idleSessions, this.#open.size) - 1;

@@ -10,6 +10,7 @@ import {
 } from '../session/outbox-records.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
+import { editTiming } from '../timing.ts';
 import type { NoteId } from '../types.ts';
 import type { FoundText, LocalHost, LocalWrite } from './host.ts';
 
@@ -28,7 +29,7 @@ const maximumRecords = 500;
 
 /** Collects the changed notes for the next write, and holds back the effects that must wait for the disk. */
 export class OutboxWriter {
-  readonly #host: Pick<LocalHost, 'wantsWrite'>;
+  readonly #host: Pick<LocalHost, 'now' | 'wantsWrite'>;
   /** The first entry of each note. An idle session leaves its numbers there. */
   readonly #sessions = new Map<NoteId, Uint8Array>();
   /** The other keys of each note. */
@@ -38,15 +39,22 @@ export class OutboxWriter {
   readonly #bases = new Map<NoteId, number>();
   /** Null: the note leaves the outbox. */
   #changed = new Map<NoteId, NoteSession | null>();
+  /** The notes of the write that is under way. */
+  #writing: ReadonlyMap<NoteId, unknown> = new Map();
+  /** Notes that had waiting commands or a draft at their last write or `saveLater`. */
+  readonly #waiting = new Set<NoteId>();
+  /** See `saveLater`. */
+  readonly #deferred = new Map<NoteId, { readonly session: NoteSession; readonly sinceMs: number }>();
   /** Changed entries that belong to no note. */
   readonly #others = new Map<string, Uint8Array>();
   #nextRecord = 0;
   #found: FoundText[] = [];
+  #whenCached: (() => void)[] = [];
   #afterNext: (() => void)[] = [];
   /** Null: no write is under way. */
   #afterPresent: (() => void)[] | null = null;
 
-  constructor(host: Pick<LocalHost, 'wantsWrite'>) {
+  constructor(host: Pick<LocalHost, 'now' | 'wantsWrite'>) {
     this.#host = host;
   }
 
@@ -70,7 +78,7 @@ export class OutboxWriter {
   }
 
   has(note: NoteId): boolean {
-    return this.#sessions.has(note) || this.#changed.has(note);
+    return this.#sessions.has(note) || this.#changed.has(note) || this.#deferred.has(note);
   }
 
   /** Returns true if the outbox has a draft or a base text of the note. */
@@ -78,12 +86,41 @@ export class OutboxWriter {
     return this.#keys.has(note);
   }
 
+  /** Returns true if the log has all commands that a start would find in the entry of the note, and no others are under way. */
+  isAtRest(note: NoteId): boolean {
+    return !this.#waiting.has(note) && !this.#changed.has(note) && !this.#writing.has(note);
+  }
+
+  isDeferred(note: NoteId): boolean {
+    return this.#deferred.has(note);
+  }
+
   save(session: NoteSession): void {
+    this.#deferred.delete(session.note);
     this.#changed.set(session.note, session);
     this.#host.wantsWrite();
   }
 
+  /**
+   * Like `save`, for a change that no promise needs on this disk: the commit of the last edit, or an edit whose caller awaits the
+   * commit. Mostly, the next change of the note makes the write needless.
+   */
+  saveLater(session: NoteSession): void {
+    this.#deferred.set(session.note, { session, sinceMs: this.#host.now() });
+    this.#trackWaiting(session.note, session);
+  }
+
+  /** Makes the writes that `saveLater` has put off. */
+  saveDeferred(which: 'all' | 'overdue'): void {
+    const nowMs = this.#host.now();
+    for (const { session, sinceMs } of this.#deferred.values()) {
+      const longestMs = session.isWaiting ? editTiming.unsavedEditMs : editTiming.committedInOutboxMs;
+      if (which === 'all' || Math.abs(nowMs - sinceMs) >= longestMs) this.save(session);
+    }
+  }
+
   forget(note: NoteId): void {
+    this.#deferred.delete(note);
     // Behind all other notes: a rescued text must be on disk before its former note is gone.
     this.#changed.delete(note);
     this.#changed.set(note, null);
@@ -109,6 +146,11 @@ export class OutboxWriter {
     else this.#afterPresent.push(effect);
   }
 
+  /** Runs `effect` when the next write is in the cache of the system, before its sync. */
+  whenCached(effect: () => void): void {
+    this.#whenCached.push(effect);
+  }
+
   /** `prepare` may change a session for the last time before the write. */
   take(prepare: (session: NoteSession) => void): LocalWrite | null {
     if (this.#changed.size === 0 && this.#found.length === 0 && this.#others.size === 0) return null;
@@ -116,19 +158,29 @@ export class OutboxWriter {
     for (const [note, session] of this.#changed) {
       if (session !== null) prepare(session);
       this.#write(note, session, records);
+      this.#trackWaiting(note, session);
     }
     records.push(...this.#others);
     this.#others.clear();
-    const write = { found: this.#found, records };
+    const early = this.#whenCached.splice(0);
+    const cached = (): void => early.splice(0).forEach((effect) => effect());
+    const write = { found: this.#found, records, cached };
+    this.#writing = this.#changed;
     [this.#afterPresent, this.#afterNext, this.#found] = [this.#afterNext, [], []];
     this.#changed = new Map(); // after `clear`, V8 would keep the entries until it collects the whole heap
     return write;
   }
 
   written(): void {
+    this.#writing = new Map();
     // An effect can add further ones.
     for (const effect of this.#afterPresent ?? []) effect();
     this.#afterPresent = null;
+  }
+
+  #trackWaiting(note: NoteId, session: NoteSession | null): void {
+    if (session?.isWaiting === true) this.#waiting.add(note);
+    else this.#waiting.delete(note);
   }
 
   #write(note: NoteId, session: NoteSession | null, records: OutboxChanges): void {

@@ -4,6 +4,8 @@
 export type Standing =
   /** The laptop has a leader, and has caught up. */
   | 'following'
+  /** Like `following`, and nothing else of the note waits for the log or the disk. */
+  | 'at-rest'
   /** Like `following`, but an edit of the note is late. */
   | 'delayed'
   /** Like `following`, but the merge of another laptop has the right of way. */
@@ -21,19 +23,32 @@ export type Standing =
 
 /**
  * To *hold* edits is to keep them saved and waiting, with their exact positions. To *draft* them is to make them steps of a draft,
- * which is merged by word.
+ * which is merged by word. To *send* an edit *early* is to propose it before its sync: see `EditCaller`.
  */
 interface Routes {
   /** A person or a script edits. */
-  readonly key: 'send' | 'hold' | 'draft' | 'send-to-stand-in';
+  readonly key: 'send' | 'send-early' | 'hold' | 'draft' | 'send-to-stand-in';
   /** An edit has waited for `lateAnswerMs`. */
   readonly late: 'hold' | 'draft';
   /** The log brings the edit of another laptop. The waiting edits are rebased, unless they become a draft. */
   readonly news: 'draft-if-line-is-harmed' | 'draft-if-word-is-touched' | 'draft' | 'hold';
 }
 
+/**
+ * A caller who survives a crash repeats all that the outbox does not count. So the outbox must survive the same crashes before the
+ * log gets the edit.
+ */
+export type EditCaller =
+  /** A visitor survives a power cut of this laptop. The edit leaves after its sync. */
+  | 'elsewhere'
+  /** A window survives only the end of the process, like the cache of the system. The edit leaves between its write and its sync. */
+  | 'on-this-laptop'
+  /** A script that waits for the commit repeats nothing, and has heard no promise yet. The edit leaves at once. */
+  | 'awaits-commit';
+
 export const routes: Readonly<Record<Standing, Routes>> = {
   following: { key: 'send', late: 'hold', news: 'draft-if-line-is-harmed' },
+  'at-rest': { key: 'send-early', late: 'hold', news: 'draft-if-line-is-harmed' },
   delayed: { key: 'send', late: 'hold', news: 'draft-if-word-is-touched' },
   'giving-way': { key: 'hold', late: 'hold', news: 'draft-if-word-is-touched' },
   slow: { key: 'hold', late: 'hold', news: 'draft-if-word-is-touched' },

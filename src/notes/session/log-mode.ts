@@ -36,6 +36,21 @@ export class LogMode {
     return this.#state.mode.type === 'follows-log' ? this.#state.waiting.takeForSending() : null;
   }
 
+  /** Like `takeForSending`, if one edit is all that waits. The pieces of a large one must not be parted by a crash. */
+  takeSoleEdit(): NoteCommand | null {
+    const { waiting } = this.#state;
+    const command = waiting.isSoleEdit ? this.takeForSending() : null;
+    if (command === null || waiting.isSoleEdit) return command;
+    this.sendAgain();
+    return null;
+  }
+
+  /** Call this after catching up. The log may have rejected an edit that a crash made this laptop forget, and so used its number. */
+  skipUsedNumbers(notes: Pick<NotesState, 'lastSequence'>): void {
+    const { note, waiting } = this.#state;
+    waiting.skipNumbersUpTo(notes.lastSequence(note, waiting.editor));
+  }
+
   /** Makes `takeForSending` return the command in flight again, because the log may not contain it. */
   sendAgain(): void {
     this.#state.waiting.sendAgain();

@@ -30,7 +30,7 @@ export function mergeByLine(
   const { note, editor, sentEdit } = waiting;
   const local = waiting.localText(base);
   const missed = state.history(note, waiting.version);
-  const isAccepted = sentEdit?.sequence === state.lastAccepted(note, editor);
+  const isAccepted = sentEdit !== null && sentEdit.sequence <= state.lastAccepted(note, editor);
   const common = isAccepted ? applyChanges(sentEdit.changes, base) : base;
   const { text: merged, quoting } = mergeLines(common, text, local, author);
   waiting.restartWaiting(nowMs);

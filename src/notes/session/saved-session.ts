@@ -2,7 +2,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { covers } from '../stamps/clock.ts';
 import type { NotesState } from '../state/state-machine.ts';
-import type { EditorId, NoEffectReason, NoteId } from '../types.ts';
+import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../types.ts';
 import { isRecord } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
 import { receivedAfter, receivedFrom, type ReceivedUpdates } from './received-updates.ts';
@@ -12,7 +12,7 @@ import { WaitingCommands } from './waiting-commands.ts';
 /** The notes of the cluster, as far as sessions need them. Notes in the bin can be open too. */
 export type SessionNotes = Pick<
   NotesState,
-  'document' | 'deletedDocument' | 'history' | 'lastSequence' | 'lastAccepted' | 'stamped'
+  'document' | 'deletedDocument' | 'history' | 'lastSequence' | 'lastAccepted' | 'lastEditAtMs' | 'stamped'
 >;
 
 /** Rejected edits. Show `text`, which they inserted, to the user. */
@@ -77,16 +77,18 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   const giveUp = (reason: LostEdits['reason']): RestoredSession =>
     startAnew(waiting.editor, changes === null ? null : lostEdits(reason, changes));
   const lastSequence = state.lastSequence(note, waiting.editor);
-  // Numbers are saved before their use, so this is an older copy. Its edits may already have been sent.
-  if (lastSequence > waiting.lastSequence) return giveUp('damaged');
+  // The entry of an idle note can be thousands of edits old.
+  if (waiting.isEmpty && received.length === 0) return startAnew(waiting.editor, null);
   const missed = state.history(note, waiting.version);
+  if (lastSequence > waiting.lastSequence && isOlderCopy(state, waiting, missed)) return giveUp('damaged');
   const base = missed === null || willSend ? savedBase(saved, waiting) : null;
   if (base !== null) {
     waiting.settledUpTo(lastSequence);
     return { type: 'open', waiting, confirmed: base, received, needsLineMerge: true, lost: null };
   }
   if (missed === null) {
-    if (changes !== null) return giveUp('base-too-old');
+    const isCommitted = waiting.isSoleEdit && isSentEditAccepted(state, waiting, missed);
+    if (changes !== null && !isCommitted) return giveUp('base-too-old');
     waiting.skipTo(version, null);
   } else {
     const lengthBefore = missed[0] === undefined ? text.length : ChangeSet.fromJSON(missed[0].changes).length;
@@ -129,6 +131,26 @@ export function lostEdits(reason: LostEdits['reason'], changes: ChangeSet): Lost
     if (text.length > 0) inserted.push(text.toString());
   });
   return { reason, text: inserted.join('\n') };
+}
+
+/**
+ * Tells why the log has numbers that the entry lacks. Edits that left early and were forgotten in a crash come after the entry's edit
+ * in flight, and before its other commands. Otherwise the entry is an older copy, whose commands may have been sent since.
+ */
+function isOlderCopy(state: SessionNotes, waiting: WaitingCommands, missed: readonly AcceptedEdit[] | null): boolean {
+  if (waiting.sentEdit !== null && !isSentEditAccepted(state, waiting, missed)) return true;
+  const lastEditAtMs = state.lastEditAtMs(waiting.note, waiting.editor);
+  return waiting.unnumbered.some(({ atMs }) => atMs <= lastEditAtMs);
+}
+
+function isSentEditAccepted(
+  state: SessionNotes,
+  { note, editor, sentEdit }: WaitingCommands,
+  missed: readonly AcceptedEdit[] | null,
+): boolean {
+  if (sentEdit === null) return false;
+  if (missed === null) return state.lastAccepted(note, editor) >= sentEdit.sequence;
+  return missed.some((edit) => edit.editor === editor && edit.sequence === sentEdit.sequence);
 }
 
 function savedDraft(saved: unknown): SessionDraft | null {

@@ -101,6 +101,15 @@ export class WaitingCommands {
     return this.#commands.length === 0;
   }
 
+  get isSoleEdit(): boolean {
+    return this.#commands.length === 1 && this.has('edit-note');
+  }
+
+  /** The commands that have no number yet. */
+  get unnumbered(): readonly Listed[] {
+    return this.#commands.slice(this.#inFlight === null ? 0 : 1);
+  }
+
   /** The number of calls of `add`. */
   get added(): number {
     return this.#added;
@@ -332,7 +341,7 @@ export class WaitingCommands {
     }
     const local = this.#rebase({ changes, continues: edit.continues });
     this.#commands = this.#commands.map((command) => knownUpTo(command, edit.version - 1));
-    if (isOwn) this.#sequence = Math.max(this.#sequence, edit.sequence);
+    if (isOwn) this.skipNumbersUpTo(edit.sequence);
     // An unknown edit of this laptop, after the outbox was lost: the command in flight needs a new number.
     if (isOwn && ownSequence !== null && edit.sequence >= ownSequence) this.#launch();
     return { type: 'remote', edit: local };
@@ -355,6 +364,10 @@ export class WaitingCommands {
     const command = this.#inFlight;
     const isSettled = command?.type === 'create-note' || (command !== null && command.sequence <= sequence);
     if (isSettled && command.type !== 'edit-note') this.#drop(1);
+    this.skipNumbersUpTo(sequence);
+  }
+
+  skipNumbersUpTo(sequence: number): void {
     this.#sequence = Math.max(this.#sequence, sequence);
   }
 

@@ -365,6 +365,10 @@ export class Note {
     return this.#editors.get(editor)?.accepted ?? 0;
   }
 
+  lastEditAtMs(editor: EditorId): number {
+    return this.#editors.get(editor)?.atMs ?? 0;
+  }
+
   past(): NotePast {
     return { text: this.#text, revisions: this.#revisions, editors: [...this.#editors.keys()] };
   }

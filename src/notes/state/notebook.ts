@@ -333,6 +333,10 @@ export class Notebook {
     return this.#find(id)?.lastAccepted(editor) ?? 0;
   }
 
+  lastEditAtMs(id: NoteId, editor: EditorId): number {
+    return this.#find(id)?.lastEditAtMs(editor) ?? 0;
+  }
+
   /** Returns the notes in the order of creation, which is the same on all members. */
   captures(): NoteCapture[] {
     return Array.from(this.#notes.values(), (note) => note.capture());

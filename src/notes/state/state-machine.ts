@@ -264,6 +264,11 @@ export class NotesState {
     return this.#notebook.lastAccepted(id, editor);
   }
 
+  /** Returns the time of an editor's last accepted edit, by the editor's clock, or 0. */
+  lastEditAtMs(id: NoteId, editor: EditorId): number {
+    return this.#notebook.lastEditAtMs(id, editor);
+  }
+
   /** Do not change the returned bytes, which belong to the state. */
   register(name: string): Uint8Array | null {
     return this.#registers.get(name);

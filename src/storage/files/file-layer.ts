@@ -24,8 +24,8 @@ export interface FileLayer {
   freeSpace(path: string): Promise<{ readonly freeBytes: number; readonly totalBytes: number }>;
 }
 
-/** `create` makes a new file, mode 0600, and rejects with code EEXIST if the name is taken. */
-export type FileAccess = 'read' | 'write' | 'create';
+/** `create` makes a new file, mode 0600, and rejects with code EEXIST if the name is taken. With `cached-write`, `write` never waits for the disk. */
+export type FileAccess = 'read' | 'write' | 'cached-write' | 'create';
 
 export interface OpenFile {
   size(): Promise<number>;
@@ -110,6 +110,8 @@ function flagsOf(access: FileAccess): number {
       return O_RDONLY;
     case 'write':
       return syncsOnWrite ? O_RDWR | O_DSYNC : O_RDWR;
+    case 'cached-write':
+      return O_RDWR;
     case 'create':
       return O_RDWR | O_CREAT | O_EXCL;
     default: {

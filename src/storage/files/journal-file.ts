@@ -34,7 +34,7 @@ export async function createJournal(
   const salt = randomBytes(4).readUInt32LE();
   const content = Buffer.concat([encodeHeader(salt), ...frames.map((records) => encodeFrame(records, salt))]);
   await writeFileDurably(path, content, files);
-  return new JournalWriter(path, await files.open(path, 'write'), salt, content.length);
+  return new JournalWriter(path, await files.open(path, 'cached-write'), salt, content.length);
 }
 
 /** Appends frames to a journal. */
@@ -62,14 +62,16 @@ export class JournalWriter {
   }
 
   /**
-   * Appends one frame durably.
+   * Appends one frame durably. From the call of `onCached` on, the frame survives the end of the process, but not yet a power cut.
    *
    * @throws DiskFullError: the file is unchanged and usable. After any other error, stop writing to the file.
    */
-  async append(records: readonly Uint8Array[]): Promise<void> {
+  async append(records: readonly Uint8Array[], onCached?: () => void): Promise<void> {
     const frame = encodeFrame(records, this.#salt);
     try {
-      await this.#file.writeDurably(frame, this.#end);
+      await this.#file.write(frame, this.#end);
+      onCached?.();
+      await this.#file.sync();
     } catch (error) {
       if (!isDiskFull(error)) throw error;
       // A nearly full disk may have accepted a part of the frame.

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.ts';
 import { DiskFullError, LogDamagedError } from '../errors.ts';
 import type { HardState, LogIndex } from '../../raft/types.ts';
@@ -202,6 +203,8 @@ class SegmentedLogStore implements LogStore {
   }
 
   async #commit(batch: readonly PendingWrite[]): Promise<void> {
+    // The core asks for a sync of the commit index without knowing that a late write has made it durable.
+    if (batch.every(({ write }) => changesNothing(write, this.#durable.hardState))) return;
     for (const run of splitAtResets(batch)) await this.#space.retryWhileFull(() => this.#writeRun(run));
     this.#maintenance.sealSoon();
   }
@@ -285,6 +288,10 @@ async function reopen(found: FoundSegment, options: SegmentWriterOptions): Promi
   await file.sync();
   const length = found.isTorn ? found.end.end : found.length;
   return new SegmentWriter(found.path, file, found.header, found.end, length, options);
+}
+
+function changesNothing({ resetTo, truncateFrom, entries, hardState }: LogWrite, durable: HardState): boolean {
+  return resetTo === null && truncateFrom === null && entries.length === 0 && isDeepStrictEqual(hardState, durable);
 }
 
 /** A reset starts a new segment, and therefore a new frame. */

@@ -38,6 +38,7 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
       entries: () => outbox,
       put: (key, value) => write(() => outbox.set(key, value)),
       delete: (key) => write(() => outbox.delete(key)),
+      cached: () => write(ignore),
       close: () => Promise.resolve(),
     },
     unsent: new Map(),
@@ -54,7 +55,7 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
     },
     disk: { hasRoom: true, path: '' },
     draftLinks: { open: ignore, stop: ignore, send: ignore },
-    directory: { authorName: (member) => notes.member(member)?.name ?? null },
+    directory: { authorName: (member) => notes.member(member)?.name ?? null, introduceStart: () => Promise.resolve() },
     newcomers: { isAcceptedByAll: () => true },
     // No caller waits for a majority.
     recovery: { lostMajority: () => ({ sinceMs: 0, missing: [] }), wasLeftOut: () => false },

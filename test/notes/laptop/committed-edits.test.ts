@@ -28,16 +28,16 @@ describe('A committed edit', () => {
     expect(textInOutbox(a)).toBe('?');
   });
 
-  it('leaves the outbox after the next tick if no edit follows', () => {
+  it('leaves the outbox after ten seconds if no edit follows', () => {
     const { office, a } = afterCommit();
-    office.wait(100, 100);
+    office.wait(10_000);
     expect(textInOutbox(a)).toBeNull();
   });
 
   it('leaves the outbox although many other notes come into use', () => {
     const { office, a } = afterCommit();
     for (let count = 0; count < 100; count += 1) a.create(String(count).padStart(32, 'f'), 'Other');
-    office.wait(100, 100);
+    office.wait(10_000);
     expect(textInOutbox(a)).toBeNull();
   });
 

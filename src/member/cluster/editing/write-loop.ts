@@ -79,12 +79,13 @@ export class WriteLoop {
     void this.persist();
   }
 
-  async #store({ found, records }: LocalWrite): Promise<void> {
+  async #store({ found, records, cached }: LocalWrite): Promise<void> {
     const { outbox, consensus, rejectedTexts } = this.#options;
     // A rejected text must not leave the outbox before it is in `found/`.
     for (const text of found) await (this.#keeping = rejectedTexts.keep(text));
     await Promise.all([
       ...records.map(([key, value]) => (value === null ? outbox.delete(key) : outbox.put(key, value))),
+      outbox.cached().then(cached),
       // After a crash, the log must not be behind the version that the records refer to.
       consensus.persistCommitIndex(),
     ]);

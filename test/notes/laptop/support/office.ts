@@ -104,13 +104,13 @@ export class Office {
   }
 
   /** Does each piece of pending work with the probability `share`. Returns false if nothing was done. */
-  work(share = 1): boolean {
+  work(share = 1, diskShare = share): boolean {
     const { random } = this;
     let hasWorked = false;
-    const sometimes = (step: () => boolean): void => {
-      if ((share === 1 || random.chance(share)) && step()) hasWorked = true;
+    const sometimes = (step: () => boolean, chance = share): void => {
+      if ((chance === 1 || random.chance(chance)) && step()) hasWorked = true;
     };
-    for (const laptop of this.laptops) sometimes(() => laptop.stepDisk());
+    for (const laptop of this.laptops) sometimes(() => laptop.stepDisk(), diskShare);
     for (const laptop of this.#led) {
       sometimes(() => this.#stepProposal(laptop));
       if (laptop.hearsLeader) sometimes(() => laptop.stepLog());

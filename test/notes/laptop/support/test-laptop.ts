@@ -4,6 +4,7 @@ import { ChangeSet, type Text } from '@codemirror/state';
 import type { DraftMessage } from '../../../../src/notes/drafts/messages.ts';
 import type { LocalEvent, LocalHost, LocalWrite } from '../../../../src/notes/laptop/host.ts';
 import { LocalNotes } from '../../../../src/notes/laptop/local-notes.ts';
+import type { EditCaller } from '../../../../src/notes/laptop/route.ts';
 import type { NoteSession } from '../../../../src/notes/session/note-session.ts';
 import { savedSessions } from '../../../../src/notes/session/outbox-records.ts';
 import { savedText } from '../../../../src/notes/session/saved-session.ts';
@@ -56,6 +57,7 @@ export class TestLaptop {
   readonly #office: Office;
   #savedIndex: number;
   #barrier: number | null = null;
+  #isIntroducing = false;
   #write: (LocalWrite & { readonly index: number; readonly acknowledge: (() => void)[] }) | null = null;
   #acknowledge: (() => void)[] = [];
 
@@ -96,11 +98,11 @@ export class TestLaptop {
   }
 
   /** Calls `acknowledged` when the edit is on disk. */
-  edit(note: NoteId, splice: Splice, acknowledged?: () => void): void {
+  edit(note: NoteId, splice: Splice, acknowledged?: () => void, caller: EditCaller = 'on-this-laptop'): void {
     const session = this.session(note);
     const result = session.edit([splice], this.#office.nowMs);
     if (result.type === 'refused') throw new Error(result.message);
-    this.local.changed(session, result.change);
+    this.local.changed(session, result.change, caller);
     if (acknowledged !== undefined) this.#acknowledge.push(acknowledged);
   }
 
@@ -122,6 +124,7 @@ export class TestLaptop {
     if (write === null) {
       const next = this.local.takeWrite();
       if (next !== null) this.#write = { ...next, index: this.applied, acknowledge: this.#acknowledge.splice(0) };
+      next?.cached();
       return next !== null;
     }
     this.#store(write, write.records.length);
@@ -134,6 +137,11 @@ export class TestLaptop {
 
   /** Applies the next entry of the log, or answers a read barrier. */
   stepLog(): boolean {
+    // The introduction of this start stands in line behind the proposals of the previous one.
+    if (this.#barrier !== null && this.#isIntroducing) {
+      this.#isIntroducing = this.proposals.length > 0;
+      this.#barrier = this.#isIntroducing ? Infinity : this.#office.log.length;
+    }
     if (this.#barrier !== null && this.applied >= this.#barrier) {
       this.#barrier = null;
       this.local.caughtUp();
@@ -159,11 +167,24 @@ export class TestLaptop {
     if (outbox !== undefined) this.outbox = new Map(outbox);
     this.#savedIndex += random.below(this.applied - this.#savedIndex + 1);
     this.proposals = this.proposals.filter(({ hasArrived }) => hasArrived);
+    this.#isIntroducing = true;
     this.#start();
+  }
+
+  /** Call this before `crash` if only the process ends. The cache of the system then keeps the write that is under way. */
+  keepCache(): void {
+    if (this.#write !== null) this.#store(this.#write, this.#write.records.length);
+    this.#write = null;
+  }
+
+  /** A member does this within 150 ms after a commit. */
+  saveCommitIndex(): void {
+    this.#savedIndex = this.applied;
   }
 
   /** Restarts without a crash, and without the time that a replay of the log takes. */
   restart(): void {
+    this.local.saveDeferred();
     while (this.stepDisk());
     this.#open();
   }

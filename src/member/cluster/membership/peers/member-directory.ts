@@ -38,7 +38,8 @@ export interface MemberDirectoryOptions {
 /** Names and addresses of the members. Each member writes its own into the log. */
 export class MemberDirectory {
   readonly #options: MemberDirectoryOptions;
-  #hasIntroducedSelf = false;
+  /** Resolves when the log has decided the first introduction of this start. Null: none is proposed yet. */
+  #ownIntroduction: Promise<unknown> | null = null;
 
   constructor(options: MemberDirectoryOptions) {
     this.#options = options;
@@ -138,18 +139,30 @@ export class MemberDirectory {
    * itself can change these, and a newcomer cannot do so before it has received its admission.
    */
   completeIntroduction(): void {
-    if (this.#hasIntroducedSelf) return;
+    if (this.#ownIntroduction !== null) return;
     const { network, ownName, notes } = this.#options;
     const present = notes.member(network.self);
     if (present?.featureLevel !== supportedFeatureLevel || present.name !== ownName()) this.introduceSelf();
+  }
+
+  /**
+   * Introduces this laptop once for each start, and resolves when the log has that command. The client sessions of Raft then
+   * drop all commands of earlier starts that are still under way.
+   */
+  introduceStart(): Promise<unknown> {
+    const { network, ownName } = this.#options;
+    if (this.#ownIntroduction === null)
+      this.introduce(network.self, ownName(), network.addresses().slice(0, limits.addresses));
+    return this.#ownIntroduction ?? Promise.reject(new Error('Too many commands wait.'));
   }
 
   /** Writes the name and the addresses of a member into the log. */
   introduce(member: MemberId, name: string, addresses: readonly string[]): void {
     try {
       const command = { type: 'introduce-member', member, name, addresses } as const;
-      this.#options.consensus.propose({ ...command, featureLevel: supportedFeatureLevel });
-      this.#hasIntroducedSelf ||= member === this.#options.network.self;
+      let decide: (result: unknown) => void = () => undefined;
+      this.#options.consensus.propose({ ...command, featureLevel: supportedFeatureLevel }, (result) => decide(result));
+      if (member === this.#options.network.self) this.#ownIntroduction ??= new Promise((resolve) => (decide = resolve));
     } catch (error) {
       // Too many commands wait. The member introduces itself again later.
       if (!(error instanceof ApiError)) throw error;
