@@ -6,15 +6,16 @@ import { fill } from '../member/support/filled-log.ts';
 import { everyoneVotes, type ControlClient } from '../member/support/harness.ts';
 import { catchUpMs } from './catch-up.ts';
 import { compared, median, quantile, type Figures } from './figures.ts';
+import { measureFollowers } from './followers.ts';
 import { inTurns } from './in-turns.ts';
 import { memberOf } from './member-of.ts';
 import { environmentFor } from './on-display.ts';
+import { withBareWindow, withYjsApps } from './rivals/rivals.ts';
 import { recordSpans, type Span } from './spans.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { memoryMb, restWindow } from './usage.ts';
-import { withYjsApps } from './yjs/rival.ts';
 
-export const keystrokeParts = ['drafts', 'yjs', 'other-window', 'start', 'long-note'] as const;
+export const keystrokeParts = ['followers', 'drafts', 'yjs', 'other-window', 'start', 'long-note'] as const;
 
 const lettersPerRound = 20;
 /** V8 decides when an idle member frees its garbage. After 20 s, that can still be half of its memory. */
@@ -47,6 +48,7 @@ export async function keystroke({ against, rounds, parts }: BenchOptions): Promi
   const has = (part: (typeof keystrokeParts)[number]): boolean => parts?.includes(part) ?? true;
   try {
     const figures = {
+      ...(has('followers') && (await measureFollowers(against, turns))),
       ...(has('drafts') && (await measureWithoutMajority(turns))),
       ...(has('yjs') && (await measureBesideYjs(turns))),
     };
@@ -75,8 +77,13 @@ async function otherWindowFigures(pairs: readonly Pair[], rounds: number): Promi
 }
 
 async function startFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
-  const starts = await inTurns(pairs, rounds, async ({ ana }) => [await measureStart(ana)]);
-  return starts.map((tookMs) => ({ 'keystroke.firstLetterMs': median(tookMs) }));
+  const [bareMs = [], ...starts] = await withBareWindow((bare) =>
+    inTurns([bare, ...pairs.map(({ ana }) => ana)], rounds, async (app) => [await measureStart(app)]),
+  );
+  return starts.map((tookMs) => ({
+    'keystroke.firstLetterMs': median(tookMs),
+    'keystroke.firstLetter.timesBare': median(tookMs) / median(bareMs),
+  }));
 }
 
 async function longNoteFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
@@ -124,6 +131,7 @@ async function measureBesideYjs(rounds: number): Promise<Figures> {
   const desktop = new Desktop();
   try {
     const ours = await startPair(desktop);
+    await addLeader(desktop, ours);
     ours.bosMember.close();
     const [oursMs = [], yjsMs = []] = await withYjsApps(async (rival) => {
       await recordLetters(rival);
@@ -139,6 +147,15 @@ async function measureBesideYjs(rounds: number): Promise<Figures> {
   } finally {
     await desktop.close();
   }
+}
+
+/** Most people are followers. */
+async function addLeader({ members }: Desktop, { bosMember }: Pair): Promise<void> {
+  const chen = await members.start({ name: 'Chen' });
+  await chen.call('joinByInvite', { link: (await bosMember.call('createInvite', {})).link });
+  await everyoneVotes([chen], 3);
+  await chen.call('handOver', { to: (await chen.call('status', {})).self.member });
+  chen.client.close();
 }
 
 async function loseThreeOthers({ members }: Desktop, { bosMember }: Pair): Promise<void> {

@@ -5,7 +5,7 @@
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { run, runScript } from '../../build/project.ts';
+import { run, runScript, ScriptError } from '../../build/project.ts';
 import { findBrowser } from '../../build/runtime/browser.ts';
 import { runMembersOnUsersNode } from '../../build/runtime/test-programs.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
@@ -30,6 +30,7 @@ import { recording } from './recording.ts';
 import { reopen } from './reopen.ts';
 import { search } from './search.ts';
 import { checkoutKey, sideBySide } from './side-by-side.ts';
+import { withSlowSyncs } from './slow-disk/slow-disk.ts';
 import { snapshot } from './snapshot.ts';
 import { soak, soakParts } from './soak/soak.ts';
 import { trace } from './trace.ts';
@@ -65,10 +66,11 @@ const withApps = ['compare', 'keystroke', 'soak', 'organize', 'idle', 'groups', 
 /** These benchmarks run both versions themselves, in turns. */
 const takingTurns = ['compare', 'commit', 'class', 'keystroke', 'soak', 'organize', 'snapshot'];
 
-const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|VERSION] [--rounds N] [--seconds S]
+const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|VERSION] [--rounds N] [--seconds S] [--sync-ms MS]
 
 NAME is one of: ${Object.keys(benches).join(', ')}.
 VERSION is a release such as 0.4, a commit, or a folder with another version of Raftpad, built. The benchmark compare needs it.
+MS is added to each sync of all programs.
 FILE is an editing trace, for the benchmark trace.
 The benchmark commit also takes [--members 3,5] [--parts ${commitParts.join(',')}].
 The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].
@@ -89,6 +91,7 @@ const { values, positionals } = parseArgs({
     against: { type: 'string' },
     rounds: { type: 'string' },
     seconds: { type: 'string' },
+    'sync-ms': { type: 'string' },
     members: { type: 'string' },
     'wifi-members': { type: 'string' },
     parts: { type: 'string' },
@@ -110,6 +113,7 @@ const options = {
   against: values.against ?? null,
   rounds: numberOf(values.rounds),
   seconds: numberOf(values.seconds),
+  syncMs: numberOf(values['sync-ms']),
   members: values.members?.split(',').map(Number) ?? null,
   wifiMembers: numberOf(values['wifi-members']),
   parts: values.parts?.split(',') ?? null,
@@ -128,6 +132,8 @@ await runScript(async () => {
 
 /** Builds all versions, and runs this program again in a network of its own. Returns the exit status. */
 async function prepareAndRun(): Promise<number> {
+  if (options.syncMs !== null && options.against !== null && !takingTurns.includes(name))
+    throw new ScriptError(`The benchmark ${name} takes either --sync-ms or --against.`);
   const build = [join(import.meta.dirname, '../../build/build.ts'), '--if-needed', '--command'];
   // Only the result goes to stdout.
   const built = await run(process.execPath, build, { stdio: ['ignore', 2, 2] });
@@ -139,7 +145,8 @@ async function prepareAndRun(): Promise<number> {
   if (name === 'commit' || name === 'compare') await runMembersOnUsersNode();
   // The last value of an option counts.
   const given = [...process.argv.slice(2), ...(against === null ? [] : ['--against', against])];
-  const itself = [process.execPath, fileURLToPath(import.meta.url), ...given];
+  const plain = [process.execPath, fileURLToPath(import.meta.url), ...given];
+  const itself = options.syncMs === null ? plain : await withSlowSyncs(plain, options.syncMs);
   const hasApps = withApps.includes(name);
   const [program = '', ...args] = inOwnNetwork(hasApps ? await onDisplay(itself) : itself);
   const environment = hasApps ? await environmentFor(process.env[checkoutKey]) : process.env;

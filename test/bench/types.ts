@@ -7,6 +7,8 @@ export interface BenchOptions {
   readonly rounds: number | null;
   /** The duration of one measurement. Null: the default of the benchmark. */
   readonly seconds: number | null;
+  /** The time that is added to each sync. Null: none. */
+  readonly syncMs: number | null;
   /** The file to measure with, for benchmarks that need one. */
   readonly file: string | null;
   /** For `class`: the sizes of the groups, the size of the group on the Wi-Fi, and the parts to run. Null: the default. */

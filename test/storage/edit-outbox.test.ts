@@ -98,14 +98,14 @@ describe('the outbox', () => {
     const outbox = await openOutbox('/outbox', { files: disk });
     disk.operations = [];
     await Promise.all(Array.from({ length: 50 }, (_, i) => outbox.put(`key ${i}`, text('x'))));
-    expect(disk.operations).toEqual(['writeDurably']);
+    expect(disk.operations).toEqual(['write', 'sync']);
   });
 
   it('rejects all further changes after EIO, and shows only durable entries', async () => {
     const disk = new SimulatedDisk();
     const outbox = await openOutbox('/outbox', { files: disk });
     await outbox.put('safe', text('1'));
-    disk.failOn('writeDurably', failure('EIO'));
+    disk.failOn('sync', failure('EIO'));
     await expect(outbox.put('lost', text('2'))).rejects.toThrow(StorageFailedError);
     await expect(outbox.put('never', text('3'))).rejects.toThrow(StorageFailedError);
     expect(shown(outbox)).toEqual([['safe', '1']]);

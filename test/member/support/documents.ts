@@ -16,6 +16,8 @@ export interface TestDocumentsOptions extends Pick<DocumentsOptions, 'editor' | 
   commitIndexChange?(): () => void;
   /** Resolves when the laptop has applied its proposals and all committed entries. Default: at once. */
   catchUp?(): Promise<void>;
+  /** Resolves when the log has the first command of this start. Default: at once. */
+  readonly introduction?: Promise<void>;
   keepRejected?(): Promise<void>;
   readonly memberEvents?: MemberEvents;
 }
@@ -55,7 +57,10 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
     },
     disk: { hasRoom: true, path: '' },
     draftLinks: { open: ignore, stop: ignore, send: ignore },
-    directory: { authorName: (member) => notes.member(member)?.name ?? null, introduceStart: () => Promise.resolve() },
+    directory: {
+      authorName: (member) => notes.member(member)?.name ?? null,
+      introduceStart: () => options.introduction ?? Promise.resolve(),
+    },
     newcomers: { isAcceptedByAll: () => true },
     // No caller waits for a majority.
     recovery: { lostMajority: () => ({ sinceMs: 0, missing: [] }), wasLeftOut: () => false },

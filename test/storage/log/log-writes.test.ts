@@ -30,6 +30,18 @@ describe('waiting writes', () => {
     expect(disk.operations).toEqual(['writeDurably', 'writeDurably']);
   });
 
+  it('need no second sync of a commit index that is durable', async () => {
+    const disk = new SimulatedDisk();
+    const { store } = await openLogStore('/log', { files: disk, sealAfterMs: 600_000 });
+    await store.write(append(command(1, 1, 'a')));
+    disk.operations = [];
+    const commit: LogWrite = { ...noWrite, hardState: hardState(0, null, 1), mustSync: true };
+    await store.write(commit);
+    await store.write(commit);
+    expect(disk.operations).toEqual(['writeDurably']);
+    await store.close();
+  });
+
   it('need no sync if only the commit index changes, but wait for earlier writes', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk });

@@ -74,6 +74,7 @@ it.each(['an edit', 'a new note'])(
     );
     if (what === 'a new note') await documents.create(note, 'Camp', 1_000);
     await documents.edit(note, [{ from: 0, to: 0, insert: 'an otter' }], null);
+    await expect.poll(() => sent).toHaveLength(1);
     rejectAsTooMany(sent[0]!);
     await setImmediate();
     expect(saved()).toContain('an otter');
@@ -82,6 +83,32 @@ it.each(['an edit', 'a new note'])(
     documents.stop();
   },
 );
+
+it('a start uses no number while an edit of the previous start can still be committed', async () => {
+  const [notes, sent] = [machineWithNote(), new Array<Command>()];
+  let introduced = (): void => undefined;
+  const introduction = new Promise<void>((resolve) => (introduced = resolve));
+  const propose = (command: Command): void => void sent.push(command);
+  const documents = testDocuments({ editor: 'me', notes, outbox: new Map(), introduction, propose, notice() {} });
+  documents.restore();
+  await documents.rename(note, 'Camp', 1_000);
+  await setImmediate();
+  expect(sent).toEqual([]);
+
+  const forgotten: Command = { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, 'Tents']] };
+  documents.applied(forgotten, { index: 1, member: 'me' }, notes.run(forgotten, 'me'));
+  introduced();
+  await expect.poll(() => sent).toMatchObject([{ type: 'rename-note', sequence: 2 }]);
+  documents.stop();
+});
+
+it('an edit is in the outbox before its caller hears that the commit is late', async () => {
+  const { documents, saved } = documentsOf(machineWithNote(), () => undefined);
+  await setImmediate();
+  await expect(documents.edit(note, [{ from: 0, to: 0, insert: 'an otter' }], 1)).rejects.toThrow(ApiError);
+  expect(saved()).toContain('an otter');
+  documents.stop();
+});
 
 it('any number of notes can have waiting edits', async () => {
   const machine = new Machine();

@@ -2,21 +2,22 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { projectDirectory } from '../../../build/project.ts';
 import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
 import { environmentFor } from '../on-display.ts';
 import { ProcessWatch } from '../../process-watch.ts';
 
 /** Always the same folder, because the cache keeps an Electron for each folder with an app. */
-const appFolder = join(projectDirectory, 'test-results', 'yjs-rival');
+const appFolder = join(projectDirectory, 'test-results', 'rival');
 
 /** Runs `use` with two apps that share an empty text through Yjs and a WebSocket server. They run on the Electron of Raftpad. */
 export async function withYjsApps<Result>(
   use: (apps: { readonly ana: DesktopApp; readonly bo: DesktopApp }) => Promise<Result>,
 ): Promise<Result> {
-  await buildApp();
+  await buildApp('yjs-page.ts');
   const desktop = new Desktop(await environmentFor(appFolder));
-  const server = fork(join(import.meta.dirname, 'server.ts'), [join(appFolder, 'page.js')]);
+  const server = fork(join(import.meta.dirname, 'yjs-server.ts'), [join(appFolder, 'page.js')]);
   const watch = new ProcessWatch('The server of Yjs', server);
   try {
     const [port] = (await once(server, 'message')) as [number];
@@ -30,10 +31,23 @@ export async function withYjsApps<Result>(
   }
 }
 
-async function buildApp(): Promise<void> {
+/** Runs `use` with a window that has only CodeMirror. */
+export async function withBareWindow<Result>(use: (app: DesktopApp) => Promise<Result>): Promise<Result> {
+  await buildApp('bare-page.ts');
+  const page = join(appFolder, 'page.html');
+  await writeFile(page, '<!doctype html><meta charset="utf-8"><main></main><script src="page.js"></script>');
+  const desktop = new Desktop(await environmentFor(appFolder));
+  try {
+    return await use(await desktop.start('Bare', pathToFileURL(page).href));
+  } finally {
+    await desktop.close();
+  }
+}
+
+async function buildApp(page: string): Promise<void> {
   await bundle('window.ts', 'cjs', 'window.cjs');
-  await bundle('page.ts', 'iife', 'page.js');
-  await writeFile(join(appFolder, 'package.json'), JSON.stringify({ name: 'yjs-rival', main: 'window.cjs' }));
+  await bundle(page, 'iife', 'page.js');
+  await writeFile(join(appFolder, 'package.json'), JSON.stringify({ name: 'rival', main: 'window.cjs' }));
 }
 
 async function bundle(source: string, format: 'cjs' | 'iife', fileName: string): Promise<void> {

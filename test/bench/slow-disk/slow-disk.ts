@@ -1,0 +1,13 @@
+import { mkdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { output, projectDirectory, ScriptError } from '../../../build/project.ts';
+
+/** Returns `command` with a laptop's disk: each sync of its processes takes `syncMs` longer. */
+export async function withSlowSyncs(command: readonly string[], syncMs: number): Promise<string[]> {
+  if (!(syncMs >= 0 && syncMs < 1_000)) throw new ScriptError('--sync-ms takes a number from 0 to 999.');
+  const program = join(projectDirectory, 'test-results', 'slow-syncs');
+  await mkdir(dirname(program), { recursive: true });
+  const built = await output('cc', ['-O2', '-pthread', '-o', program, join(import.meta.dirname, 'slow-syncs.c')]);
+  if (built === null) throw new ScriptError('--sync-ms needs a C compiler. On Debian: apt-get install build-essential');
+  return [program, String(syncMs), ...command];
+}
