@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view';
 import { WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import type { KatexOptions } from 'katex';
-import { formulaLimits, isDrawable } from '../syntax/formula-limits.ts';
+import { drawableTex, katexOptions } from '../../../src/notes/markdown/formulas.ts';
 import { drawInsteadOf } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 
@@ -55,7 +55,8 @@ class Formula extends WidgetType {
 
   #draw(element: HTMLElement, draw: Render): void {
     try {
-      if (isDrawable(this.text)) return draw(this.text, element, { displayMode: this.#isBlock, ...formulaLimits });
+      const tex = drawableTex(this.text);
+      if (tex !== null) return draw(tex, element, katexOptions(this.#isBlock));
     } catch {
       // Deep nesting without braces overflows the stack.
     }

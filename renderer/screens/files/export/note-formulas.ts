@@ -2,7 +2,7 @@
 import katex from 'katex';
 import 'katex/dist/katex.css';
 import rules from 'katex/dist/katex.min.css?raw';
-import { formulaLimits } from '../../../editor/syntax/formula-limits.ts';
+import { katexOptions } from '../../../../src/notes/markdown/formulas.ts';
 
 const folder = '../../../../node_modules/katex/dist/';
 const fonts = import.meta.glob<string>('../../../../node_modules/katex/dist/fonts/*.woff2', {
@@ -28,7 +28,7 @@ export function formulaWidth(tex: string): number {
   const fontSize = 10;
   const probe = document.createElement('div');
   Object.assign(probe.style, { position: 'fixed', visibility: 'hidden', fontSize: `${fontSize}px` });
-  katex.render(tex, probe, { ...formulaLimits, displayMode: true });
+  katex.render(tex, probe, katexOptions(true));
   document.body.append(probe);
   const widths = Array.from(probe.querySelectorAll('.katex-html > *'), (part) => part.getBoundingClientRect().width);
   probe.remove();

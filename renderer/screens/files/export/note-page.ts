@@ -7,7 +7,7 @@ import { escapeHtml, noteHtml } from '../../../../src/notes/markdown/html.ts';
 import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
 import { findPlace, placesOf, type LinkPlace } from '../../../../src/notes/markdown/places.ts';
 import { titleKey } from '../../../../src/notes/text/tags-and-links.ts';
-import { formulaLimits, isDrawable } from '../../../editor/syntax/formula-limits.ts';
+import { drawableTex, katexOptions } from '../../../../src/notes/markdown/formulas.ts';
 import { exportedComments, type CommentWords } from './exported-comments.ts';
 import type { NoteDiagrams } from './note-diagrams.ts';
 import { standAlone } from './note-markdown.ts';
@@ -110,16 +110,17 @@ export class NotePage {
     return place === undefined ? note : this.#idPrefix(note) + place.anchor;
   }
 
-  #formula(tex: string, displayMode: boolean): string {
+  #formula(source: string, displayMode: boolean): string {
     try {
-      if (!isDrawable(tex)) return standAlone.formula(tex, displayMode);
-      const html = katex.renderToString(tex, { ...formulaLimits, displayMode });
+      const tex = drawableTex(source);
+      if (tex === null) return standAlone.formula(source, displayMode);
+      const html = katex.renderToString(tex, katexOptions(displayMode));
       this.#hasFormulas = true;
       // Short formulas always fit.
       const width = tex.length > 50 ? this.#formulaWidth(tex) : 0;
       return width > 0 ? `<span class="formula" style="--width: ${Math.ceil(width)}">${html}</span>` : html;
     } catch {
-      return standAlone.formula(tex, displayMode); // deep nesting without braces overflows the stack
+      return standAlone.formula(source, displayMode); // deep nesting without braces overflows the stack
     }
   }
 }
