@@ -2,6 +2,8 @@
 import { attachmentsIn, isImageName, typeOfAttachment } from '../api/attachments/attachments.ts';
 import type { ImageLine } from '../api/attachments/images.ts';
 import type { Method, Params, Results } from '../api/contract.ts';
+import { countDoubts, isUnsettled, type UnsettledNote } from '../api/import-export/open-questions.ts';
+import { openQuestionsIn } from '../notes/markdown/open-questions.ts';
 import { TooLargeForWordError, wordLimits, type WordNote, type WordPicture, type WordSource } from './types.ts';
 
 interface MemberWithNotes {
@@ -16,8 +18,9 @@ export async function readNotes(
   member: MemberWithNotes,
   chosen: readonly string[],
   untitled: string,
-): Promise<Pick<WordSource, 'notes' | 'targets'>> {
+): Promise<Pick<WordSource, 'notes' | 'targets'> & { readonly unsettled: readonly UnsettledNote[] }> {
   const notes: WordNote[] = [];
+  const questions: UnsettledNote[] = [];
   let characters = 0;
   for (const note of new Set(chosen)) {
     const read = await member.call('notes.read', { note, local: true }).catch(async (error: unknown) => {
@@ -29,9 +32,10 @@ export async function readNotes(
     characters += read.text.length;
     if (characters > wordLimits.characters) throw new TooLargeForWordError();
     notes.push({ note, title: read.title === '' ? untitled : read.title, text: read.text });
+    questions.push({ note, title: read.title, doubts: await countDoubts(member, note), ...openQuestionsIn(read.text) });
   }
   const { targets } = await member.call('links.targets', {});
-  return { notes, targets };
+  return { notes, targets, unsettled: questions.filter(isUnsettled) };
 }
 
 /** Only a window can convert a picture. Throws TooLargeForWordError. */

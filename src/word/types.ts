@@ -40,6 +40,7 @@ export const wordLossKinds = [
   'formulas',
   'links',
   'comments',
+  'suggestions',
   'remarks',
   'properties',
 ] as const;

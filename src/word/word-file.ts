@@ -2,7 +2,8 @@
 import { Document, Packer, Paragraph, type ParagraphChild } from 'docx';
 import { directionOf } from '../notes/markdown/direction.ts';
 import { ParsedNote } from '../notes/markdown/parsed-note.ts';
-import type { WordFile, WordNote, WordSource } from './types.ts';
+import type { WordFile, WordLossKind, WordNote, WordSource } from './types.ts';
+import { DocumentAnnotations } from './writer/annotations.ts';
 import { blocksOfNote } from './writer/blocks.ts';
 import { DocumentComments } from './writer/comments.ts';
 import { DocumentFootnotes } from './writer/footnotes.ts';
@@ -19,26 +20,30 @@ export async function wordFileOf(source: WordSource): Promise<WordFile> {
   const notes = source.notes.map((note) => ({ ...note, parsed: ParsedNote.of(note.text) }));
   const losses = new LossTally();
   const links = new DocumentLinks(notes, source.targets);
-  const comments = new DocumentComments(source.hasComments);
+  const annotations = new DocumentAnnotations();
+  const comments = new DocumentComments(source.hasComments, annotations);
   const footnotes = new DocumentFootnotes();
   const lists = new DocumentLists();
   const size = new DocumentSize();
   const pictures = new DocumentPictures(source, size);
 
   const contents = notes.length === 1 ? [] : contentsOf(source, links);
-  const bodies = notes.flatMap(({ parsed, ...note }) => [
-    titleOf(note, links, contents.length > 0),
-    ...blocksOfNote({
+  const bodies = notes.flatMap(({ parsed, ...note }) => {
+    const lose = (kind: WordLossKind): void => losses.add(kind, note);
+    const ownFootnotes = footnotes.within(parsed);
+    const scope = {
       note: parsed,
       links: links.within(note.note),
-      comments: comments.within(parsed),
-      footnotes: footnotes.within(parsed),
+      ...comments.within(parsed, ownFootnotes, lose),
+      annotations,
+      footnotes: ownFootnotes,
       lists,
       pictures,
       size,
-      lose: (kind) => losses.add(kind, note),
-    }),
-  ]);
+      lose,
+    };
+    return [titleOf(note, links, contents.length > 0), ...blocksOfNote(scope)];
+  });
 
   const document = new Document({
     title: xmlText(source.title),

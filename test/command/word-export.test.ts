@@ -24,7 +24,7 @@ describe('raftpad export', () => {
     await addImage(shelf, photo);
     await writeNote(shelf, 'Plan: day 1', `{==Tents==}{>>Two?<<} ${photo.markdown}`);
     await writeNote(shelf, 'Budget', '```mermaid\npie\n```');
-    await writeNote(shelf, 'Private', 'Diary');
+    await writeNote(shelf, 'Private', '{==Diary==}{>>"Diary" → "Log"<<}\n> **Bo · 2026-03-14 09:30**\n> Journal\n');
   });
   afterAll(() => laptops.close());
 
@@ -53,6 +53,7 @@ describe('raftpad export', () => {
     expect(JSON.parse((await toWord(folder, '--json', '--comments')).stdout)).toEqual({
       path: path.join(folder, 'Camp.docx'),
       notes: 3,
+      unsettled: [{ note: expect.any(String), title: 'Private', versions: 1, doubts: 0, suggestions: 1 }],
       losses: [
         { kind: 'missing-pictures', count: 1, notes: ['Plan: day 1'] },
         { kind: 'diagrams', count: 1, notes: ['Budget'] },
@@ -61,8 +62,13 @@ describe('raftpad export', () => {
   });
 
   it('writes several chosen notes as Markdown', async () => {
-    const written = await shell.output('export', folder, '--note', 'Budget', '--note', 'Private');
+    const { stdout: written } = await shell.run('export', folder, '--note', 'Budget', '--note', 'Private');
     expect(Object.keys(await markdownIn(written.trim())).sort()).toEqual(['Budget.md', 'Private.md']);
+  });
+
+  it.each(['markdown', 'docx'])('names the notes with open questions after an export as %s', async (format) => {
+    const { stderr } = await shell.run('export', await laptops.folder(), '--format', format);
+    expect(stderr).toMatch(/still open.*\n {2}Private: 1 × two versions, 1 × suggestion\n$/);
   });
 
   it('refuses an unknown format, and a place where no file can be', async () => {

@@ -152,7 +152,7 @@ describe('notes as files', () => {
 
   it('go out as a Word file, with diagrams, converted pictures and a report', async () => {
     const webp = Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64');
-    const text = `${offsite}\n![](dot.webp) {==Tents==}{>>Two?<<}\n\n~~~mermaid\nflowchart LR\nHarbour --> Camp\n~~~`;
+    const text = `${offsite}\n![](dot.webp) {==Tents==}{>>Two?<<} {==Rope==}{>>"Rope" → "Cord"<<}\n\n~~~mermaid\nflowchart LR\nHarbour --> Camp\n~~~`;
     const vault = await writeFolder(desktop.file('For Word'), { 'Offsite.md': text, 'dot.webp': webp });
     await (await ana.connectToMember()).call('notes.import', { path: vault });
     await ana.openNote('Offsite');
@@ -165,6 +165,7 @@ describe('notes as files', () => {
     await report.getByRole('heading', { name: 'Saved as all.docx' }).waitFor();
     const decodesWebp = await ana.decodesWebp();
     expect(await report.getByRole('listitem').allTextContents()).toEqual([
+      expect.stringMatching(/^1 ×\s+Suggestions that are neither.*In “Offsite”/s),
       ...(decodesWebp ? [] : [expect.stringContaining('could not be converted')]),
       expect.stringMatching(/^1 ×\s+Links to notes outside the file.*In “Offsite”/s),
       expect.stringMatching(/^1 ×\s+Properties/),

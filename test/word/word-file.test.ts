@@ -1,40 +1,15 @@
 import { decodeHTML } from 'entities/decode';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { standAlone } from '../../renderer/screens/files/export/note-markdown.ts';
 import { noteHtml } from '../../src/notes/markdown/html.ts';
 import { ParsedNote } from '../../src/notes/markdown/parsed-note.ts';
-import { TooLargeForWordError, wordLimits, type WordPicture, type WordSource } from '../../src/word/types.ts';
-import { wordFileOf } from '../../src/word/word-file.ts';
+import { TooLargeForWordError, wordLimits, type WordPicture } from '../../src/word/types.ts';
 import { png } from '../member/support/images.ts';
 import { latitude, withExif } from '../member/support/photos.ts';
 import { randomNote } from '../notes/markdown/support/random-notes.ts';
-import { elementsIn, paragraphsIn, partsOf, picturesIn, textIn, valuesIn } from './support/word-parts.ts';
-
-/** Exports one text as the note Plan, or several by their titles. */
-async function exported(texts: string | Record<string, string>, more: Partial<WordSource> = {}) {
-  const notes = Object.entries(typeof texts === 'string' ? { Plan: texts } : texts).map(([title, text]) => ({
-    note: `id of ${title}`,
-    title,
-    text,
-  }));
-  const source = { title: 'Camp', notes, targets: notes, pictures: new Map(), diagrams: new Map(), hasComments: false };
-  const { bytes, losses } = await wordFileOf({ ...source, ...more });
-  const parts = await partsOf(bytes);
-  const body = parts['word/document.xml']!;
-  return {
-    parts,
-    body,
-    losses,
-    lost: Object.fromEntries(losses.map(({ kind, count }) => [kind, count])),
-    /** Without the first title. */
-    paragraphs: elementsIn(body, 'w:p').slice(1),
-    lines: paragraphsIn(body).slice(1),
-    addresses: valuesIn(parts['word/_rels/document.xml.rels'], 'Relationship', 'Target').filter((each) =>
-      /:/.test(each),
-    ),
-  };
-}
+import { comment, exported } from './support/exported.ts';
+import { elementsIn, paragraphsIn, picturesIn, textIn, valuesIn } from './support/word-parts.ts';
 
 const runWith = (xml: string, text: string): string => elementsIn(xml, 'w:r').find((run) => textIn(run) === text)!;
 const pictureOf = (bytes: Buffer, width: number, height: number): WordPicture => ({
@@ -43,8 +18,6 @@ const pictureOf = (bytes: Buffer, width: number, height: number): WordPicture =>
   width,
   height,
 });
-const comment = (name: string, text: string, thread = 'k3f9x2'): string =>
-  `{>>${name} · 2026-03-14T09:30:00Z · ${thread}: ${text}<<}`;
 
 describe('a Word file', () => {
   it('has the words of the HTML export', async () => {
@@ -151,6 +124,12 @@ describe('a Word file', () => {
     expect(body).toContain('<w:bidiVisual/>');
   });
 
+  it('gives quotes and dashes the Chinese font only in Chinese paragraphs', async () => {
+    const { paragraphs } = await exported('“**你好**”——他说 don’t……\n\nShe said “hello” to 小陈 — twice.');
+    const hinted = (xml: string) => elementsIn(xml, 'w:r').filter((run) => run.includes('w:hint="eastAsia"'));
+    expect(paragraphs.map((each) => hinted(each).map(textIn))).toEqual([['“', '”——', '……'], []]);
+  });
+
   it('is refused before a short text exhausts the memory', async () => {
     const table = `${'|a'.repeat(60)}|\n${'|-'.repeat(60)}|\n${'|a|\n'.repeat(5_000)}`;
     await expect(exported(table)).rejects.toThrow(TooLargeForWordError);
@@ -212,16 +191,31 @@ describe('the pictures of a Word file', () => {
 });
 
 describe('the comments of a Word file', () => {
-  it('have their passage, author, time and replies', async () => {
+  it('have their passage, author, local time and replies', async () => {
+    vi.stubEnv('TZ', 'Asia/Shanghai');
+    onTestFinished(() => void vi.unstubAllEnvs());
     const text = `At {==**nine** sharp==}${comment('Ana', 'Too early?')}${comment('Bo', 'No.')} we meet.`;
     const { body, parts, lost } = await exported(text, { hasComments: true });
     const comments = parts['word/comments.xml'];
     expect(paragraphsIn(comments)).toEqual(['Too early?', 'No.']);
     expect(valuesIn(comments, 'w:comment', 'w:author')).toEqual(['Ana', 'Bo']);
-    expect(valuesIn(comments, 'w:comment', 'w:date')[0]).toMatch(/^2026-03-14T09:30:00/);
+    expect(valuesIn(comments, 'w:comment', 'w:date')[0]).toBe('2026-03-14T17:30:00Z');
     expect(valuesIn(parts['word/commentsExtended.xml'], 'w15:commentEx', 'w15:paraIdParent')).toHaveLength(1);
     expect(textIn(/<w:commentRangeStart.*<w:commentRangeEnd/.exec(body)![0])).toBe('nine sharp');
     expect(lost).toEqual({});
+  });
+
+  it('have no time if the note has none', async () => {
+    const { parts } = await exported('a{>>Why?<<}', { hasComments: true });
+    expect(elementsIn(parts['word/comments.xml'], 'w:comment')).toEqual([expect.not.stringContaining('w:date')]);
+  });
+
+  it('share no ID with a footnote, a bookmark or a tracked change', async () => {
+    const text = `{==a==}${comment('Bo', '"a" → "b"')}${comment('Ana', 'x')}${comment('Bo', 'y')} c^[One] d^[Two]`;
+    const { body } = await exported(text, { hasComments: true });
+    const idsOf = (...names: string[]) => names.flatMap((name) => valuesIn(body, name, 'w:id'));
+    const others = idsOf('w:footnoteReference', 'w:bookmarkStart');
+    expect(new Set(idsOf('w:commentReference', 'w:ins', 'w:del').filter((id) => !others.includes(id))).size).toBe(4);
   });
 
   it.each([
@@ -229,6 +223,8 @@ describe('the comments of a Word file', () => {
     ['a passage across paragraphs', `{==a\n\nb==}${comment('Ana', 'x')}`],
     ['a passage that begins in a remark', `%%{==a%% b==}${comment('Ana', 'x')}`],
     ['a passage that begins in a footnote', `a[^1]\n\n[^1]: {==b\n\nc==}${comment('Ana', 'x')}`],
+    ['a passage in a footnote', `a[^1]\n\n[^1]: {==b==}${comment('Ana', 'x')}`],
+    ['a passage in a footnote of a footnote', `a^[b^[{==c==}${comment('Ana', 'x')}]]`],
     ['a passage in a link', `[a {==b==}${comment('Ana', 'x')}](example.org)`],
     ['a passage in code', `\`a {==b==}${comment('Ana', 'x')}\``],
     ['a neighbour in a remark', `{==a==}${comment('Ana', 'x')} %%b${comment('Bo', 'secret', 'aaaaaa')}%%`],

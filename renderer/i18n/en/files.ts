@@ -125,6 +125,14 @@ export const filesEn = {
     saved: (file: string): string => `Saved as ${file}.`,
     missingImages: (images: number): string =>
       `Images and files that this laptop does not have yet are missing: ${number(images)}.`,
+    stillOpen: 'Some questions are still open. For a final text, settle them and export again.',
+    openQuestions: {
+      versions: 'Places with two versions: the export has both',
+      doubts: 'Merged places to read: the export does not mark them',
+      suggestions: 'Suggestions that are neither accepted nor rejected',
+    },
+    unsettledNotes: (notes: number) =>
+      `${count(notes, 'note still has', 'notes still have')} suggestions or places to read.`,
     notCarried: 'The Word file does not carry everything. Your notes are unchanged.',
     losses: {
       'missing-pictures': 'Images that this laptop does not have yet: left out',
@@ -135,6 +143,7 @@ export const filesEn = {
       formulas: 'Formulas that Word cannot show: their source',
       links: 'Links to notes outside the file, or that cannot open: only their text',
       comments: 'Comments: left out, because “Include comments” was off',
+      suggestions: 'Suggestions that cannot be tracked changes: shown as comments',
       remarks: 'Unprinted remarks: left out',
       properties: 'Properties at the top of a note: left out',
     } satisfies Record<WordLossKind, string>,

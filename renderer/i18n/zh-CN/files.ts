@@ -117,6 +117,13 @@ export const filesZhCN: typeof filesEn = {
     preparing: '正在整理笔记…',
     saved: (file) => `已保存为 ${file}。`,
     missingImages: (images) => `缺少 ${number(images)} 个这台电脑尚未收到的图片或文件。`,
+    stillOpen: '还有内容尚未确定。如需定稿，请处理后重新导出。',
+    openQuestions: {
+      versions: '有两个版本的内容：两个版本都已导出',
+      doubts: '待确认的合并内容：导出后没有标记',
+      suggestions: '尚未接受或拒绝的建议',
+    },
+    unsettledNotes: (notes) => `${number(notes)} 篇笔记中还有建议或待确认的内容。`,
     notCarried: '有些内容未能带入 Word 文件。你的笔记没有改动。',
     losses: {
       'missing-pictures': '这台电脑尚未收到的图片：已略去',
@@ -127,6 +134,7 @@ export const filesZhCN: typeof filesEn = {
       formulas: 'Word 无法显示的公式：保留源码',
       links: '指向文件之外的笔记或无法打开的链接：只保留文字',
       comments: '评论：未勾选“包含评论”，已略去',
+      suggestions: '无法转为修订的建议：显示为批注',
       remarks: '不打印的备注：已略去',
       properties: '笔记开头的属性：已略去',
     },

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { NewlyShared } from '../shared/newly-shared.ts';
 import { copyId } from '../notes/copies.ts';
 import { none, noteId, path, wait } from '../shared/parameters.ts';
+import type { UnsettledNote } from './open-questions.ts';
 
 /** The file name for notes without a title. */
 const untitled = z.string().max(40).optional();
@@ -41,8 +42,8 @@ export const folderMethods = {
 } as const;
 
 export interface FolderResults {
-  /** `missingImages`: the number of images and files that this laptop does not have. */
-  'notes.export': { folder: string; notes: number; missingImages: number };
+  /** `missingImages`: the number of images and files that this laptop does not have. `unsettled`: absent if no note is. */
+  'notes.export': { folder: string; notes: number; missingImages: number; unsettled?: readonly UnsettledNote[] };
   'notes.previewImport': ImportPreview;
   'notes.import': ImportReport;
   'notes.cancelImport': Record<string, never>;

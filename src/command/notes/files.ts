@@ -13,6 +13,7 @@ import { subcommand, yesOption } from '../shared/subcommand.ts';
 import { counted, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
 import { remarkShared } from './newly-shared.ts';
+import { remarkUnsettled } from './unsettled-notes.ts';
 
 const untitled = 'Untitled';
 const backupEnding = '.raftpad';
@@ -63,7 +64,7 @@ export const exportNotes = subcommand({
   options: {
     note: { value: 'NOTE', isRepeatable: true, help: 'only the note with this title or ID. Repeat it for more notes' },
     format: { value: 'FORMAT', help: 'markdown (the default) or docx' },
-    comments: { help: 'include the comments in a Word file. Markdown always has them' },
+    comments: { help: 'include comments and suggestions in a Word file. Markdown always has them' },
     ...memberOptions,
   },
   async run({ operands: [given = ''], options, terminal }) {
@@ -137,6 +138,7 @@ async function exportFolder(
   const isNewHere = existsSync(result.folder) && !namesBefore.includes(path.basename(result.folder));
   if (!isNewHere) throw unseenFailure(result.folder);
   reportWritten(result.folder, result, terminal);
+  remarkUnsettled(terminal, result.unsettled ?? [], untitled);
 }
 
 /** Takes the first name that no other group has taken. `stem`: the wanted path without its ending. */

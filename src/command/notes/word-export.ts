@@ -2,6 +2,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { numbered, safeFileName } from '../../api/files/file-names.ts';
+import type { UnsettledNote } from '../../api/import-export/open-questions.ts';
 import { markOrigin } from '../../storage/files/origin-mark.ts';
 import { readNotes, readPictures } from '../../word/read-source.ts';
 import { TooLargeForWordError, type WordFile, type WordLoss, type WordLossKind } from '../../word/types.ts';
@@ -9,6 +10,7 @@ import { wordFileOf } from '../../word/word-file.ts';
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { oneLine, type Terminal } from '../shared/terminal.ts';
+import { remarkUnsettled } from './unsettled-notes.ts';
 
 export interface WordRequest {
   /** A folder, or a file with the ending `.docx`. */
@@ -33,6 +35,7 @@ const lossWords: Readonly<Record<WordLossKind, string>> = {
   formulas: 'formulas that Word cannot show: their source',
   links: 'links to notes outside the file, or that cannot open: only their text',
   comments: 'comments: left out. --comments includes them',
+  suggestions: 'suggestions that cannot be tracked changes: comments',
   remarks: 'unprinted remarks: left out',
   properties: 'properties: left out',
 };
@@ -40,7 +43,7 @@ const lossWords: Readonly<Record<WordLossKind, string>> = {
 /** Throws CommandFailure. */
 export async function exportToWord(member: RunningMember, terminal: Terminal, request: WordRequest): Promise<void> {
   terminal.progress('Exporting…');
-  const { title, notes, bytes, losses } = await convert(member, request).catch((error: unknown) => {
+  const { title, notes, bytes, losses, unsettled } = await convert(member, request).catch((error: unknown) => {
     if (!(error instanceof TooLargeForWordError)) throw error;
     throw new CommandFailure('refused', `${error.message} Choose fewer with --note, or export Markdown.`);
   });
@@ -50,21 +53,24 @@ export async function exportToWord(member: RunningMember, terminal: Terminal, re
   const file = await writeNewFile(stem, bytes).catch((error: unknown) => {
     throw new CommandFailure('cannotWrite', `Nothing was saved. Choose another folder. (${String(error)})`);
   });
-  terminal.result({ path: file, notes, losses }, [file]);
+  terminal.result({ path: file, notes, losses, ...(unsettled.length > 0 && { unsettled }) }, [file]);
   if (losses.length > 0) terminal.remark('The Word file does not carry everything:');
   for (const loss of losses) terminal.remark(oneLine(lossLine(loss, notes > 1)));
+  remarkUnsettled(terminal, unsettled, request.untitled);
 }
 
 async function convert(
   member: RunningMember,
   { chosen, groupName, untitled, hasComments }: WordRequest,
-): Promise<WordFile & { readonly title: string; readonly notes: number }> {
+): Promise<
+  WordFile & { readonly title: string; readonly notes: number; readonly unsettled: readonly UnsettledNote[] }
+> {
   const wanted = chosen ?? (await member.call('notes.list', {})).notes.map(({ note }) => note);
-  const { notes, targets } = await readNotes(member, wanted, untitled);
+  const { notes, targets, unsettled } = await readNotes(member, wanted, untitled);
   const pictures = await readPictures(member, notes);
   const title = (chosen !== undefined && notes.length === 1 ? notes[0]?.title : undefined) ?? groupName;
   const file = await wordFileOf({ title, notes, targets, pictures, diagrams: new Map(), hasComments });
-  return { ...file, title, notes: notes.length };
+  return { ...file, title, notes: notes.length, unsettled };
 }
 
 /** Takes the first unused name, and returns it. `stem`: the wanted path without its ending. Throws system errors. */

@@ -38,14 +38,17 @@ export class MarkdownFolders {
       }
       await requireOutside(directory.path, temporaryIn(parent));
       // Unlike a backup, an export contains drafts and waiting edits, because the person sees them.
-      const list = copy === undefined && lifecycle.readOnly === null ? lifecycle.requireNotes().parts.noteList : shown;
+      const parts = copy === undefined && lifecycle.readOnly === null ? lifecycle.requireNotes().parts : null;
+      const list = parts?.noteList ?? shown;
       const chosen = only === undefined ? several && new Set(several) : new Set([only]);
       const notes = (list?.lines() ?? state.notes())
         .filter(({ note }) => chosen?.has(note) ?? true)
         .map(({ note, title, changedAtMs }) => ({
+          note,
           title,
           changedAtMs,
           text: () => list?.textOf(note) ?? state.note(note)?.text ?? '',
+          doubts: (parts?.doubts.linesOf(note) ?? state.doubtsOf(note).filter(({ from }) => from !== null)).length,
         }));
       const name = chosen?.size === 1 ? notes[0]?.title : cluster.name;
       if (name === undefined) throw noEffectError('unknown-note');

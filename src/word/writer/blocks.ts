@@ -8,12 +8,14 @@ import { codeOf, directedTextOf, showsProperties, usedDefinitionsOf } from '../.
 import { isPlacedAt, nameOf, nodeKinds, type NodeNameAt } from '../../notes/markdown/node-kinds.ts';
 import { isFirstBlock } from '../../notes/markdown/parsed-note.ts';
 import { ShownText } from '../../notes/markdown/shown-text.ts';
-import { InlineWriter } from './inline-text.ts';
+import type { TextSetting } from './inline-text.ts';
 import { deepestLevel, type ListNumbering } from './lists.ts';
 import type { NoteScope } from './note-scope.ts';
+import { childrenOf } from './pieces.ts';
 import { tab, textRuns, type RunFormat } from './runs.ts';
 import { calloutColours, colours, hairline, indentTwips, shadingOf, styleIds, textWidthTwips } from './styles.ts';
 import { tableOf } from './tables.ts';
+import { piecesOf } from './tracked-changes.ts';
 
 export function blocksOfNote(scope: NoteScope): (Paragraph | Table)[] {
   return new BlockWriter(scope).write();
@@ -215,7 +217,7 @@ class BlockWriter {
     const table = tableOf(node, this.#scope, place, (cell, { isHead, roomTwips, options }) => {
       const direction = this.#directionOf(cell, place.direction);
       const setting = { direction, roomTwips, format: isHead ? { bold: true } : {} };
-      const { children } = new InlineWriter(this.#scope, this.#shown, setting).write(cell);
+      const children = this.#contentOf(cell, setting);
       const bidirectional = direction === 'rtl';
       return new Paragraph({ ...options, bidirectional, children: [...this.#takeBookmarks(), ...children] });
     });
@@ -227,8 +229,12 @@ class BlockWriter {
   #addText(node: SyntaxNode, options: IParagraphOptions = {}, format: RunFormat = {}): void {
     const direction = this.#directionOf(node);
     const setting = { direction, format, roomTwips: textWidthTwips - this.#around.indent };
-    const { children } = new InlineWriter(this.#scope, this.#shown, setting).write(node);
+    const children = this.#contentOf(node, setting);
     if (children.length > 0) this.#add(direction, children, options);
+  }
+
+  #contentOf(node: SyntaxNode, setting: TextSetting): ParagraphChild[] {
+    return childrenOf(piecesOf(node, this.#scope, this.#shown, setting), setting.direction, this.#scope);
   }
 
   #add(direction: Direction, children: readonly ParagraphChild[], options: IParagraphOptions = {}): void {

@@ -5,83 +5,129 @@ import {
   Paragraph,
   TextRun,
   type ICommentOptions,
-  type ParagraphChild,
+  type XmlComponent,
 } from 'docx';
 import { directionOf } from '../../notes/markdown/direction.ts';
 import { isAmong } from '../../notes/markdown/node-kinds.ts';
 import { isCriticMark, partsOfComment } from '../../notes/markdown/note-comments.ts';
 import type { ParsedNote } from '../../notes/markdown/parsed-note.ts';
-import { threadsOf, type CommentThread } from '../../notes/text/comment-threads.ts';
+import { threadsOf } from '../../notes/text/comment-threads.ts';
 import { criticMarkAt, type CriticMark, type NoteComment } from '../../notes/text/critic-marks.ts';
-import { footnoteNodes } from './footnotes.ts';
+import { suggestionsAmong } from '../../notes/text/suggestions.ts';
+import type { WordLossKind } from '../types.ts';
+import type { DocumentAnnotations } from './annotations.ts';
+import { footnoteNodes, type FootnotesOfNote } from './footnotes.ts';
 import { webTarget } from './links.ts';
-import { hyperlink, textRuns, xmlText } from './runs.ts';
+import { hyperlink, textRuns } from './runs.ts';
 import { styleIds } from './styles.ts';
+import { SuggestedNote } from './suggested-note.ts';
 
-/** The ends of Word's comments, by the position of the mark at which they stand. Null: the comments are left out. */
-export type CommentAnchors = ReadonlyMap<number, readonly ParagraphChild[]> | null;
+/** The ends of Word's comments, by the position of the mark or footnote at which they stand. Null: the comments are left out. */
+export type CommentAnchors = ReadonlyMap<number, readonly XmlComponent[]> | null;
 
-/** Makes each thread a comment of Word with replies. */
+interface CommentsOfNote {
+  readonly comments: CommentAnchors;
+  readonly suggested: SuggestedNote | null;
+}
+
+/** Makes each thread a comment of Word with replies. A suggestion that becomes a tracked change keeps only its replies. */
 export class DocumentComments {
   readonly all: ICommentOptions[] = [];
   readonly #isWanted: boolean;
+  readonly #annotations: DocumentAnnotations;
 
-  constructor(isWanted: boolean) {
+  constructor(isWanted: boolean, annotations: DocumentAnnotations) {
     this.#isWanted = isWanted;
+    this.#annotations = annotations;
   }
 
-  within(note: ParsedNote): CommentAnchors {
-    if (!this.#isWanted) return null;
-    const threads = marksByFlow(note).flatMap((marks) => threadsOf(marks).threads);
-    return new Map(threads.flatMap((thread) => this.#add(thread)));
+  within(note: ParsedNote, footnotes: FootnotesOfNote, lose: (kind: WordLossKind) => void): CommentsOfNote {
+    if (!this.#isWanted) return { comments: null, suggested: null };
+    const threads = placedThreadsOf(note, footnotes);
+    const suggestions = suggestionsAmong(
+      threads.map(({ thread }) => thread),
+      note,
+    );
+    const suggested = suggestions.length === 0 ? null : new SuggestedNote(note, suggestions);
+    for (const { thread } of suggestions) if (!suggested?.tracked.has(thread)) lose('suggestions');
+
+    const anchors = new Map<number, XmlComponent[]>();
+    const anchorAt = (at: number, more: XmlComponent[]) => anchors.set(at, [...(anchors.get(at) ?? []), ...more]);
+    for (const { thread, from, to } of threads) {
+      const ids = this.#add(suggested?.tracked.has(thread) ? thread.comments.slice(1) : thread.comments);
+      anchorAt(from, ids.map(startOf));
+      anchorAt(to, ids.flatMap(endOf));
+    }
+    return { comments: anchors, suggested };
   }
 
-  /** A comment of Word has one passage, so a thread with several gets its first. */
-  #add({ comments, places: [{ start, to }] }: CommentThread): [number, ParagraphChild[]][] {
-    const firstId = this.all.length;
-    const ids = comments.map((comment, index) => {
-      this.all.push({ id: firstId + index, ...(index > 0 && { parentId: firstId }), ...contentOf(comment) });
-      return firstId + index;
-    });
-    const starts = ids.map((id) => new CommentRangeStart(id));
-    const ends = ids.flatMap((id) => [new CommentRangeEnd(id), new TextRun({ children: [new CommentReference(id)] })]);
-    if (start === null) return [[to, [...starts, ...ends]]];
-    return [
-      [start.from, starts],
-      [to, ends],
-    ];
+  /** Returns the IDs. */
+  #add(comments: readonly NoteComment[]): number[] {
+    const ids: number[] = [];
+    for (const { signature, text } of comments) {
+      const { id, author, time } = this.#annotations.add(signature);
+      // The library would give a comment without a date the time of the export.
+      const date = { toISOString: () => time } as Date;
+      const [parentId] = ids;
+      this.all.push({ id, author, date, ...(parentId !== undefined && { parentId }), children: [paragraphOf(text)] });
+      ids.push(id);
+    }
+    return ids;
   }
 }
 
-/** Returns the marks of the body and those of each footnote, because a passage cannot lead from one to another. Skips remarks. */
-function marksByFlow(note: ParsedNote): CriticMark[][] {
-  const body: CriticMark[] = [];
+const startOf = (id: number): XmlComponent => new CommentRangeStart(id);
+const endOf = (id: number): XmlComponent[] => [
+  new CommentRangeEnd(id),
+  new TextRun({ children: [new CommentReference(id)] }),
+];
+
+/**
+ * A comment of Word has one passage, so a thread with several gets its first. LibreOffice can refuse a whole file for a comment in a
+ * footnote, so that one stands at the number in the body.
+ */
+function placedThreadsOf(note: ParsedNote, footnotes: FootnotesOfNote) {
+  return flowsOf(note, footnotes).flatMap(({ marks, reference }) =>
+    threadsOf(marks).threads.map((thread) => {
+      const [{ start, to }] = thread.places;
+      return { thread, from: reference ?? start?.from ?? to, to: reference ?? to };
+    }),
+  );
+}
+
+/** The body or a footnote. A passage cannot lead from one to another. */
+interface TextFlow {
+  readonly marks: CriticMark[];
+  /** The position of the footnote's number. Undefined for text that stands in the body. */
+  readonly reference: number | undefined;
+}
+
+/** Skips remarks. */
+function flowsOf(note: ParsedNote, footnotes: FootnotesOfNote): TextFlow[] {
+  const body: TextFlow = { marks: [], reference: undefined };
   const flows = [body];
   const open = [body];
   note.tree.iterate({
     enter(node) {
-      if (isCriticMark(node.name)) open.at(-1)?.push(criticMarkAt(node.from, note.textOf(node)));
-      if (isAmong(node.name, footnoteNodes)) open.push([]);
+      const flow = open.at(-1) ?? body;
+      if (isCriticMark(node.name)) flow.marks.push(criticMarkAt(node.from, note.textOf(node)));
+      if (isAmong(node.name, footnoteNodes))
+        open.push({ marks: [], reference: footnotes.referenceTo(node.from) ?? flow.reference });
       return node.name !== 'Comment';
     },
     leave({ name }) {
-      if (isAmong(name, footnoteNodes)) flows.push(open.pop() ?? []);
+      if (isAmong(name, footnoteNodes)) flows.push(...open.splice(-1));
     },
   });
   return flows;
 }
 
-function contentOf({ signature, text }: NoteComment): Omit<ICommentOptions, 'id'> {
+function paragraphOf(text: string): Paragraph {
   const direction = directionOf(text) ?? 'ltr';
   const children = partsOfComment(text).flatMap((part) => {
     const target = part.isAddress ? webTarget(part.text) : null;
     if (target === null) return textRuns(part.text, {}, direction);
     return hyperlink(target, textRuns(part.text, { style: styleIds.link }, direction));
   });
-  const atMs = Date.parse(signature?.time ?? '');
-  return {
-    author: xmlText(signature?.name ?? ''),
-    ...(atMs > 0 && { date: new Date(atMs) }),
-    children: [new Paragraph({ bidirectional: direction === 'rtl', children })],
-  };
+  return new Paragraph({ bidirectional: direction === 'rtl', children });
 }

@@ -13,6 +13,8 @@ export interface FootnotesOfNote {
   madeAt(position: number): number | undefined;
   /** Returns the number of the footnote whose `FootnoteDefinition` begins at a position. */
   definedAt(position: number): number | undefined;
+  /** Returns the position in the body that makes a footnote of the `FootnoteDefinition` or `InlineFootnote` at a position. */
+  referenceTo(position: number): number | undefined;
   /** The first block must be a paragraph. */
   fill(number: number, blocks: readonly (Paragraph | Table)[]): void;
 }
@@ -25,11 +27,13 @@ export class DocumentFootnotes {
   within(note: ParsedNote): FootnotesOfNote {
     const made = new Map<number, number>();
     const defined = new Map<number, number>();
+    const references = new Map<number, number>();
     note.tree.iterate({
       enter: ({ name, from, node }) => {
         const definition = name === 'FootnoteReference' ? note.definitionOf(node) : null;
         const isFirstReference = definition !== null && !defined.has(definition.from);
         if (isFirstReference || name === 'InlineFootnote') made.set(from, this.#add());
+        if (made.has(from)) references.set(definition?.from ?? from, from);
         if (isFirstReference) defined.set(definition.from, this.#count);
         return name !== 'Comment' && !isAmong(name, footnoteNodes);
       },
@@ -37,6 +41,7 @@ export class DocumentFootnotes {
     return {
       madeAt: (position) => made.get(position),
       definedAt: (position) => defined.get(position),
+      referenceTo: (position) => references.get(position),
       // Word allows tables in a footnote, which the types of the library do not know.
       fill: (number, blocks) => (this.all[number] = { children: blocks as readonly Paragraph[] }),
     };

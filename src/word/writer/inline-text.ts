@@ -11,10 +11,11 @@ import { isCriticMark } from '../../notes/markdown/note-comments.ts';
 import { isTag, linkTextOf, type SourceRange } from '../../notes/markdown/parsed-note.ts';
 import { placeInAddress } from '../../notes/markdown/places.ts';
 import type { ShownText } from '../../notes/markdown/shown-text.ts';
-import { equationOf } from './equations.ts';
+import { equationOf } from './equations/equation.ts';
 import type { NoteScope } from './note-scope.ts';
 import { ParagraphContent } from './paragraph-content.ts';
-import { textRuns, type HyperlinkTarget, type RunFormat } from './runs.ts';
+import { childrenOf, type ParagraphPiece } from './pieces.ts';
+import { textRuns, xmlText, type HyperlinkTarget, type RunFormat } from './runs.ts';
 import { colours, shadingOf, styleIds, textWidthTwips } from './styles.ts';
 
 export interface TextSetting {
@@ -52,22 +53,25 @@ export class InlineWriter {
   readonly #scope: NoteScope;
   readonly #shown: ShownText;
   readonly #setting: TextSetting;
-  readonly #content: ParagraphContent;
+  readonly #content = new ParagraphContent();
+  /** The cuts that lie ahead. */
+  readonly #cuts: number[];
   /** The spans around the position, each with the effects of those outside it. */
   readonly #open: InlineSpan[];
   /** The end of the written text. */
   #written = 0;
 
-  constructor(scope: NoteScope, shown: ShownText, setting: TextSetting) {
+  /** `cuts`: the positions at which a new stretch of pieces begins, in ascending order. */
+  constructor(scope: NoteScope, shown: ShownText, setting: TextSetting, cuts: readonly number[] = []) {
     this.#scope = scope;
     this.#shown = shown;
     this.#setting = setting;
-    this.#content = new ParagraphContent(setting.direction, scope.size);
+    this.#cuts = [...cuts];
     this.#open = [{ format: setting.format }];
   }
 
   /** Writes the part `range` of a node. Uses no recursion, because hostile text nests deeply. */
-  write(root: SyntaxNode, range: SourceRange = root): ParagraphContent {
+  write(root: SyntaxNode, range: SourceRange = root): ParagraphPiece[][] {
     this.#written = range.from;
     for (let child = root.firstChild; child !== null; child = child.nextSibling)
       child.cursor().iterate(
@@ -75,7 +79,7 @@ export class InlineWriter {
         ({ to }) => this.#leave(to),
       );
     this.#writeText(range.to);
-    return this.#content;
+    return this.#content.stretches;
   }
 
   /** Returns false if the node needs no visit of its children, and no `leave`. */
@@ -100,6 +104,14 @@ export class InlineWriter {
   }
 
   #writeText(to: number): void {
+    while ((this.#cuts[0] ?? Infinity) <= to) {
+      this.#writeUncut(this.#cuts.shift() ?? to);
+      this.#content.cut();
+    }
+    this.#writeUncut(to);
+  }
+
+  #writeUncut(to: number): void {
     if (to <= this.#written) return;
     const { format = {}, isReplaced, isFileName } = this.#open.at(-1) ?? plain;
     const text = this.#shown.textOf({ from: this.#written, to });
@@ -110,9 +122,8 @@ export class InlineWriter {
   #criticMark({ name, from }: SyntaxNode): false {
     const { comments, lose } = this.#scope;
     if (comments === null && name === 'CriticComment') lose('comments');
-    const anchors = comments?.get(from) ?? [];
-    if (anchors.length > 0) this.#writeText(from);
-    for (const anchor of anchors) this.#content.addAnchor(anchor);
+    this.#writeText(from);
+    for (const anchor of comments?.get(from) ?? []) this.#content.addAnchor(anchor);
     return false;
   }
 
@@ -185,13 +196,13 @@ export class InlineWriter {
 
   #formula(node: SyntaxNode): InlineSpan {
     const tex = this.#scope.note.formulaOf(node);
-    const equation = equationOf(tex);
+    const equation = equationOf(xmlText(tex));
     if (equation === null) {
       this.#scope.lose('formulas');
       return { format: { style: styleIds.code } };
     }
     this.#scope.size.addElements(tex.length);
-    this.#content.add(equation);
+    this.#content.addObject(equation, tex);
     return replaced;
   }
 
@@ -202,7 +213,7 @@ export class InlineWriter {
     if (definition === null) return plain;
     const made = footnotes.madeAt(node.from);
     if (made !== undefined) {
-      this.#content.add(new FootnoteReferenceRun(made));
+      this.#footnoteNumber(made, node);
       return replaced;
     }
     const format = { style: styleIds.footnoteNumber };
@@ -221,10 +232,17 @@ export class InlineWriter {
     const range = linkTextOf(node);
     const direction = directionOf(this.#shown.textOf(range)) ?? this.#setting.direction;
     const writer = new InlineWriter(this.#scope, this.#shown, { direction, format: {}, roomTwips: textWidthTwips });
-    const children = [...textRuns(' ', {}, direction), ...writer.write(node, range).children];
+    const pieces = writer.write(node, range).flat();
+    const children = [...textRuns(' ', {}, direction), ...childrenOf(pieces, direction, this.#scope)];
     footnotes.fill(number, [new Paragraph({ style: styleIds.footnote, bidirectional: direction === 'rtl', children })]);
-    this.#content.add(new FootnoteReferenceRun(number));
+    this.#footnoteNumber(number, node);
     return null;
+  }
+
+  #footnoteNumber(number: number, node: SyntaxNode): void {
+    const { note, comments } = this.#scope;
+    this.#content.addObject(new FootnoteReferenceRun(number), note.textOf(node));
+    for (const anchor of comments?.get(node.from) ?? []) this.#content.addAnchor(anchor);
   }
 
   #linkOrImage(node: SyntaxNode): InlineSpan {
@@ -253,7 +271,7 @@ export class InlineWriter {
     if (typeof picture === 'string') {
       lose(picture);
       this.#content.addText('[🖼]', small);
-    } else this.#content.add(picture);
+    } else this.#content.addObject(picture, note.textOf(node));
     return description.trim() === '' ? plain : this.#ownLine({ format: small });
   }
 

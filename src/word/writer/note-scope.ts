@@ -1,17 +1,22 @@
 import type { ParsedNote } from '../../notes/markdown/parsed-note.ts';
 import type { WordLossKind } from '../types.ts';
+import type { DocumentAnnotations } from './annotations.ts';
 import type { CommentAnchors } from './comments.ts';
 import type { FootnotesOfNote } from './footnotes.ts';
 import type { LinksOfNote } from './links.ts';
 import type { DocumentLists } from './lists.ts';
 import type { DocumentPictures } from './pictures.ts';
 import type { DocumentSize } from './size.ts';
+import type { SuggestedNote } from './suggested-note.ts';
 
 /** One note, and the parts of the file that its writers add to. */
 export interface NoteScope {
   readonly note: ParsedNote;
   readonly links: LinksOfNote;
   readonly comments: CommentAnchors;
+  /** Null: the note has no suggestions, or the comments are left out. */
+  readonly suggested: SuggestedNote | null;
+  readonly annotations: DocumentAnnotations;
   readonly footnotes: FootnotesOfNote;
   readonly lists: DocumentLists;
   readonly pictures: DocumentPictures;

@@ -1,24 +1,17 @@
-import type { ParagraphChild } from 'docx';
-import type { Direction } from '../../notes/markdown/direction.ts';
-import { hyperlink, lineBreak, textRuns, type HyperlinkTarget, type RunFormat } from './runs.ts';
-import type { DocumentSize } from './size.ts';
+import type { XmlComponent } from 'docx';
+import type { ParagraphPiece, PieceContent } from './pieces.ts';
+import type { HyperlinkTarget, RunFormat } from './runs.ts';
 
-/** Collects the runs of one paragraph. Like a web page, it has no white space at its ends or at the start of a line. */
+/** Collects the pieces of one paragraph. Like a web page, it has no white space at its ends or at the start of a line. */
 export class ParagraphContent {
-  readonly children: ParagraphChild[] = [];
-  readonly #direction: Direction;
-  readonly #size: DocumentSize;
-  #link: { readonly target: HyperlinkTarget; readonly children: ParagraphChild[] } | null = null;
+  /** The pieces before the first `cut`, and those behind each. */
+  readonly stretches: ParagraphPiece[][] = [[]];
+  #link: HyperlinkTarget | null = null;
   /** The line breaks that are written if more content follows. */
   #breaks = 0;
   #isEmpty = true;
   /** True at the start and after `endLine`, where line breaks in the text do not count. */
   #isLineEnded = true;
-
-  constructor(direction: Direction, size: DocumentSize) {
-    this.#direction = direction;
-    this.#size = size;
-  }
 
   get isInLink(): boolean {
     return this.#link !== null;
@@ -28,22 +21,17 @@ export class ParagraphContent {
     for (const [index, line] of text.split('\n').entries()) {
       if (index > 0 && !this.#isLineEnded) this.#breaks += 1;
       const startsLine = this.#isLineEnded || this.#breaks > 0;
-      for (const run of textRuns(startsLine ? line.replace(/^[ \t]+/, '') : line, format, this.#direction))
-        this.add(run);
+      const words = startsLine ? line.replace(/^[ \t]+/, '') : line;
+      if (words !== '') this.#addVisible({ type: 'text', text: words, format });
     }
   }
 
-  add(child: ParagraphChild): void {
-    for (; this.#breaks > 0; this.#breaks -= 1) this.addAnchor(lineBreak());
-    this.addAnchor(child);
-    this.#isEmpty = false;
-    this.#isLineEnded = false;
+  addObject(child: XmlComponent, source: string): void {
+    this.#addVisible({ type: 'object', child, source });
   }
 
-  /** Adds something that takes no room, such as the end of a comment. */
-  addAnchor(child: ParagraphChild): void {
-    this.#size.addElements(1);
-    (this.#link ?? this).children.push(child);
+  addAnchor(child: XmlComponent): void {
+    this.#add({ type: 'anchor', child });
   }
 
   /** Makes the next content begin a line. */
@@ -53,11 +41,26 @@ export class ParagraphContent {
   }
 
   beginLink(target: HyperlinkTarget): void {
-    this.#link = { target, children: [] };
+    this.#link = target;
   }
 
   endLink(): void {
-    if (this.#link !== null) this.children.push(hyperlink(this.#link.target, this.#link.children));
     this.#link = null;
+  }
+
+  cut(): void {
+    this.stretches.push([]);
+  }
+
+  #addVisible(content: PieceContent): void {
+    if (this.#breaks > 0) this.#add({ type: 'text', text: '\n'.repeat(this.#breaks), format: {} });
+    this.#add(content);
+    this.#breaks = 0;
+    this.#isEmpty = false;
+    this.#isLineEnded = false;
+  }
+
+  #add(content: PieceContent): void {
+    this.stretches.at(-1)?.push({ ...content, link: this.#link });
   }
 }

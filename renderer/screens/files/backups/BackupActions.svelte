@@ -82,8 +82,10 @@
       case 'imported':
         return what.text;
       case 'exported': {
-        const { notes, folder, missingImages } = what.result;
-        return t.backup.exported(notes, folder) + (missingImages > 0 ? ` ${t.files.missingImages(missingImages)}` : '');
+        const { notes, folder, missingImages, unsettled } = what.result;
+        const missing = missingImages > 0 ? ` ${t.files.missingImages(missingImages)}` : '';
+        const open = unsettled === undefined ? '' : ` ${t.files.unsettledNotes(unsettled.length)}`;
+        return t.backup.exported(notes, folder) + missing + open;
       }
     }
   }

@@ -25,7 +25,7 @@
   async function save(): Promise<void> {
     const outcome = await exportNotes(app, notes, { format, hasComments }, closed.signal);
     if (outcome === null) return;
-    if (outcome.losses.length > 0) report = outcome;
+    if (outcome.losses.length > 0 || outcome.unsettled.length > 0) report = outcome;
     else {
       app.toast.show(outcome.sentence);
       onclose();

@@ -1,4 +1,6 @@
 /** Exports and prints the chosen notes, or all notes if `chosen` is null. */
+import { countDoubts, isUnsettled, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
+import { openQuestionsIn } from '../../../../src/notes/markdown/open-questions.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -11,6 +13,7 @@ export interface ExportOutcome {
   readonly sentence: string;
   /** The things that a Word file does not carry. */
   readonly losses: readonly WordLoss[];
+  readonly unsettled: readonly UnsettledNote[];
 }
 
 /** In characters of HTML. Chromium lays out all pages of a PDF at once, so a PDF has a limit of some thousand pages. */
@@ -24,9 +27,14 @@ export async function exportNotes(
   signal: AbortSignal,
 ): Promise<ExportOutcome | null> {
   const t = i18n.messages;
-  const outcome = (sentence: string, missingImages: number): ExportOutcome => ({
+  const outcome = (
+    sentence: string,
+    missingImages: number,
+    unsettled: readonly UnsettledNote[] = [],
+  ): ExportOutcome => ({
     sentence: missingImages === 0 ? sentence : `${sentence} ${t.files.missingImages(missingImages)}`,
     losses: [],
+    unsettled,
   });
   if (format === 'markdown') {
     const parent = await app.shell.chooseFile({ purpose: 'export-notes', name: '' });
@@ -36,8 +44,8 @@ export async function exportNotes(
       untitled: t.notes.untitled,
       notes: chosen === null ? undefined : [...chosen],
     };
-    const { notes, folder, missingImages } = await app.connection.call('notes.export', params);
-    return outcome(t.backup.exported(notes, folder), missingImages);
+    const { notes, folder, missingImages, unsettled } = await app.connection.call('notes.export', params);
+    return outcome(t.backup.exported(notes, folder), missingImages, unsettled);
   }
   const name = exportTitle(app, chosen);
   if (format === 'docx') {
@@ -45,12 +53,12 @@ export async function exportNotes(
     const file = await makeWordFile(app, { title: name, chosen: chosen ?? allNotes(app), hasComments }, signal);
     if (file === null) return null;
     const saved = await app.shell.saveWordFile({ name, bytes: file.bytes }).catch(throwUnwritable);
-    return saved === null ? null : { sentence: t.files.saved(saved), losses: file.losses };
+    return saved === null ? null : { sentence: t.files.saved(saved), losses: file.losses, unsettled: file.unsettled };
   }
-  const html = await render(app, chosen, maxLength[format], { hasComments, signal });
+  const { html, unsettled } = await render(app, chosen, maxLength[format], { hasComments, signal });
   if (signal.aborted) return null;
   const saved = await app.shell.savePage({ format, name, html }).catch(throwUnwritable);
-  return saved === null ? null : outcome(t.files.saved(saved.name), saved.missingImages);
+  return saved === null ? null : outcome(t.files.saved(saved.name), saved.missingImages, unsettled);
 }
 
 /** Opens the print dialog of the system. Shows failures in a toast. */
@@ -58,7 +66,9 @@ export async function printNotes(app: AppState, chosen: readonly string[] | null
   const t = i18n.messages;
   try {
     if (chosen?.length !== 1) app.toast.show(t.files.preparing);
-    await app.shell.printPage(await render(app, chosen, maxLength.pdf));
+    const { html, unsettled } = await render(app, chosen, maxLength.pdf);
+    if (unsettled.length > 0) app.toast.show(t.files.unsettledNotes(unsettled.length));
+    await app.shell.printPage(html);
   } catch (error) {
     app.toast.show(error instanceof MemberError ? t.failures[error.code] : t.files.printFailed);
   }
@@ -81,17 +91,19 @@ async function render(
   chosen: readonly string[] | null,
   limit: number,
   { hasComments = false, signal }: { readonly hasComments?: boolean; readonly signal?: AbortSignal } = {},
-): Promise<string> {
+): Promise<{ readonly html: string; readonly unsettled: readonly UnsettledNote[] }> {
   const ids = new Set(chosen ?? allNotes(app));
   const notes = Array.from(ids, (note) => ({ note, title: exportTitle(app, [note]) }));
   const { targets } = await app.connection.call('links.targets', {});
   const page = new PageWriter(targets.filter(({ note }) => ids.has(note)));
+  const questions: UnsettledNote[] = [];
   for (const line of notes) {
     // Someone may delete a note during a long export.
     if (chosen?.length !== 1 && app.notes.find(line.note) === null) continue;
     const { text } = await app.connection.call('notes.read', { note: line.note, local: true });
     await page.add(line, text, hasComments, signal);
+    questions.push({ ...line, doubts: await countDoubts(app.connection, line.note), ...openQuestionsIn(text) });
     if (page.length > limit) throw new MemberError('page-too-long', 'The notes do not fit into one document.');
   }
-  return page.html(exportTitle(app, chosen));
+  return { html: page.html(exportTitle(app, chosen)), unsettled: questions.filter(isUnsettled) };
 }

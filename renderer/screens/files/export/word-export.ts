@@ -1,5 +1,6 @@
 /** Makes a Word file in the window, which can draw diagrams and convert pictures. Load this file only for an export. */
 import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
+import type { UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
 import { diagramAddress } from '../../../../src/api/shell/diagram-address.ts';
 import { diagramSourcesIn } from '../../../../src/notes/markdown/diagrams.ts';
 import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
@@ -35,12 +36,14 @@ export async function makeWordFile(
   { connection }: AppState,
   { title, chosen, hasComments }: WordChoice,
   signal: AbortSignal,
-): Promise<WordFile | null> {
+): Promise<(WordFile & { readonly unsettled: readonly UnsettledNote[] }) | null> {
   try {
-    const { notes, targets } = await readNotes(connection, chosen, i18n.messages.notes.untitled);
+    const { notes, targets, unsettled } = await readNotes(connection, chosen, i18n.messages.notes.untitled);
     const pictures = await readPictures(connection, notes, (name) => pixelsOf(attachmentAddress(name), 'jpg', 1));
     const diagrams = await drawDiagrams(notes, signal);
-    return signal.aborted ? null : await inWorker({ title, notes, targets, pictures, diagrams, hasComments }, signal);
+    if (signal.aborted) return null;
+    const file = await inWorker({ title, notes, targets, pictures, diagrams, hasComments }, signal);
+    return file && { ...file, unsettled };
   } catch (error) {
     throw error instanceof TooLargeForWordError ? new MemberError('page-too-long', error.message) : error;
   }

@@ -11,7 +11,7 @@ const sliceMs = 5;
  */
 export async function withFileLinks(text: string, stemOf: (title: string) => string | undefined): Promise<string> {
   if (!text.includes('[[')) return text;
-  const note = await runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
+  const note = await parsedInSlices(text);
   let result = '';
   let end = 0;
   for (const reference of referencesIn(text, note ?? undefined)) {
@@ -21,6 +21,10 @@ export async function withFileLinks(text: string, stemOf: (title: string) => str
     end = reference.to;
   }
   return result + text.slice(end);
+}
+
+export function parsedInSlices(text: string): Promise<ParsedNote | null> {
+  return runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
 }
 
 function linkToFile({ path, heading, label, place, isEmbedded }: FileReference, stem: string): string {

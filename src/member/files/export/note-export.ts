@@ -2,21 +2,26 @@ import { mkdir, rm, utimes } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Results } from '../../../api/contract.ts';
 import { numbered } from '../../../api/files/file-names.ts';
+import { isUnsettled, type UnsettledNote } from '../../../api/import-export/open-questions.ts';
+import { openQuestionsIn } from '../../../notes/markdown/open-questions.ts';
+import { mayHaveCriticMarks } from '../../../notes/text/critic-marks.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { nodeFiles } from '../../../storage/files/file-layer.ts';
 import { temporaryIn } from '../../../storage/files/temporary-names.ts';
 import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
-import { withFileLinks } from './exported-links.ts';
+import { parsedInSlices, withFileLinks } from './exported-links.ts';
 import { comparable, noteFileStem } from '../shared/file-names.ts';
 import { copyImages } from '../shared/image-copies.ts';
 import { writeUserFile } from '../shared/user-files.ts';
 
 export interface ExportedNote {
+  readonly note: string;
   readonly title: string;
   /** 0: not known. */
   readonly changedAtMs: number;
   readonly text: () => string;
+  readonly doubts: number;
 }
 
 export interface ExportOptions {
@@ -46,6 +51,7 @@ export async function exportNotes(
     // Among namesakes, a link opens the first one in the list.
     const stemsByTitle = new Map([...notes].reverse().map((note) => [titleKey(note.title), stems.get(note)]));
     const missing = new Set<string>();
+    const unsettled: UnsettledNote[] = [];
     for (const [done, note] of notes.entries()) {
       progress(done, notes.length);
       const text = note.text();
@@ -54,14 +60,21 @@ export async function exportNotes(
       // Some network drives and sticks reject times.
       if (note.changedAtMs > 0) await utimes(path, new Date(), new Date(note.changedAtMs)).catch(() => undefined);
       for (const image of await copyImages(text, attachments, temporary)) missing.add(image);
+      const questions = await questionsOf(note, text);
+      if (isUnsettled(questions)) unsettled.push(questions);
     }
     await nodeFiles.syncDirectory(temporary);
     const folder = await place(temporary, join(parent, noteFileStem(name, untitled)));
-    return { folder, notes: notes.length, missingImages: missing.size };
+    return { folder, notes: notes.length, missingImages: missing.size, ...(unsettled.length > 0 && { unsettled }) };
   } catch (error) {
     await rm(temporary, { recursive: true, force: true }).catch(() => undefined); // report the first error
     throw error;
   }
+}
+
+async function questionsOf({ note, title, doubts }: ExportedNote, text: string): Promise<UnsettledNote> {
+  const parsed = mayHaveCriticMarks(text) ? await parsedInSlices(text) : null;
+  return { note, title, doubts, ...openQuestionsIn(text, parsed) };
 }
 
 /** Renames the folder to the first unused name. */

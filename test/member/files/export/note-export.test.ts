@@ -8,7 +8,7 @@ import { exportNotes, type ExportedNote } from '../../../../src/member/files/exp
 import { iconAddress, markdownIn } from '../../support/folders.ts';
 
 function notesOf(...notes: readonly (readonly [title: string, text: string])[]): ExportedNote[] {
-  return notes.map(([title, text]) => ({ title, changedAtMs: 0, text: () => text }));
+  return notes.map(([title, text]) => ({ note: title, title, doubts: 0, changedAtMs: 0, text: () => text }));
 }
 
 describe('A file name', () => {

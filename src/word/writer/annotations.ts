@@ -1,0 +1,31 @@
+/** Comments and tracked changes are both annotations of Word, with an ID, an author and a time. */
+import type { CommentSignature } from '../../notes/text/critic-marks.ts';
+import { xmlText } from './runs.ts';
+
+export interface Annotation {
+  readonly id: number;
+  readonly author: string;
+  /** Undefined for a comment that another app has written. */
+  readonly time: string | undefined;
+}
+
+export class DocumentAnnotations {
+  /**
+   * Bookmarks and footnotes count from 1. The standard forbids an annotation with the ID of a bookmark, and LibreOffice empties a
+   * footnote that has the ID of a comment.
+   */
+  #lastId = 10_000_000;
+
+  add(signature: CommentSignature | null): Annotation {
+    this.#lastId += 1;
+    return { id: this.#lastId, author: xmlText(signature?.name ?? ''), time: localTimeOf(signature?.time ?? '') };
+  }
+}
+
+/** Word and LibreOffice ignore the `Z`, and show the digits as they are. So 09:30 UTC is `17:30:00Z` in Shanghai. */
+function localTimeOf(utc: string): string | undefined {
+  const date = new Date(utc);
+  const local = new Date(date.getTime() - date.getTimezoneOffset() * 60_000);
+  const isValid = local.getTime() > 0 && local.getUTCFullYear() <= 9999;
+  return isValid ? local.toISOString().replace(/\.\d+/, '') : undefined;
+}

@@ -1,0 +1,60 @@
+/** Reads TeX with the parser of the editor, so that Word gets the formulas that the editor draws. */
+import katex from 'katex';
+import { drawableTex, katexOptions } from '../../../notes/markdown/formulas.ts';
+
+/** An element of MathML. It has children or a text. */
+export interface MathNode {
+  readonly name: string;
+  readonly attributes: Readonly<Partial<Record<string, string>>>;
+  readonly children: readonly MathNode[];
+  readonly text: string;
+}
+
+export function mathNode(name: string, parts: Partial<MathNode> = {}): MathNode {
+  return { name, attributes: {}, children: [], text: '', ...parts };
+}
+
+export const nothing = mathNode('mrow');
+/** The invisible sign behind the name of a function. */
+export const functionSign = '\u2061';
+
+/** KaTeX leaves the `\tag` of a row out of its MathML. So a tag becomes text with a colour that marks it. */
+const tagMacros = { '\\tag@literal': '\\textcolor{tag}{\\qquad\\text{#1}}' };
+export const isEquationTag = (node: MathNode): boolean => node.attributes.mathcolor === 'tag';
+
+/** Returns null for a formula that the editor refuses to draw. Throws for invalid TeX. */
+export function mathmlOf(source: string): MathNode | null {
+  const tex = drawableTex(source);
+  if (tex === null) return null;
+  const options = katexOptions(true);
+  const markup = katex.renderToString(tex, {
+    ...options,
+    macros: { ...options.macros, ...tagMacros },
+    output: 'mathml',
+    throwOnError: true,
+    // A command that needs trust, such as `\href`, does not throw.
+    errorColor: 'refused',
+  });
+  return markup.includes('mathcolor="refused"') ? null : treeOf(markup);
+}
+
+/** Reads only the markup of KaTeX, which has no text between elements. */
+function treeOf(markup: string): MathNode {
+  const root: MathNode[] = [];
+  const open = [root];
+  for (const [, slash, name = '', written = '', text = ''] of markup.matchAll(/<(\/?)(\w+)([^>]*)>([^<]*)/g)) {
+    if (slash === '/') {
+      open.pop();
+      continue;
+    }
+    const pairs = Array.from(written.matchAll(/(\w+) ?="([^"]*)"/g), ([, key = '', value]) => [key, value] as const);
+    const children: MathNode[] = [];
+    const node = { name, attributes: Object.fromEntries(pairs), children, text: unescaped(text) };
+    if (name !== 'annotation') open.at(-1)?.push(node);
+    if (!written.endsWith('/')) open.push(children);
+  }
+  return mathNode('mrow', { children: root });
+}
+
+const entities = new Map(Object.entries({ '&amp;': '&', '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#x27;': "'" }));
+const unescaped = (text: string): string => text.replace(/&[#\w]+;/g, (entity) => entities.get(entity) ?? entity);

@@ -1,0 +1,32 @@
+/** The elements of Office Math (ECMA-376, part 1, 22.1). */
+import { ImportedXmlComponent } from 'docx';
+
+/** LibreOffice opens no file whose XML has more than 256 levels. */
+const deepestNesting = 150;
+
+export class OfficeMath extends ImportedXmlComponent {
+  readonly #levels: number;
+
+  /** Throws RangeError if the elements nest too deeply. */
+  constructor(name: string, children: readonly (OfficeMath | string)[], attributes?: Record<string, string | number>) {
+    super(name, attributes);
+    const levels = children.map((child) => (typeof child === 'string' ? 0 : child.#levels));
+    this.#levels = 1 + Math.max(0, ...levels);
+    if (this.#levels > deepestNesting) throw new RangeError('The equation nests too deeply.');
+    for (const child of children) this.push(child);
+  }
+}
+
+export const element = (name: string, ...children: OfficeMath[]): OfficeMath => new OfficeMath(`m:${name}`, children);
+
+type MathSettings = Readonly<Record<string, string | number>>;
+
+/** The order of the settings must be that of the standard. */
+export function settingsOf(settings: MathSettings): OfficeMath[] {
+  return Object.entries(settings).map(([name, value]) => new OfficeMath(`m:${name}`, [], { 'm:val': value }));
+}
+
+/** Returns an element that begins with its settings, as `m:d` begins with `m:dPr`. */
+export function elementWith(name: string, settings: MathSettings, ...children: OfficeMath[]): OfficeMath {
+  return element(name, element(`${name}Pr`, ...settingsOf(settings)), ...children);
+}

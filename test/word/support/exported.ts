@@ -1,0 +1,31 @@
+import type { WordSource } from '../../../src/word/types.ts';
+import { wordFileOf } from '../../../src/word/word-file.ts';
+import { elementsIn, paragraphsIn, partsOf, valuesIn } from './word-parts.ts';
+
+/** Exports one text as the note Plan, or several by their titles. */
+export async function exported(texts: string | Record<string, string>, more: Partial<WordSource> = {}) {
+  const notes = Object.entries(typeof texts === 'string' ? { Plan: texts } : texts).map(([title, text]) => ({
+    note: `id of ${title}`,
+    title,
+    text,
+  }));
+  const source = { title: 'Camp', notes, targets: notes, pictures: new Map(), diagrams: new Map(), hasComments: false };
+  const { bytes, losses } = await wordFileOf({ ...source, ...more });
+  const parts = await partsOf(bytes);
+  const body = parts['word/document.xml']!;
+  return {
+    parts,
+    body,
+    losses,
+    lost: Object.fromEntries(losses.map(({ kind, count }) => [kind, count])),
+    /** Without the first title. */
+    paragraphs: elementsIn(body, 'w:p').slice(1),
+    lines: paragraphsIn(body).slice(1),
+    addresses: valuesIn(parts['word/_rels/document.xml.rels'], 'Relationship', 'Target').filter((each) =>
+      /:/.test(each),
+    ),
+  };
+}
+
+export const comment = (name: string, text: string, thread = 'k3f9x2'): string =>
+  `{>>${name} · 2026-03-14T09:30:00Z · ${thread}: ${text}<<}`;
