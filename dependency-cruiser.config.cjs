@@ -146,7 +146,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|visit/|word/|simulation/lab/|notes/markdown/|notes/text/(rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
+          '^src/(api/|visit/|word/|simulation/lab/|notes/markdown/|notes/text/(rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|suggestions)\\.ts$)',
           `^src/${smallCluster}`,
         ],
       },

@@ -36,15 +36,17 @@ export const errorCodes = [
   'unknown-task', // the words of the task have changed, or it is gone
   'unknown-mention', // the line was changed or removed
   'unknown-doubt', // someone has settled the doubt, or has deleted its text
+  'unknown-suggestion', // someone has accepted, rejected or changed the suggestion
   'unknown-member',
   'unknown-cluster',
   'no-cluster', // the laptop at that address is in no cluster
   'invite-only', // the member at that address runs with `--announce`, and takes no requests to join
   'already-asking', // this laptop is already joining a cluster; cancel that first
   'stale-document', // open the note again
-  'text-changed', // the text has another hash than `ifTextHash`; nothing was changed
+  'text-changed', // the text has another hash than `ifTextHash`, or a suggestion's passage has changed; nothing was changed
   'shares-more', // a link for visitors would share more notes; nothing was changed
   'tags-protected', // a visitor's edit would have changed which notes are shared, or made a template
+  'comments-only', // a reviewer's edit would have changed more than their own comments; nothing was changed
   'not-for-visitors', // the link of this visitor does not allow the call
   'photos-full', // the photos of this visitor's link would exceed its budget; nothing was added
   'bin-full', // a guest without a vote must not push other notes out of the bin; nothing was deleted

@@ -14,6 +14,7 @@ import { networkMethods, type NetworkResults } from './cluster/network.ts';
 import { noteMethods, type NoteResults } from './notes/notes.ts';
 import { presenceMethods, type PresenceResults } from './notes/presence.ts';
 import { registerMethods, type RegisterResults } from './notes/registers.ts';
+import { suggestionMethods, type SuggestionResults } from './notes/suggestions.ts';
 import { tagMethods, type TagResults } from './notes/tags.ts';
 import { unsentMethods, type UnsentResults } from './notes/unsent.ts';
 import { visitMethods, type VisitResults } from './visits/visits.ts';
@@ -35,6 +36,7 @@ export const methods = {
   ...noteMethods,
   ...presenceMethods,
   ...registerMethods,
+  ...suggestionMethods,
   ...tagMethods,
   ...unsentMethods,
   ...visitMethods,
@@ -55,6 +57,7 @@ export type Results = AgendaResults &
   NoteResults &
   PresenceResults &
   RegisterResults &
+  SuggestionResults &
   TagResults &
   UnsentResults &
   VisitResults;

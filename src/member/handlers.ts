@@ -2,6 +2,7 @@ import type { Events, EventTopic } from '../api/contract.ts';
 import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
 import { backgroundDelay } from '../system/clock.ts';
+import { listTwoVersions } from './cluster/catalog/two-versions.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { appendingSplice, requireTextHash, textHashOf } from './cluster/editing/script-edits.ts';
@@ -12,6 +13,7 @@ import { setVotes } from './lifecycle/vote-choice.ts';
 import type { Member } from './member.ts';
 import { committedIndex, noEffectError } from './raft/proposals.ts';
 import type { Client, Handlers } from './server/rpc.ts';
+import { suggestionHandlers } from './suggestion-handlers.ts';
 import { tagHandlers } from './tag-handlers.ts';
 import { namingSharedNotes } from './visitors/newly-shared.ts';
 import { visitHandlers } from './visitors/visit-handlers.ts';
@@ -249,6 +251,7 @@ function plainHandlers(member: Member): Handlers {
     'notes.backlinks': async ({ note }) => ({ links: await soundParts().noteLinks.backlinks(note) }),
     'links.targets': ({ title }) => ({ targets: soundParts().noteLinks.targets(title) }),
     ...tagHandlers(soundParts, member.visits),
+    ...suggestionHandlers(soundParts, member),
     ...visitHandlers(soundParts, member.visits),
     'notes.insertedSince': ({ note, version }) => soundParts().presence.insertedSince(note, version),
     'presence.show': ({ selection }, client) => {
@@ -277,6 +280,8 @@ function plainHandlers(member: Member): Handlers {
 
     'doubts.list': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
       soundParts().doubts.list({ note, mine }, limit),
+    'doubts.versions': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
+      listTwoVersions(soundParts(), { note, mine }, limit),
     'doubts.settle': async ({ note, doubt, take = null, timeoutMs }) => ({
       index: await soundParts().doubts.settle(note, doubt, take, limitOf(timeoutMs)),
     }),

@@ -268,7 +268,7 @@ export interface AnnouncedLink {
     | { readonly type: 'note'; readonly note: string }
     | { readonly type: 'tag'; readonly tag: string }
     | { readonly type: 'all' };
-  readonly access: 'read' | 'write';
+  readonly access: 'read' | 'suggest' | 'write';
   /** A duration, because the clocks of laptops differ. */
   readonly expiresInMs: number;
   readonly visitors: readonly { readonly visitor: string; readonly name: string; readonly note: string | null }[];

@@ -85,6 +85,7 @@ describe('raftpad share', () => {
     [['Shoping'], 66, 'No note has the title'],
     [['--extend', 'nothing'], 66, 'No link has the ID'],
     [['--extend', 'nothing', '--write'], 64, 'belongs to a new link'],
+    [['--all', '--write', '--suggest'], 64, 'only one of'],
     [['--end', 'nothing'], 66, 'No link has the ID'],
   ])('shares nothing for %j', async (args, status, words) => {
     expect(await shell.run('share', ...args)).toMatchObject({ status, stderr: expect.stringContaining(words) });

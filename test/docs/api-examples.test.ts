@@ -90,6 +90,7 @@ it('each example has the fields of the real answer or event', async () => {
   await useTagsAndBin(examples, ana, note);
   await useVisits(examples, ana);
   await useTasks(examples, ana);
+  await useSuggestions(examples, ana);
   await useAttachments(examples, ana);
   await useFolders(examples, ana);
   const backup = await useBackups(examples, ana);
@@ -194,6 +195,17 @@ async function useTasks(examples: ExampleRunner, ana: MemberProcess): Promise<vo
   await examples.run(ana, 'mentions.list');
   await examples.run(ana, 'inbox.see');
   await examples.run(ana, 'inbox.setDone', { note, mention: mentions.lines[0]!.mention });
+}
+
+async function useSuggestions(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
+  const note = await writeNote(ana, 'Meeting', 'We meet at nine.');
+  const { suggestion } = await examples.run(ana, 'suggestions.add', { note });
+  await examples.run(ana, 'suggestions.list', { note });
+  await examples.run(ana, 'suggestions.reply', { note, suggestion });
+  await examples.run(ana, 'suggestions.accept', { note, suggestion });
+  const other = await ana.call('suggestions.add', { note, from: 0, to: 2, insert: 'All' });
+  await examples.run(ana, 'suggestions.reject', { note, suggestion: other.suggestion });
+  await examples.run(ana, 'suggestions.acceptAll', { note });
 }
 
 async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
@@ -353,6 +365,7 @@ async function settleDoubt(examples: ExampleRunner): Promise<void> {
   fay = await laptops.restart(fay);
   await expect.poll(async () => (await fay.call('doubts.list', {})).total, { timeout: 60_000 }).toBe(1);
   const { doubts } = await examples.run(fay, 'doubts.list');
+  await examples.run(fay, 'doubts.versions');
   await examples.run(fay, 'doubts.settle', { note, doubt: doubts[0]!.doubt });
 }
 

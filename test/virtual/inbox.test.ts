@@ -156,6 +156,49 @@ describe('the inbox', () => {
   });
 });
 
+describe('a comment without a mention', () => {
+  it.each(['ABC', 'AC', 'AB'])('is for the writer of its passage, in the room %s', async (room) => {
+    const { office, time, ana, bo, chen, note, call, write, count } = await minutes('We meet at nine. Bring tea.');
+    await write(chen, ' Lock up.');
+    office.arrange(room);
+    await time.pass(2 * lookMs);
+    await write(bo, `{==Lock==}${comment('Bo', 'Who?')}`, 'Lock');
+    await call(bo, 'suggestions.add', { note, from: 11, to: 15, insert: 'ten' });
+    await time.pass(lookMs);
+    await office.gather();
+    const linesOn = async (laptop: Laptop) => (await call(laptop, 'inbox.list', {})).mentions.lines;
+    expect(await linesOn(ana)).toMatchObject([
+      { onMyText: 'suggestion', text: '"nine" → "ten"', isNew: true, origin: { by: 'Bo' } },
+    ]);
+    expect(await linesOn(chen)).toMatchObject([{ onMyText: 'comment', text: 'Who?' }]);
+    expect([await linesOn(bo), (await call(ana, 'mentions.list', {})).total, count()]).toEqual([[], 0, 1]);
+    await call(chen, 'suggestions.acceptAll', { note });
+    await time.pass(lookMs);
+    expect(count()).toBe(0);
+  });
+});
+
+describe('a task that reaches another note', () => {
+  const task = '- [ ] @Ana books the room';
+
+  it.each([
+    { way: 'duplicated', steps: ['paste'], text: `Monday\n\n${task}`, news: 0, listed: 2 },
+    { way: 'cut and pasted', steps: ['cut', 'paste'], text: `Friday\n\n${task}`, news: 0, listed: 1 },
+    { way: 'pasted and then deleted', steps: ['paste', 'cut'], text: `Friday\n\n${task}`, news: 0, listed: 1 },
+    { way: 'given again', steps: ['paste'], text: `Friday\n\n${task}`, news: 1, listed: 2 },
+  ])('counts $news if it is $way', async ({ steps, text, news, listed }) => {
+    const { time, ana, bo, call, inbox, write, count } = await minutes();
+    await write(bo, task);
+    await call(ana, 'inbox.see', {});
+    const { note } = await call(bo, 'notes.create', { title: 'Other' });
+    for (const step of steps) {
+      await (step === 'cut' ? write(bo, '', task) : call(bo, 'notes.append', { note, text }));
+      await time.pass(lookMs);
+    }
+    expect([count(), (await inbox()).tasks.total]).toEqual([news, listed]);
+  });
+});
+
 it('after new names, all laptops agree whom a task means, and nothing is new or open again', async () => {
   const { time, ana, bo, chen, call, inbox, write, count, finishFirst } = await minutes();
   await call(ana, 'setName', { name: 'Ána Berg' });

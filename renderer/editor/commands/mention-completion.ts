@@ -6,7 +6,8 @@ import { isOffered } from './note-completion.ts';
 /** Suggests the people of the group after `@`. */
 export function mentionCompletion(targets: Pick<LinkTargets, 'people'>): CompletionSource {
   return (context) => {
-    const before = context.matchBefore(/.?[@＠][^@＠]*/);
+    // An earlier mention decides about one that follows it directly.
+    const before = context.matchBefore(/.?[@＠].*/);
     if (before === null || !isOffered(context, 'mentions')) return null;
     const found = suggestMentions(before.text, targets.people());
     if (found === null) return null;

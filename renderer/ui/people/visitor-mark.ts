@@ -1,10 +1,9 @@
-/** The endings of `presence.visitor` in all languages. A comment keeps the one of its author. */
-const mark = /(?: \(visitor\)|（网页访客）)$/;
+import { visitorMarks } from '../../../src/api/visits/visitor.ts';
 
 /** Splits `Mia (visitor)` into the name, which may be cut, and the mark, which must stay. The mark of a member is empty. */
 export function nameAndMark(shown: string): readonly [name: string, mark: string] {
-  const name = shown.replace(mark, '');
-  return [name, shown.slice(name.length)];
+  const mark = visitorMarks.find((each) => shown.endsWith(each)) ?? '';
+  return [shown.slice(0, shown.length - mark.length), mark];
 }
 
-export const hasVisitorMark = (shown: string): boolean => mark.test(shown);
+export const hasVisitorMark = (shown: string): boolean => nameAndMark(shown)[1] !== '';

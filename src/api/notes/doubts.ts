@@ -3,18 +3,22 @@ import { z } from 'zod';
 import { noteId, wait } from '../shared/parameters.ts';
 import type { MatchRange } from './notes.ts';
 
+const listed = z
+  .object({
+    note: noteId.optional(),
+    mine: z.boolean().optional(),
+    limit: z.number().int().min(0).max(100_000).optional(),
+  })
+  .strict();
+
 export const doubtMethods = {
   /**
    * Returns the doubts that nobody has settled: those of the last changed note first, each note from the top. `note`: only those of one
    * note. `mine`: only those in which this laptop wrote a side. `limit`: 1,000 by default.
    */
-  'doubts.list': z
-    .object({
-      note: noteId.optional(),
-      mine: z.boolean().optional(),
-      limit: z.number().int().min(0).max(100_000).optional(),
-    })
-    .strict(),
+  'doubts.list': listed,
+  /** Like `doubts.list`, for the lines that a note has in two versions. These are in its text, at every feature level. */
+  'doubts.versions': listed,
   /**
    * Ends a doubt for everyone. `take` puts the text of that side into the place, and the replaced text stays in the history. Without
    * `take`, the text stays as it is. Resolves like `notes.pin`. Fails with `unknown-doubt`, or with `too-large` for a side that is cut.
@@ -27,6 +31,7 @@ export const doubtMethods = {
 export interface DoubtResults {
   /** `total`: the number without the limit. */
   'doubts.list': { doubts: readonly DoubtLine[]; total: number };
+  'doubts.versions': { versions: readonly TwoVersionsLine[]; total: number };
   'doubts.settle': { index: number | null };
 }
 
@@ -57,6 +62,18 @@ export interface DoubtLine {
   /** True if a text had over 2,000 characters, and has lost its end. The history has the whole texts. */
   readonly isCut: boolean;
   readonly mine: boolean;
+}
+
+export interface TwoVersionsLine extends Pick<DoubtLine, 'note' | 'title' | 'line' | 'mine'> {
+  /** The heading of the second version in the local text. */
+  readonly place: MatchRange;
+  /** `name` null: not known. `text`: Markdown without comments, up to 2,000 characters. */
+  readonly sides: readonly [TwoVersionsSide, TwoVersionsSide];
+}
+
+export interface TwoVersionsSide {
+  readonly name: string | null;
+  readonly text: string;
 }
 
 /** The place as one side had it before the merge. */

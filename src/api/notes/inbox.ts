@@ -5,8 +5,8 @@ import type { MentionLine, TaskLine } from './agenda.ts';
 
 export const inboxMethods = {
   /**
-   * Returns the open tasks of this person, their mentions and replies, and those that are done. `limit`: the length of each list,
-   * 1,000 by default. `newSinceMs`: a line that was seen at this time or later still counts as new.
+   * Returns the open tasks of this person, their mentions, replies and comments on their text, and those that are done.
+   * `limit`: the length of each list, 1,000 by default. `newSinceMs`: a line that was seen at this time or later still counts as new.
    */
   'inbox.list': z
     .object({ limit: z.number().int().min(0).max(100_000).optional(), newSinceMs: z.number().optional(), withinMs })
@@ -52,7 +52,15 @@ interface InboxLine {
 
 export type InboxTask = TaskLine & InboxLine;
 
-export interface InboxMention extends MentionLine, InboxLine {
+export interface AddressedLine extends MentionLine {
+  /**
+   * Only in a `comment` without a mention, which is about text that this person has written. The `text` of a suggestion is
+   * `"old" → "new"`.
+   */
+  readonly onMyText?: 'comment' | 'suggestion';
+}
+
+export interface InboxMention extends AddressedLine, InboxLine {
   /** Names the mention within its note. */
   readonly mention: string;
 }

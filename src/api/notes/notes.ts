@@ -105,9 +105,9 @@ export interface NoteResults {
   'notes.open': DocumentState;
   /**
    * `refused`: the member reverted a part of the updates. The note became too long, or a visitor changed a protected tag or added the
-   * address of an attachment (`not-for-visitors`).
+   * address of an attachment (`not-for-visitors`). With a link for reviewers, it reverts all of them.
    */
-  'notes.push': { refused: 'too-large' | 'tags-protected' | 'not-for-visitors' | null };
+  'notes.push': { refused: 'too-large' | 'tags-protected' | 'not-for-visitors' | 'comments-only' | null };
   'notes.close': Record<string, never>;
   'bin.list': { notes: BinLine[]; index: number };
   'bin.restore': { index: number | null } & NewlyShared;

@@ -26,6 +26,9 @@ export const visitLimits = {
   nameLength: 40,
 } as const;
 
+/** A visitor signs comments with their name and one of these endings, one for each language. */
+export const visitorMarks = [' (visitor)', '（网页访客）'] as const;
+
 /** From this feature level on, the history keeps the names of visitors. Before, the name of the host stands in. */
 export const visitorNamesLevel = 4;
 

@@ -19,7 +19,8 @@ export const sharedScope = z.discriminatedUnion('type', [
   z.object({ type: z.literal('lab') }).strict(),
 ]);
 
-export const visitAccess = z.enum(['read', 'write']);
+/** `suggest`: visitors only add, change and delete their own comments and suggestions. */
+export const visitAccess = z.enum(['read', 'suggest', 'write']);
 
 const visitDuration = z.enum(['hour', 'day', 'week']);
 const visitId = z.string().max(64);

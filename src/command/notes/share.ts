@@ -10,12 +10,14 @@ import { findNote } from './find-note.ts';
 import { titlesOf } from './newly-shared.ts';
 
 const durations: readonly VisitDuration[] = ['hour', 'day', 'week'];
+const verbs = { read: 'read', suggest: 'read and comment on', write: 'read and change' } as const;
 
 const shareOptions = {
   tag: { value: 'TAG', help: 'share the notes with this tag or a tag below it, also those that get it later' },
   all: { help: 'share all notes' },
   lab: { help: 'share the practice lab, which shows no notes' },
   write: { help: 'let visitors change the notes (default: they only read)' },
+  suggest: { help: 'let visitors comment and suggest changes, but not change the text' },
   for: { value: 'TIME', help: 'end the link after an hour, a day or a week: hour, day or week (default: hour)' },
   list: {
     help: 'print the ID, rights, end, number of visitors, subject and address of each link, and name those of other laptops',
@@ -54,17 +56,20 @@ export const share = subcommand({
 });
 
 function requireOneTask({ operands: [note], options }: ShareInvocation): void {
-  const { tag, all, lab, list, now, extend, end, write } = options;
+  const { tag, all, lab, list, now, extend, end, write, suggest } = options;
+  const [right, otherRight] = [...(write ? ['--write'] : []), ...(suggest ? ['--suggest'] : [])];
   const tasks = [all, lab, list, ...[note, tag, now, extend, end].map((value) => value !== undefined)];
   if (tasks.filter(Boolean).length !== 1)
     throw new CommandFailure(
       'usage',
       'Name one of NOTE, --tag TAG, --all, --lab, --list, --now NOTE, --extend ID and --end ID.',
     );
-  if ((list || now !== undefined || end !== undefined) && (write || options.for !== undefined))
-    throw new CommandFailure('usage', '--write and --for belong to a new link.');
-  if (extend !== undefined && write) throw new CommandFailure('usage', '--write belongs to a new link.');
-  if (lab && write) throw new CommandFailure('usage', 'The practice lab has no notes, so it takes no --write.');
+  if (otherRight !== undefined) throw new CommandFailure('usage', 'Name only one of --write and --suggest.');
+  if ((list || now !== undefined || end !== undefined) && (right ?? options.for) !== undefined)
+    throw new CommandFailure('usage', `${right ?? '--write'} and --for belong to a new link.`);
+  if (right === undefined) return;
+  if (extend !== undefined) throw new CommandFailure('usage', `${right} belongs to a new link.`);
+  if (lab) throw new CommandFailure('usage', `The practice lab has no notes, so it takes no ${right}.`);
 }
 
 async function createLink(invocation: ShareInvocation): Promise<void> {
@@ -73,7 +78,8 @@ async function createLink(invocation: ShareInvocation): Promise<void> {
   const { member, status } = await findMember(options);
   if (!options.lab) requireGroup(status);
   const scope = await scopeOf(member, invocation);
-  const link = await member.call('visits.create', { scope, access: options.write ? 'write' : 'read', duration });
+  const access = options.write ? 'write' : options.suggest ? 'suggest' : 'read';
+  const link = await member.call('visits.create', { scope, access, duration });
   const [url, ...otherUrls] = link.urls;
   terminal.result(link, link.urls.slice(0, 1));
   if (url === undefined) {
@@ -107,7 +113,7 @@ function rightsOf({ scope, access, notes }: VisitLine, hostName: string): string
       ? 'this note, including its comments and %%remarks%%'
       : 'these notes, including their comments and %%remarks%%';
   const sentences = [
-    `Anyone with this link can ${access === 'write' ? 'read and change' : 'read'} ${subject}.`,
+    `Anyone with this link can ${verbs[access]} ${subject}.`,
     'So can someone who tampers with this network. For secrets, use the app.',
   ];
   if (scope.type === 'tag')

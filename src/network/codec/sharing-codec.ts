@@ -48,6 +48,7 @@ function linkToWire({ visit, scope, access, expiresInMs, visitors }: AnnouncedLi
     ...(scope.type === 'note' && { note: scope.note }),
     ...(scope.type === 'tag' && { tag: scope.tag }),
     mayWrite: access === 'write',
+    ...(access === 'suggest' && { maySuggest: true }),
     expiresInMs,
     visitors: visitors.map(({ visitor, name, note }) => ({ id: visitor, name, ...(note !== null && { note }) })),
   };
@@ -57,7 +58,7 @@ function linkFromWire(wire: raftpad.AnnouncedLink): AnnouncedLink {
   return {
     visit: id(wire.visit, 'link.visit'),
     scope: scopeFromWire(wire),
-    access: required(wire.mayWrite, 'link.mayWrite') ? 'write' : 'read',
+    access: required(wire.mayWrite, 'link.mayWrite') ? 'write' : wire.maySuggest === true ? 'suggest' : 'read',
     expiresInMs: wholeNumber(wire.expiresInMs, 'link.expiresInMs'),
     visitors: wire.visitors.map((visitor) => ({
       visitor: text(visitor.id, 32, 'visitor.id'),

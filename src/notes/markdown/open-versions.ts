@@ -3,8 +3,13 @@ import type { Line, Text } from '@codemirror/state';
 import { isVersionHeading, versionsAt, type TwoVersions } from '../text/second-version.ts';
 import { propertyVersionsAt } from './property-versions.ts';
 
+/** The editor reads these after each key. Further ones follow when the first are settled. */
+const mostVersions = 200;
+
 export function openVersionsIn(text: Text): TwoVersions[] {
-  return headingsIn(text).flatMap((number) => openVersionsAt(text, text.line(number)) ?? []);
+  return headingsIn(text)
+    .slice(0, mostVersions)
+    .flatMap((number) => openVersionsAt(text, text.line(number)) ?? []);
 }
 
 function openVersionsAt(text: Text, heading: Line): TwoVersions | null {

@@ -61,7 +61,7 @@ function groupByTypists(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelR
   const { before, index, coauthors } = edit;
   const changes = typedChanges(edit.changes.desc, edit.typistAt);
   const typed = pieces === null ? [] : typistsOfPieces(pieces, before);
-  const mustBegin = deletesWordsOfOthers(typed, changes, (from, to) => before.sliceString(from, to));
+  const mustBegin = deletesWordsOfOthers(typed, changes);
   const grouped = groupByFirstAuthor(pieces, edit, rules, mustBegin);
   const hasBegun = grouped.pieces[0].index === index;
   if (hasBegun && coauthors.length === 0) return grouped;

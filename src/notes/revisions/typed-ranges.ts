@@ -27,17 +27,16 @@ export function typedChanges(
   return list;
 }
 
-/** Returns true if a change deletes more than white space of another person. All lists here are in ascending order. */
+/** Returns true if a change deletes text of another person. All lists here are in ascending order. */
 export function deletesWordsOfOthers<Typist>(
   typed: readonly TypedRange<Typist>[],
   changes: readonly TypedChange<Typist>[],
-  textAt: (from: number, to: number) => string,
 ): boolean {
   let first = 0;
   for (const { from, to, by } of changes) {
     while ((typed[first]?.to ?? Infinity) <= from) first += 1;
     for (let i = first, range = typed[i]; range !== undefined && range.from < to; range = typed[++i])
-      if (range.by !== by && /[^ \t\n]/.test(textAt(Math.max(from, range.from), Math.min(to, range.to)))) return true;
+      if (range.by !== by && Math.max(from, range.from) < Math.min(to, range.to)) return true;
   }
   return false;
 }

@@ -39,8 +39,8 @@ interface LineEvent {
   readonly atMs: number;
   /** Orders the events of one time. Never before the previous event of the line either. */
   readonly sequence: number;
-  /** The previous text with its line break, and the change of that text. */
-  readonly was: string;
+  readonly wasEmpty: boolean;
+  /** Refers to the previous text with its line break. */
   readonly change: TypedChange<string>;
   /** The number of texts of this line that merges have replaced so far. See `inRounds`. */
   readonly round: number;
@@ -94,7 +94,7 @@ function eventsOf(
     const atMs = Math.max(previous.atMs, edit?.atMs ?? Infinity);
     const sequence = Math.max(atMs === previous.atMs ? previous.sequence : 0, edit?.sequence ?? 0);
     const change = { from: start, to: was.length - end, length: is.length - start - end, by: edit && authorId(edit) };
-    const event = { id, text, edit, atMs, sequence, round, was, change };
+    const event = { id, text, edit, atMs, sequence, round, wasEmpty: previous.text === '', change };
     latest.set(id, event);
     events.push(event);
   };
@@ -157,8 +157,9 @@ function grouped(events: readonly LineEvent[], committedLength: number): LineEve
 function splitAtDeletedWords(events: readonly LineEvent[]): LineEvent[][] {
   const starts = [0];
   const typed = new Map<LineId, readonly TypedRange<string>[]>();
-  const deletesWords = ({ id, was, change }: LineEvent): boolean =>
-    deletesWordsOfOthers(typed.get(id) ?? [], [change], (from, to) => was.slice(from, to));
+  // Typing into an empty line replaces that line.
+  const deletesWords = ({ id, wasEmpty, change }: LineEvent): boolean =>
+    !wasEmpty && deletesWordsOfOthers(typed.get(id) ?? [], [change]);
   for (const [start, ofEdit] of byEdit(events)) {
     if (ofEdit.some(deletesWords)) {
       starts.push(start);

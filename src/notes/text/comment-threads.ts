@@ -1,5 +1,14 @@
 /** Groups the marks of a text into threads. Edits and merges can leave any marks in any order, so no order is an error. */
-import { labelOf, readComment, type CriticMark, type NoteComment } from './critic-marks.ts';
+import {
+  labelOf,
+  mayHaveCriticMarks,
+  passageEnd,
+  passageStart,
+  readComment,
+  type CriticMark,
+  type NoteComment,
+} from './critic-marks.ts';
+import type { Splice } from './splices.ts';
 
 /** Marks that stand together: an optional end of a passage, and the comments behind it. */
 export interface ThreadPlace {
@@ -65,6 +74,27 @@ export function threadsOf(marks: readonly CriticMark[]): CommentThreads {
 
 export function marksOfPlace({ start, tail }: ThreadPlace): readonly CriticMark[] {
   return start === null ? tail : [start, ...tail];
+}
+
+/** Puts the marks of a new thread around the source `passage`, which starts at `from`. `id` null: another app has begun the thread. */
+export function threadSplices(from: number, passage: string, id: string | null, comments: string): Splice[] {
+  const needsLabel = passage.includes('\n') || mayHaveCriticMarks(passage);
+  const to = from + passage.length;
+  return [
+    { from, to: from, insert: passageStart(needsLabel ? id : null) },
+    { from: to, to, insert: passageEnd + comments },
+  ];
+}
+
+/** Leaves out the places that have only replies. */
+export function wholePlacesOf({ comments, places }: CommentThread): ThreadPlace[] {
+  return places.filter(({ tail }) => tail.some(({ source }) => source === comments[0]?.source));
+}
+
+/** Each version of a line gets the reply, so that no choice between them drops it. */
+export function replySplices(thread: CommentThread, insert: string): Splice[] {
+  const ends = wholePlacesOf(thread).map(({ tail, to }) => tail.at(-1)?.to ?? to);
+  return ends.map((end) => ({ from: end, to: end, insert }));
 }
 
 /** Returns a function that tells equal texts apart by counting them. */

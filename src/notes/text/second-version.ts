@@ -54,6 +54,12 @@ export function isVersionHeading(line: string): boolean {
   return headingPattern.test(line) || propertyHeadingPattern.test(line);
 }
 
+/** Reads the heading of a second version. */
+export function versionAuthorOf(heading: string): VersionAuthor {
+  const [, name = '', time = ''] = /^> \*\*(.+) · (\d{4}-\d\d-\d\d \d\d:\d\d)\*\*/.exec(heading) ?? [];
+  return { name, time };
+}
+
 /** Returns the name of the property that a heading points to, or null. */
 export function quotedProperty(heading: string): string | null {
   return propertyHeadingPattern.exec(heading)?.[1] ?? null;

@@ -5,8 +5,9 @@
  *
  * So the text, its tags and its merges stay as they are until someone accepts, and release 0.5 shows an ordinary comment.
  */
-import { marksOfPlace, type CommentThread, type ThreadPlace } from './comment-threads.ts';
-import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks, type NoteComment } from './critic-marks.ts';
+import { BareText } from './bare-text.ts';
+import { marksOfPlace, wholePlacesOf, type CommentThread, type ThreadPlace } from './comment-threads.ts';
+import { mayHaveCriticMarks, type NoteComment } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
 
 /** Both texts are Markdown without comments. An insertion quotes a neighbouring word, and a deletion has no `after`. */
@@ -31,6 +32,8 @@ interface SlicedText {
 
 const separator = '" → "';
 
+export const mayHaveSuggestions = (note: string): boolean => note.includes('→') && note.includes('{>>');
+
 /** Returns the text of the comment. An arrow within the words is doubled, so that only one separator exists. */
 export function writeRewording({ before, after }: Rewording): string {
   return `"${[before, after].map((words) => words.replaceAll('→', '→→')).join(separator)}"`;
@@ -50,14 +53,29 @@ export function readRewording(comment: Pick<NoteComment, 'text'> | undefined): R
 export function suggestionOf(thread: CommentThread, note: SlicedText): Suggestion | null {
   const rewording = readRewording(thread.comments[0]);
   if (rewording === null) return null;
-  return { ...rewording, thread, changes: thread.places.flatMap((place) => changeAt(place, rewording, note) ?? []) };
+  return { ...rewording, thread, changes: placesOf(thread).flatMap((place) => changeAt(place, rewording, note) ?? []) };
 }
 
 /** Returns the suggestions in the order of their passages. */
 export function suggestionsAmong(threads: readonly CommentThread[], note: SlicedText): Suggestion[] {
-  const suggestions = threads.flatMap((thread) => suggestionOf(thread, note) ?? []);
-  return suggestions.sort((a, b) => a.thread.places[0].from - b.thread.places[0].from);
+  return inOrder(threads).flatMap((thread) => suggestionOf(thread, note) ?? []);
 }
+
+/** Yields after each thread, so that a member stays responsive. */
+export function* suggestionsInSteps(
+  threads: readonly CommentThread[],
+  note: SlicedText,
+): Generator<void, Suggestion[]> {
+  const suggestions: Suggestion[] = [];
+  for (const thread of inOrder(threads)) {
+    suggestions.push(...suggestionsAmong([thread], note));
+    yield;
+  }
+  return suggestions;
+}
+
+const inOrder = (threads: readonly CommentThread[]): CommentThread[] =>
+  [...threads].sort((a, b) => a.places[0].from - b.places[0].from);
 
 /** Returns those that can be accepted one after the other. Of two rivals, the first one changes the passage of the second. */
 export function acceptableAmong(suggestions: readonly Suggestion[]): Suggestion[] {
@@ -113,14 +131,20 @@ function replacedWords(rewording: Rewording): Splice {
   return { from, to: next.length, insert: insert + next };
 }
 
+/** A note has a thread once for each version of a line. The limit bounds the work for a text that repeats it thousands of times. */
+const mostPlaces = 16;
+
+/** Leaves out the places that enclose an earlier one. */
+function placesOf(thread: CommentThread): ThreadPlace[] {
+  const whole = wholePlacesOf(thread).slice(0, mostPlaces);
+  return whole.filter(({ from }, i) => from > (whole[i - 1]?.to ?? -1));
+}
+
 function changeAt(place: ThreadPlace, rewording: Rewording, note: SlicedText): Splice | null {
-  const source = note.slice(place.from, place.to);
-  if (withoutCriticMarks(source) !== rewording.before) return null;
-  const marks = criticMarksIn(source);
-  const characterAt = (offset: number): number =>
-    place.from + marks.reduce((at, { from, to }) => (from <= at ? at + to - from : at), offset);
+  const passage = new BareText(note.slice(place.from, place.to));
+  if (passage.text !== rewording.before) return null;
   const { from, to, insert } = replacedWords(rewording);
-  return { from: characterAt(from), to: characterAt(to - 1) + 1, insert };
+  return { from: place.from + passage.sourceOf(from), to: place.from + passage.sourceOf(to - 1) + 1, insert };
 }
 
 /**
@@ -130,11 +154,9 @@ function changeAt(place: ThreadPlace, rewording: Rewording, note: SlicedText): S
 function aroundMarks({ from, to, insert }: Splice, note: SlicedText): Splice[] {
   const source = note.slice(from, to);
   const [first = ''] = source;
-  const splices = [{ from, to: from + first.length, insert }];
-  let done = first.length;
-  for (const mark of [...criticMarksIn(source), { from: source.length, to: source.length }]) {
-    if (done < mark.from) splices.push({ from: from + done, to: from + mark.from, insert: '' });
-    done = mark.to;
-  }
-  return splices;
+  const rest = from + first.length;
+  const deletions = new BareText(source.slice(first.length)).parts
+    .filter((part) => part.from < part.to)
+    .map((part) => ({ from: rest + part.from, to: rest + part.to, insert: '' }));
+  return [{ from, to: rest, insert }, ...deletions];
 }

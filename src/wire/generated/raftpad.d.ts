@@ -829,6 +829,7 @@ export declare namespace raftpad {
         mayWrite?: boolean;
         expiresInMs?: number;
         visitors: raftpad.AnnouncedLink.Visitor[];
+        maySuggest?: boolean;
     }
     namespace AnnouncedLink {
         interface Visitor {

@@ -5433,6 +5433,10 @@ export var raftpad;
                             raftpad.AnnouncedLink.Visitor.codec().encode(value, w);
                         }
                     }
+                    if (obj.maySuggest != null) {
+                        w.uint32(56);
+                        w.bool(obj.maySuggest);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -5471,6 +5475,10 @@ export var raftpad;
                                 obj.visitors.push(raftpad.AnnouncedLink.Visitor.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.visitors$
                                 }));
+                                break;
+                            }
+                            case 7: {
+                                obj.maySuggest = reader.bool();
                                 break;
                             }
                             default: {

@@ -13,7 +13,7 @@ const guarded = ['template', 'work'];
 const hash = 'ab'.repeat(32);
 
 function review(before: Text, changes: ChangeSet): EditReview {
-  const steps = reviewEdit(before, changes, { tags: guarded, attachments: new Set() }, new TagReader());
+  const steps = reviewEdit(before, changes, { tags: guarded, reviewer: null, attachments: new Set() }, new TagReader());
   for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
 }
 

@@ -53,12 +53,13 @@ describe.each(transports)('over %s', (transport) => {
 
     it.each([
       ['read', 'note', ofEveryone],
+      ['suggest', 'note', [...ofEveryone, 'notes.push', 'presence.show']],
       ['write', 'tag', [...ofEveryone, ...ofWriters, 'search']],
     ] as const)(
       'with the right to %s a %s, only the listed methods answer, and nothing else leaves the laptop',
       async (access, type, listed) => {
         const [picture, hiddenPicture] = [await addImage(ana), await addImage(ana)];
-        const hiddenFile = await addFile(ana, `zebra ${type}`);
+        const hiddenFile = await addFile(ana, `zebra ${access}`);
         const hiddenText = `zebra common [[Open]] #zebra ${hiddenPicture.markdown} ${fileMarkdown(hiddenFile, 'zebra')}`;
         const hidden = await writeNote(ana, 'Zebra', hiddenText);
         const note = await writeNote(ana, 'Open', `common ${picture.markdown} #guests`);

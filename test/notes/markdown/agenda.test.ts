@@ -16,6 +16,9 @@ it.each<[string, string[]]>([
   ['@Ana Lee and @Ana Leeds', ['Ana Lee', 'Ana']],
   ['@Bo and @Bo Berg', ['Bo Berg', 'Bo Berg']],
   ['请@陈明看一下，＠Ana也看', ['陈明', 'Ana']],
+  ['@Ana/@Bo, @Ana Lee@陈明＠Bo', ['Ana', 'Bo Berg', 'Ana Lee', '陈明', 'Bo Berg']],
+  ['写PPT@陈明，第3＠陈明', ['陈明', '陈明']],
+  ['me@Ana, a/@Ana, 陈明@ana.org, info@陈明.com, info@陈明.中国, example.org/@陈明', []],
   ['@Dee’s Mac', ["Dee's Mac"]],
   ['@Anabel, @Ana-Maria, bo@Ana.org, https://example.org/@Ana, \\@Ana', []],
   ['`@Ana` %% @Ana %% [[@Ana]] $@Ana$\n\n```\n@Ana\n```', []],
@@ -118,4 +121,14 @@ it.each<[string, string[] | undefined]>([
   ['ana@b', undefined],
 ])('%j suggests %j', (typed, names) => {
   expect(suggestMentions(typed, ['Ana Lee', 'Bo', '陈明'])?.names).toEqual(names);
+});
+
+it('a comment neither ends nor makes a mention, and a suggestion only quotes one', () => {
+  const { tasks, threads } = agendaOf('- [ ] @{==Ana==}{>>"Ana" → "Ana and @陈明"<<} writes to me{==@Bo==}{>>Why?<<}');
+  expect([tasks[0]!.people, threads[0]!.comments[0]!.people]).toEqual([['Ana'], []]);
+});
+
+it('only names that would be a mention are offered', () => {
+  const offered = ['@Ana/@b', '写PPT@', 'info@b'].map((typed) => suggestMentions(typed, names)?.names);
+  expect(offered).toEqual([['Bo Berg'], ['陈明'], undefined]);
 });

@@ -263,11 +263,11 @@ describe('words that another person deletes', () => {
     expect(writing.versions[0]).toBe(`${report}!`);
   });
 
-  it('are neither own typos nor white space', () => {
+  it('are not the typos that each person corrects', () => {
     const writing = new Writing();
-    writing.type('ann', `${report} \n`);
+    writing.type('ann', report);
     writing.type('bob', 'Godo');
-    writing.backspace('bob', 6);
+    writing.backspace('bob', 2);
     writing.edit('ann', figure);
     expect(writing.versions).toHaveLength(1);
   });

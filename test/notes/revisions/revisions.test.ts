@@ -107,7 +107,11 @@ it('a restored version that waited for a merge by line keeps the replaced text',
     machine.run(command);
     session.log.settled(command);
   }
-  expect(versionsOf(machine)).toEqual(['tents and ropes', expect.stringContaining('tents and pegs')]);
+  expect(versionsOf(machine)).toEqual([
+    'tents and boats',
+    'tents and ropes',
+    expect.stringContaining('tents and pegs'),
+  ]);
 });
 
 it('a description has the heading and the whole words of the largest change', () => {

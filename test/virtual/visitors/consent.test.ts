@@ -70,6 +70,16 @@ const rows: Partial<Record<Method, Row>> = {
     const { note } = await call('notes.create', { title: 'Pay' });
     await call('notes.rename', { note, title: 'Pay #work' });
   }),
+  'suggestions.add': waits('Pay #work', suggestTag),
+  'suggestions.reply': waits('Pay #work', async (scene) =>
+    scene.call('suggestions.reply', { ...(await suggestTag(scene)), text: '#work' }),
+  ),
+  'suggestions.reject': waits('Pay #work', async (scene) => scene.call('suggestions.reject', await suggestTag(scene))),
+  'suggestions.accept': waits('Pay', async (scene) => scene.call('suggestions.accept', await suggestTag(scene))),
+  'suggestions.acceptAll': waits('Pay', async (scene) => {
+    await suggestTag(scene);
+    await scene.call('suggestions.acceptAll', { note: scene.note });
+  }),
   'doubts.settle': waits('Pay', async ({ office }) => {
     const scene = await ReturningTag.prepare(office, 'doubt', office.laptops[0]!, 'We would take 9,000.');
     await scene.meet();
@@ -89,7 +99,7 @@ const others = `
   readInvite recover refuse registers.compareAndSet registers.get registers.set rejoin remove removeGuests requestJoin
   revokeInvite search setName setVotes sleep status subscribe tags.list tags.notes tags.tree tasks.list testPeer
   unplug unsent.read unsent.write visits.create visits.end visits.extend visits.list visits.preview
-  visits.previewRename visits.shareNow wake`;
+  visits.previewRename visits.shareNow wake doubts.versions suggestions.list`;
 
 it('each method of the API says whether it shares a note at once', () => {
   expect([...Object.keys(rows), ...others.trim().split(/\s+/)].sort()).toEqual(Object.keys(methods).sort());
@@ -99,6 +109,11 @@ it.each(Object.entries(rows))('%s shares as its row says', async (_method, { sha
   const { notes, waiting = [] } = (await play()).visits[0]!;
   expect([notes.length, waiting.length]).toEqual(sharesAtOnce ? [1, 0] : [0, 1]);
 });
+
+async function suggestTag({ call, note }: Parameters<Step>[0]): Promise<{ note: string; suggestion: string }> {
+  const { suggestion } = await call('suggestions.add', { note, from: 0, to: 3, insert: 'Pay #work' });
+  return { note, suggestion };
+}
 
 async function afterTyping(insert: string, step: Step): Promise<VisitList> {
   const office = await Office.open({ laptops: 3 });

@@ -1,6 +1,8 @@
 import type { Text } from '@codemirror/state';
-import type { AgendaResults, MentionLine, TaskLine } from '../../../api/notes/agenda.ts';
+import type { AgendaResults, TaskLine } from '../../../api/notes/agenda.ts';
 import { compareTasks } from '../../../api/notes/inbox-order.ts';
+import type { AddressedLine } from '../../../api/notes/inbox.ts';
+import type { MatchRange } from '../../../api/notes/notes.ts';
 import { Hasher, hashToHex } from '../../../notes/encoding/hash128.ts';
 import { GroupNames } from '../../../notes/markdown/agenda/mentions.ts';
 import {
@@ -48,13 +50,15 @@ interface FoundTask {
   readonly task: NoteTask;
 }
 
-/** A task of this person, a mention, or a reply. The key is a hash, numbered among equal lines. */
+/** A task of this person, a mention, a reply, or a comment. The key is a hash, numbered among equal lines. */
 export interface OwnLine extends ComparedLine {
-  readonly line: TaskLine | MentionLine;
+  readonly line: TaskLine | AddressedLine;
   readonly isTicked: boolean;
+  /** The line addresses only the people who have written this passage. Null: it addresses this person. */
+  readonly passage: MatchRange | null;
 }
 
-/** The inbox has the last tasks and the last mentions of a note, up to this number of each. */
+/** The inbox has the last tasks, mentions and other comments of a note, up to this number of each. */
 const mostOwnLines = 1_000;
 const keyDigits = 12;
 
@@ -101,14 +105,14 @@ export class Agenda {
 
   async mentions({ limit, withinMs }: ListBounds): Promise<AgendaResults['mentions.list']> {
     const reader = this.reader();
-    const found: MentionLine[][] = [];
+    const found: AddressedLine[][] = [];
     const notes = new TimedNotes(this.#options.clock, localTexts(this.#options), withinMs);
     await this.#visit(notes, reader, (source, agenda) => found.push(mentionLines(source, agenda, reader)));
-    const all = found.flat();
+    const all = found.flat().filter(({ onMyText }) => onMyText === undefined);
     return { mentions: all.slice(0, limit), total: all.length, isComplete: notes.isComplete };
   }
 
-  /** Returns the lines that address this person, for each of the notes that has any. */
+  /** Returns the lines that may address this person, for each of the notes that has any. */
   async ownLinesIn(notes: Iterable<SearchableNote>): Promise<Map<SearchableNote, OwnLine[]>> {
     const reader = this.reader();
     const found = new Map<SearchableNote, OwnLine[]>();
@@ -185,13 +189,18 @@ function taskLine({ source, task: { id, at, text, due, people } }: FoundTask, ow
 
 function ownLines(source: SearchableNote, agenda: NoteAgenda, reader: OwnPerson): OwnLine[] {
   const tasks = agenda.tasks.filter(({ people }) => people.includes(reader.name)).slice(-mostOwnLines);
-  const mentions = mentionLines(source, agenda, reader).slice(-mostOwnLines);
+  const addressed = mentionLines(source, agenda, reader);
+  const mentions = [
+    ...addressed.filter(({ onMyText }) => onMyText === undefined).slice(-mostOwnLines),
+    ...addressed.filter(({ onMyText }) => onMyText !== undefined).slice(-mostOwnLines),
+  ];
   if (tasks.length + mentions.length === 0) return [];
 
   const numbered = numbering();
   const ownLine = (line: OwnLine['line'], signature: string, isTicked: boolean): OwnLine => {
     const hash = hashToHex(new Hasher().text(signature).text(line.text).finish()).slice(0, keyDigits);
-    return { key: numbered(hash).replace(' ', '.'), words: line.text, signature, line, isTicked };
+    const passage = 'onMyText' in line ? line.place : null;
+    return { key: numbered(hash).replace(' ', '.'), words: line.text, signature, line, isTicked, passage };
   };
   return [
     ...tasks.map((task) => ownLine(taskLine({ source, task }, reader.name), '', task.isDone)),
@@ -199,19 +208,20 @@ function ownLines(source: SearchableNote, agenda: NoteAgenda, reader: OwnPerson)
   ];
 }
 
-function mentionLines(source: SearchableNote, { mentions, threads }: NoteAgenda, reader: OwnPerson): MentionLine[] {
+function mentionLines(source: SearchableNote, { mentions, threads }: NoteAgenda, reader: OwnPerson): AddressedLine[] {
   const isOwn = ({ by }: AgendaComment): boolean => by !== null && reader.group.presentName(by) === reader.name;
-  const lines: MentionLine[] = [];
+  const lines: AddressedLine[] = [];
   for (const { at, text } of mentions)
     lines.push({ ...placeIn(source, at, at + 1), type: 'text', text, by: null, atMs: null });
   for (const { from, to, comments } of threads) {
     let hasWritten = false;
     for (const comment of comments) {
-      const { by, time, text, people } = comment;
-      const atMs = Date.parse(time ?? '') || null;
-      const type = people.includes(reader.name) ? 'comment' : 'reply';
+      const { by, time, text, people, isSuggestion } = comment;
+      const line = { ...placeIn(source, from, to), text, by, atMs: Date.parse(time ?? '') || null };
       if (isOwn(comment)) hasWritten = true;
-      else if (type === 'comment' || hasWritten) lines.push({ ...placeIn(source, from, to), type, text, by, atMs });
+      else if (people.includes(reader.name)) lines.push({ ...line, type: 'comment' });
+      else if (hasWritten) lines.push({ ...line, type: 'reply' });
+      else if (by !== null) lines.push({ ...line, type: 'comment', onMyText: isSuggestion ? 'suggestion' : 'comment' });
     }
   }
   return lines;

@@ -17,7 +17,7 @@ export interface InboxOptions extends TextSources {
   readonly clock: LaptopClock;
   readonly times: ChangeTimes;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
-  readonly versions: Pick<NoteVersions, 'lastEdits'>;
+  readonly versions: Pick<NoteVersions, 'lastEdits' | 'aboutOwnText'>;
   readonly marks: InboxMarks;
   readonly mentionWatch: Pick<MentionWatch, 'lookNow'>;
 }
@@ -90,7 +90,9 @@ export class Inbox {
   ): Generator<void, void> {
     const { clock, agenda, marks, versions } = this.#options;
     const { group } = agenda.reader();
-    for (const [{ note }, lines] of found) {
+    for (const [source, candidates] of found) {
+      const { note } = source;
+      const lines = yield* versions.aboutOwnText(source, candidates);
       const lastEdits = versions.lastEdits(note);
       for (const { key, line } of lines.filter(({ isTicked }) => !isTicked)) {
         const mark = marks.get(note, key);

@@ -10,8 +10,9 @@ import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import type { NoteListChange } from '../../shared/member-events.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
-import type { Agenda } from './agenda.ts';
+import type { Agenda, OwnLine } from './agenda.ts';
 import type { InboxArrivals } from './arrivals.ts';
+import { OriginalLines } from './copied-lines.ts';
 import type { InboxMarks } from './inbox-marks.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
@@ -20,7 +21,7 @@ export interface MentionWatchOptions extends TextSources {
   readonly notes: Pick<NotesState, 'texts' | 'document'>;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly marks: Pick<InboxMarks, 'load' | 'save'>;
-  readonly arrivals: Pick<InboxArrivals, 'edited' | 'deleted'>;
+  readonly arrivals: Pick<InboxArrivals, 'edited' | 'added' | 'deleted'>;
   readonly events: Pick<ClusterEvents, 'isOver'>;
 }
 
@@ -107,7 +108,7 @@ export class MentionWatch {
       .catch((error: unknown) => console.error(`raftpad: a search for mentions failed: ${messageOf(error)}`));
   }
 
-  /** Returns the notes that were changed or deleted since the last look. */
+  /** Returns the notes that were changed or deleted since the last look. An original comes before its copy. */
   #differingNotes(): NoteId[] {
     const deleted = new Set(this.#lastTexts.keys());
     const changed: NoteId[] = [];
@@ -115,7 +116,7 @@ export class MentionWatch {
       deleted.delete(note);
       if (text !== this.#lastTexts.get(note)) changed.push(note);
     }
-    return [...deleted, ...changed];
+    return [...deleted, ...changed.reverse()];
   }
 
   async #lookAt(notes: readonly NoteId[]): Promise<void> {
@@ -126,10 +127,41 @@ export class MentionWatch {
     const lines = await agenda.ownLinesIn(changed.edited.flatMap(({ before, after }) => [before, after]));
     if (!this.#isRunning) return;
     const reader = agenda.reader();
-    for (const { before, after } of changed.edited)
-      arrivals.edited(after.note, lines.get(before) ?? [], lines.get(after) ?? [], reader);
+    const additions = changed.edited
+      .map(({ before, after }) => ({
+        after,
+        added: arrivals.edited(after.note, lines.get(before) ?? [], lines.get(after) ?? [], reader),
+      }))
+      .filter(({ added }) => added.length > 0);
+    if (additions.length > 0) {
+      const earlier = await agenda.ownLinesIn(this.#textsBefore(changed));
+      await runInSlices(clock, this.#announce(additions, earlier), sliceMs, { until: () => !this.#isRunning });
+    }
     if (changed.deleted.size > 0) arrivals.deleted(changed.deleted);
     await marks.save();
+  }
+
+  /** A note that addresses nobody is empty here, so that it needs no parser. */
+  *#textsBefore({ edited }: ChangedNotes): Generator<SearchableNote> {
+    const earlier = new Map(edited.map(({ before }) => [before.note, before]));
+    for (const [note, text] of this.#lastTexts)
+      yield earlier.get(note) ?? { note, title: '', text: addressingParts(text) === '' ? Text.empty : text };
+  }
+
+  *#announce(
+    additions: readonly { readonly after: SearchableNote; readonly added: readonly OwnLine[] }[],
+    earlier: ReadonlyMap<SearchableNote, readonly OwnLine[]>,
+  ): Generator<void, void> {
+    const originals = new OriginalLines();
+    for (const [source, lines] of earlier) {
+      originals.add(source, lines);
+      yield;
+    }
+    for (const { after, added } of additions) {
+      yield* this.#options.arrivals.added(after, added, originals);
+      originals.add(after, added);
+      yield;
+    }
   }
 
   /** Most edits touch neither a line with an `@` nor a comment, and need no parser. */

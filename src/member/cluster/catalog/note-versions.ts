@@ -1,6 +1,6 @@
 import { presentableDiff } from '@codemirror/merge';
 import type { Text } from '@codemirror/state';
-import type { VersionLine } from '../../../api/contract.ts';
+import type { MatchRange, VersionLine } from '../../../api/contract.ts';
 import type { AuthorLine, LineAuthors } from '../../../api/notes/history.ts';
 import { describeRevision } from '../../../notes/revisions/describe-revision.ts';
 import { canKeep } from '../../../notes/revisions/revisions.ts';
@@ -17,6 +17,7 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import { changesOf, firstLocalIndex, localPast, localVersions, type LocalVersion } from '../editing/local-versions.ts';
 import type { MendWatch } from '../editing/mend-watch.ts';
 import type { NoteListOptions } from './note-list.ts';
+import { ownPassages, writingSteps } from './passage-authors.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export type NoteVersionsOptions = NoteListOptions & { readonly mends: Pick<MendWatch, 'restoring'> };
@@ -34,6 +35,8 @@ const fewWords = 20;
 /** Lists, reads and restores the versions of notes. See `src/api/notes/history.ts`. */
 export class NoteVersions {
   readonly #options: NoteVersionsOptions;
+  /** The answers of `aboutOwnText`, by the range of the passage. */
+  readonly #isOwnPassage = new WeakMap<Text, Map<string, boolean>>();
 
   constructor(options: NoteVersionsOptions) {
     this.#options = options;
@@ -180,6 +183,22 @@ export class NoteVersions {
       const edit = version.runs.slice(number - 1, number)[0]?.edit ?? null;
       return edit && { ...this.#authorLine(edit), atMs: edit.atMs || null };
     };
+  }
+
+  /** Leaves out the lines with a `passage` in which this laptop's person has written nothing. */
+  *aboutOwnText<Line extends { readonly passage: MatchRange | null }>(
+    { note, text }: { readonly note: NoteId; readonly text: Text },
+    lines: readonly Line[],
+  ): Generator<void, Line[]> {
+    const { self, notes } = this.#options;
+    const known = this.#isOwnPassage.get(text) ?? new Map<string, boolean>();
+    const unknown = lines.flatMap(({ passage }) => (passage === null || known.has(passage.join()) ? [] : [passage]));
+    if (unknown.length > 0) {
+      const own = yield* ownPassages(text, unknown, writingSteps(self, this.#localVersions(note), notes.past(note)));
+      for (const passage of unknown) known.set(passage.join(), own.has(passage));
+      this.#isOwnPassage.set(text, known);
+    }
+    return lines.filter(({ passage }) => passage === null || known.get(passage.join()) === true);
   }
 
   #stamped(note: NoteId): StampedNote {

@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import type { NoteResults } from '../../../api/contract.ts';
-import { visitLimits } from '../../../api/visits/visitor.ts';
+import { visitLimits, visitorMarks } from '../../../api/visits/visitor.ts';
 import { templateTag } from '../../../notes/markdown/tags/tag-names.ts';
 import { refusedEdit } from '../../../notes/session/document-change.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -65,6 +65,7 @@ export class VisitorEdits {
           ...(this.#cutAttachments.get(session) ?? []),
           ...visitor.link.photos.map(({ name }) => hashInName(name)),
         ]),
+        reviewer: visitor.link.access === 'write' ? null : visitorMarks.map((mark) => visitor.name + mark),
       };
       const review = await runInSlices(
         clock,

@@ -8,6 +8,8 @@ import type { VisitorEvents } from './visitor-events.ts';
 import type { VisitorView } from './visitor-view.ts';
 
 const everyone = (): boolean => true;
+/** `reviewEdit` limits the edits of a reviewer. */
+const reviewersAndWriters = ({ access }: VisitLink): boolean => access !== 'read';
 const writers = ({ access }: VisitLink): boolean => access === 'write';
 const ofSeveralNotes = ({ scope }: VisitLink): boolean => scope.type === 'tag' || scope.type === 'all';
 
@@ -21,8 +23,8 @@ const visitorRights = {
   'files.list': everyone,
   'files.read': everyone,
   search: ofSeveralNotes,
-  'notes.push': writers,
-  'presence.show': writers,
+  'notes.push': reviewersAndWriters,
+  'presence.show': reviewersAndWriters,
   'images.addPiece': writers,
 } satisfies Partial<Record<Method, (link: VisitLink) => boolean>>;
 

@@ -8,9 +8,8 @@ const mostSuggestions = 8;
 const unspaced = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
 const wordPart = String.raw`(?:(?!${unspaced})[\p{L}\p{M}\p{N}])`;
 /** Chinese input methods type the wide sign. */
-const atSigns = '@＠';
-/** Matches in `(@Ana)` and `请@陈明`, but not in `bo@ana.org` or `/@ana`. */
-const sign = new RegExp(String.raw`(?<!${wordPart}|[/\\@])[${atSigns}]`, 'gu');
+const sign = /[@\uff20]/g;
+const beginsUnspaced = new RegExp(`^${unspaced}`, 'u');
 const endsInWord = new RegExp(`${wordPart}$`, 'u');
 const continuesWord = new RegExp(`^[-_]?${wordPart}`, 'u');
 /** `fold` splits a Korean syllable into its letters, so 이순 begins like 이수. */
@@ -18,21 +17,19 @@ const continuesSyllable = /^[\u11a8-\u11ff]/;
 
 export const hasMentionSign = (text: string): boolean => text.includes('@') || text.includes('＠');
 
-/** Returns the positions at which a mention may begin. */
-export function mentionSignsIn(text: string): number[] {
-  return Array.from(text.matchAll(sign), ({ index }) => index);
-}
-
 /**
  * Returns the names that complete the mention at the end of `typed`, and the position of its sign. `Ask @le` finds Ana Lee.
  * Null: no name fits, or the name is complete, so that Enter keeps its usual meaning.
  */
 export function suggestMentions(typed: string, people: readonly string[]): { from: number; names: string[] } | null {
-  const from = mentionSignsIn(typed).at(-1);
+  const from = [...typed.matchAll(sign)].at(-1)?.index;
   if (from === undefined) return null;
   const begun = fold(typed.slice(from + 1));
   if (begun.startsWith(' ') || people.some((name) => [fold(name), `${fold(name)} `].includes(begun))) return null;
-  const names = [...new Set(people)].filter((name) => ` ${fold(name)}`.includes(` ${begun}`));
+  const fitting = [...new Set(people)].filter((name) => ` ${fold(name)}`.includes(` ${begun}`));
+  if (fitting.length === 0) return null;
+  const group = new GroupNames(people.map((name) => ({ name })));
+  const names = fitting.filter((name) => group.mentionsIn(typed.slice(0, from + 1) + name).at(-1)?.from === from);
   return names.length === 0 ? null : { from, names: names.slice(0, mostSuggestions) };
 }
 
@@ -84,7 +81,7 @@ export class GroupNames {
   }
 
   /** Reads the name behind the sign at `position`. `@Ana Lee` means Ana Lee and not Ana, and `@Anabel` means neither. */
-  mentionAt(text: string, position: number): PersonMention | null {
+  #mentionAt(text: string, position: number): PersonMention | null {
     // Two further characters show whether the word of the longest name goes on.
     const behind = text.slice(position + 1, position + 1 + longestName + 2);
     const folded = fold(behind);
@@ -98,12 +95,18 @@ export class GroupNames {
 
   /** Returns the mentions of a plain text. A sign within a name, as in `@Bo @ home`, begins none. */
   mentionsIn(text: string): PersonMention[] {
-    const mentions: PersonMention[] = [];
-    for (const position of mentionSignsIn(text)) {
-      const mention = position < (mentions.at(-1)?.to ?? 0) ? null : this.mentionAt(text, position);
-      if (mention !== null) mentions.push(mention);
+    return [...this.mentionsInSteps(text)].filter((mention) => mention !== null);
+  }
+
+  /** Yields for each sign, and null if it begins no mention. */
+  *mentionsInSteps(text: string): Generator<PersonMention | null> {
+    let previousEnd = -Infinity;
+    for (const { index } of text.matchAll(sign)) {
+      const named = index < previousEnd ? null : this.#mentionAt(text, index);
+      const mention = named !== null && isMeant(named, text, previousEnd) ? named : null;
+      previousEnd = mention?.to ?? previousEnd;
+      yield mention;
     }
-    return mentions;
   }
 
   /** Returns the present name of the person who once signed with `name`. An unknown name stays as it is. */
@@ -115,6 +118,21 @@ export class GroupNames {
   hasWord(word: string): boolean {
     return this.#words.has(fold(word).replace(/'s$/, ''));
   }
+}
+
+/**
+ * Tells a mention from a part of a longer word or of an address.
+ *
+ *     mentions    (@Ana)    请@陈明    写PPT@陈明    @Ana@Bo    @Ana/@Bo
+ *     none        me@Ana    陈明@ana.org    info@陈明.中国    example.org/@ana    \@Ana
+ */
+function isMeant({ from, to }: PersonMention, text: string, previousEnd: number): boolean {
+  const [before, behind] = [text.slice(Math.max(0, from - 2), from), text.slice(to, to + 3)];
+  if (before.endsWith('/')) return previousEnd === from - 1;
+  if (/[\\@]$/.test(before)) return false;
+  if (/[\p{L}\p{N}_+-]$/u.test(before) && /^\.[a-z]{2}/.test(behind)) return false;
+  if (previousEnd === from || !endsInWord.test(before)) return true;
+  return beginsUnspaced.test(text.slice(from + 1, to)) && !/^\.\p{L}{2}/u.test(behind);
 }
 
 const spellingOf = (written: string, name: string): NameSpelling => ({ written, key: fold(written), name });

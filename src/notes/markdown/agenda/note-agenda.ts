@@ -1,7 +1,9 @@
 /** Finds what may need a person in one note: tasks, mentions and threads. */
 import { Hasher, hashToHex } from '../../encoding/hash128.ts';
+import { BareText } from '../../text/bare-text.ts';
 import { numbering, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarkAt, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
+import { readRewording } from '../../text/suggestions.ts';
 import { wholePairsLength } from '../../text/unicode.ts';
 import { parserSkipping } from '../grammar/note-parser.ts';
 import { permits } from '../node-kinds.ts';
@@ -10,7 +12,7 @@ import { isCriticMark } from '../note-comments.ts';
 import { isFirstBlock, ParsedNote, type SourceRange } from '../parsed-note.ts';
 import { isTemplate, templateTag } from '../tags/tag-names.ts';
 import { dueDateOf } from './due-date.ts';
-import { hasMentionSign, mentionSignsIn, type GroupNames } from './mentions.ts';
+import { hasMentionSign, type GroupNames, type PersonMention } from './mentions.ts';
 
 /** The person for whom a note is read. */
 export interface AgendaReader {
@@ -60,6 +62,8 @@ export interface AgendaComment {
   /** See `CommentSignature`. */
   readonly time: string | null;
   readonly text: string;
+  readonly isSuggestion: boolean;
+  /** A suggestion only quotes its mentions. */
   readonly people: readonly string[];
 }
 
@@ -85,8 +89,8 @@ export function* agendaInSteps(text: string, reader: AgendaReader): Generator<vo
   if (!taskMarker.test(text) && !mayAddress(text)) return emptyAgenda;
   const note = yield* ParsedNote.inSteps(text, parser);
   const { taskRanges, marks, literals } = yield* nodesOf(note);
-  const freeSigns = hasMentionSign(text) ? partition(mentionSignsIn(text), literals).outside : [];
-  const { inside: taskSigns, outside: otherSigns } = partition(freeSigns, taskRanges);
+  const free = partition(yield* mentionsAround(marks, text, reader.group), literals).outside;
+  const { inside: inTasks, outside: inOtherLines } = partition(free, taskRanges);
 
   const tasks: NoteTask[] = [];
   const numbered = numbering();
@@ -99,11 +103,11 @@ export function* agendaInSteps(text: string, reader: AgendaReader): Generator<vo
       isDone: text[from + 1] !== ' ',
       text: shortened(words),
       due: dueDateOf(words),
-      people: yield* peopleAt(taskSigns[index] ?? [], text, reader.group),
+      people: namesIn(inTasks[index] ?? []),
     });
     yield;
   }
-  const mentions = yield* mentionsAt(otherSigns, text, reader);
+  const mentions = yield* linesOfReader(inOtherLines, text, reader);
   const threads = yield* agendaThreads(marks, reader.group);
   const tags = templateWord.test(text) ? (yield* tagsAndLinksInSteps(text)).tags : [];
   return { isTemplate: isTemplate(tags), tasks, mentions, threads, dependsOnNames: mayAddress(text) };
@@ -126,39 +130,48 @@ function* nodesOf(
   return { taskRanges, marks, literals };
 }
 
-/** Sorts ascending positions into ascending ranges that do not overlap. `inside` has the indexes of `ranges`. */
+/** Reads a text without its marks, so that a comment on the name in `@Ana` leaves the mention as it is. */
+function* mentionsAround(marks: readonly CriticMark[], text: string, group: GroupNames): Generator<void, PlacedName[]> {
+  const bare = new BareText(text, marks);
+  const found: PlacedName[] = [];
+  for (const mention of group.mentionsInSteps(bare.text)) {
+    if (mention !== null) found.push({ from: bare.sourceOf(mention.from), name: mention.name });
+    yield;
+  }
+  return found;
+}
+
+type PlacedName = Pick<PersonMention, 'from' | 'name'>;
+
+const namesIn = (mentions: readonly PlacedName[]): string[] => [...new Set(mentions.map(({ name }) => name))];
+
+/** Sorts ascending mentions into ascending ranges that do not overlap. `inside` has the indexes of `ranges`. */
 function partition(
-  positions: readonly number[],
+  mentions: readonly PlacedName[],
   ranges: readonly SourceRange[],
-): { inside: (number[] | undefined)[]; outside: number[] } {
-  const inside: (number[] | undefined)[] = [];
-  const outside: number[] = [];
+): { inside: (PlacedName[] | undefined)[]; outside: PlacedName[] } {
+  const inside: (PlacedName[] | undefined)[] = [];
+  const outside: PlacedName[] = [];
   let index = 0;
-  for (const position of positions) {
-    while ((ranges[index]?.to ?? Infinity) <= position) index += 1;
-    if ((ranges[index]?.from ?? Infinity) <= position) (inside[index] ??= []).push(position);
-    else outside.push(position);
+  for (const mention of mentions) {
+    while ((ranges[index]?.to ?? Infinity) <= mention.from) index += 1;
+    if ((ranges[index]?.from ?? Infinity) <= mention.from) (inside[index] ??= []).push(mention);
+    else outside.push(mention);
   }
   return { inside, outside };
 }
 
-function* peopleAt(signs: readonly number[], text: string, group: GroupNames): Generator<void, string[]> {
-  const people = new Set<string>();
-  for (const at of signs) {
-    const mention = group.mentionAt(text, at);
-    if (mention !== null) people.add(mention.name);
-    yield;
-  }
-  return [...people];
-}
-
-/** Keeps one excerpt for a line, because a line can have 500,000 signs. */
-function* mentionsAt(signs: readonly number[], text: string, reader: AgendaReader): Generator<void, TextMention[]> {
+/** Keeps one excerpt for a line, because a line can have 300,000 mentions. */
+function* linesOfReader(
+  all: readonly PlacedName[],
+  text: string,
+  reader: AgendaReader,
+): Generator<void, TextMention[]> {
   const mentions: TextMention[] = [];
   let nextLine = 0;
-  for (const at of signs) {
+  for (const { from: at, name } of all) {
     if (at < nextLine) continue;
-    if (reader.group.mentionAt(text, at)?.name === reader.name) {
+    if (name === reader.name) {
       mentions.push({ at, text: lineAround(text, at) });
       const lineBreak = text.indexOf('\n', at);
       nextLine = lineBreak === -1 ? text.length : lineBreak + 1;
@@ -173,11 +186,13 @@ function* agendaThreads(marks: readonly CriticMark[], group: GroupNames): Genera
   for (const thread of threadsOf(marks).threads) {
     const comments: AgendaComment[] = [];
     for (const { signature, text } of thread.comments) {
+      const isSuggestion = comments.length === 0 && readRewording({ text }) !== null;
       comments.push({
         by: signature?.name ?? null,
         time: signature?.time ?? null,
         text: shortened(text.replace(/\s+/g, ' ')),
-        people: yield* peopleAt(mentionSignsIn(text), text, group),
+        isSuggestion,
+        people: isSuggestion ? [] : namesIn(yield* mentionsAround([], text, group)),
       });
       yield;
     }

@@ -10,6 +10,7 @@ import { agreed, unmerged, type MergedText } from '../words/merged-text.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
 import { forBoth, otherSide, sides, type Both } from '../words/sides.ts';
 import { mergeWrapped } from '../words/wrapping.ts';
+import { withAcceptedByBoth } from './accepted-suggestions.ts';
 import { withComments } from './comments.ts';
 import type { Passage } from './passages.ts';
 import { guardEntries } from './replaced-entries.ts';
@@ -19,7 +20,7 @@ export function mergePassage(passage: Passage, isTableHead: boolean, effort: Eff
   // Two laptops in different time zones give one second version different headings.
   if (texts.every(isVersionHeading)) return agreed(texts[0] < texts[1] ? texts[0] : texts[1]);
   const bare = forBoth((side) => withoutCriticMarks(texts[side]));
-  const base = passage.base === null ? null : withoutCriticMarks(passage.base);
+  const base = passage.base === null ? null : withoutCriticMarks(withAcceptedByBoth(passage.base, texts));
   const mergeTexts = (old: string, both: Both<string>): MergedText =>
     mergeFromBase(passage, old, both, isTableHead, effort) ?? unmerged(both);
   let merged = unmerged(bare);

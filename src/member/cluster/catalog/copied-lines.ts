@@ -1,0 +1,50 @@
+import type { Text } from '@codemirror/state';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { OwnLine } from './agenda.ts';
+
+export interface LineInNote {
+  readonly note: NoteId;
+  readonly key: string;
+}
+
+/** The same for equal lines in any notes. */
+export const likenessOf = ({ key, isTicked }: OwnLine): string => `${key.replace(/\.\d+$/, '')} ${isTicked}`;
+
+/**
+ * Recognises the lines of a duplicated text. Equal words are not enough, because `@Ana please review this` below a second report is
+ * news. So a copy also has the signature of its original, or the same line above or below it.
+ */
+export class OriginalLines {
+  readonly #lines = new Map<string, LineInNote>();
+
+  add({ note, text }: SearchableNote, lines: readonly OwnLine[]): void {
+    for (const line of lines)
+      for (const context of contextsOf(line, text))
+        if (!this.#lines.has(context)) this.#lines.set(context, { note, key: line.key });
+  }
+
+  /** Returns the line in another note of which a line is a copy. */
+  originalOf({ note, text }: SearchableNote, line: OwnLine): LineInNote | undefined {
+    const equals = contextsOf(line, text).flatMap((context) => this.#lines.get(context) ?? []);
+    return equals.find((each) => each.note !== note);
+  }
+}
+
+const comparedLength = 200;
+const mostEmptyLines = 5;
+
+function contextsOf(line: OwnLine, text: Text): string[] {
+  const neighbours =
+    line.signature === '' ? [-1, 1].flatMap((step) => neighbourOf(line.line.line, step, text) ?? []) : [];
+  return (neighbours.length === 0 ? [''] : neighbours).map((neighbour) => `${likenessOf(line)} ${neighbour}`);
+}
+
+function neighbourOf(number: number, step: number, text: Text): string | null {
+  for (let distance = 1; distance <= mostEmptyLines + 1; distance += 1) {
+    const other = number + step * distance;
+    const words = other < 1 || other > text.lines ? '' : text.line(other).text.slice(0, comparedLength).trim();
+    if (words !== '') return words;
+  }
+  return null;
+}

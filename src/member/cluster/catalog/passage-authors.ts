@@ -1,0 +1,109 @@
+/** Finds who has written a passage. The stamp of its line cannot tell, because a comment changes that line too. */
+import type { ChangeDesc, Text } from '@codemirror/state';
+import type { MatchRange } from '../../../api/notes/notes.ts';
+import { typistsOf } from '../../../notes/revisions/revision-record.ts';
+import { stepsBack, type NotePast } from '../../../notes/revisions/versions.ts';
+import { changeBetweenTexts } from '../../../notes/stamps/difference.ts';
+import { authorId } from '../../../notes/text/author-ids.ts';
+import { BareText } from '../../../notes/text/bare-text.ts';
+import type { EditorId } from '../../../notes/types.ts';
+import { changesOf, type LocalVersion } from '../editing/local-versions.ts';
+
+/** One version of a note. */
+interface WritingStep {
+  readonly before: Text;
+  readonly after: Text;
+  /** Leads from `after` to `before`. */
+  readonly back: ChangeDesc;
+  /** Takes new text in `after`. Where the history does not know the typist, each author of the version counts. */
+  isOwn(from: number, to: number): boolean;
+}
+
+/** Yields the versions of a note, newest first. */
+export function* writingSteps(
+  self: EditorId,
+  local: readonly LocalVersion[],
+  past: NotePast | null,
+): Generator<WritingStep> {
+  for (const version of local) {
+    const isOwn = (): boolean => version.edits.some((edit) => authorId(edit) === self);
+    yield { ...version, back: changesOf(version).invertedDesc, isOwn };
+  }
+  if (past === null) return;
+  const number = past.editors.indexOf(self);
+  for (const { revision, before, after, back } of stepsBack(past)) {
+    const isOwn = (from: number, to: number): boolean =>
+      revision.authors.some(({ editor }) => editor === number) &&
+      typistsOf(revision).some((typed) => typed.from < to && from < typed.to && (typed.by ?? number) === number);
+    yield { before, after, back: back.desc, isOwn };
+  }
+}
+
+/** Words of a passage, with their range in an earlier version. */
+interface TracedWords {
+  readonly passage: MatchRange;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Returns the passages of `text` in which this person has typed any word. Follows their words back to the versions that added them. */
+export function* ownPassages(
+  text: Text,
+  passages: readonly MatchRange[],
+  steps: Iterable<WritingStep>,
+): Generator<void, Set<MatchRange>> {
+  const own = new Set<MatchRange>();
+  let traced: TracedWords[] = [];
+  for (const passage of passages) {
+    const [start, end] = passage;
+    for (const { from, to } of new BareText(text.sliceString(start, end)).parts.slice(0, mostParts))
+      traced.push({ passage, from: start + from, to: start + to });
+    yield;
+  }
+  for (const step of withoutGaps(text, steps)) {
+    const earlier: TracedWords[] = [];
+    for (const words of traced) {
+      const { kept, isOwn } = traceBack(words, step);
+      if (isOwn) own.add(words.passage);
+      earlier.push(...kept.slice(0, mostParts));
+      yield;
+    }
+    traced = earlier.filter(({ passage }) => !own.has(passage));
+    if (traced.length === 0) break;
+  }
+  return own;
+}
+
+/** Limits the work for a passage with thousands of comments or changes. */
+const mostParts = 100;
+
+/** The log may be ahead of the text, or of the base of the waiting edits. */
+function* withoutGaps(text: Text, steps: Iterable<WritingStep>): Generator<WritingStep> {
+  let after = text;
+  for (const step of steps) {
+    if (!after.eq(step.after))
+      yield { after, before: step.after, back: changeBetweenTexts(after, step.after), isOwn: () => false };
+    yield step;
+    after = step.before;
+  }
+}
+
+/** `kept`: the parts that the earlier version has too. `isOwn`: this person has added one of the others. */
+function traceBack(words: TracedWords, step: WritingStep): { kept: TracedWords[]; isOwn: boolean } {
+  const kept: TracedWords[] = [];
+  let isOwn = false;
+  step.back.iterGaps((start, earlierStart, length) => {
+    const [from, to] = [Math.max(words.from, start), Math.min(words.to, start + length)];
+    if (from < to) kept.push({ ...words, from: from - start + earlierStart, to: to - start + earlierStart });
+  });
+  step.back.iterChangedRanges((start, end, earlierStart, earlierEnd) => {
+    const [from, to] = [Math.max(words.from, start), Math.min(words.to, end)];
+    const added = from < to ? step.after.sliceString(from, to).trim() : '';
+    if (added === '') return;
+    // A merge, or a command that rewrites a table, also replaces words that stay the same.
+    const at = step.before.sliceString(earlierStart, earlierEnd).indexOf(added);
+    if (at >= 0) kept.push({ ...words, from: earlierStart + at, to: earlierStart + at + added.length });
+    else isOwn ||= step.isOwn(from, to);
+  });
+  return { kept, isOwn };
+}

@@ -1,0 +1,154 @@
+import type { SuggestionLine, SuggestionResults } from '../api/contract.ts';
+import { Hasher, hashToHex } from '../notes/encoding/hash128.ts';
+import { commentedNote, differsOnlyInComments } from '../notes/markdown/only-comments.ts';
+import { replySplices, threadSplices } from '../notes/text/comment-threads.ts';
+import { withoutCriticMarks, writeComment, type NoteComment } from '../notes/text/critic-marks.ts';
+import type { Splice } from '../notes/text/splices.ts';
+import {
+  acceptableAmong,
+  acceptSuggestions,
+  readRewording,
+  rejectSuggestions,
+  suggestionsInSteps,
+  writeRewording,
+  type Suggestion,
+} from '../notes/text/suggestions.ts';
+import type { NoteId } from '../notes/types.ts';
+import { sliceMs } from './cluster/catalog/local-texts.ts';
+import type { ClusterParts } from './cluster/cluster-parts.ts';
+import { requireTextHash } from './cluster/editing/script-edits.ts';
+import { ApiError } from './errors.ts';
+import type { Member } from './member.ts';
+import type { Handlers, Validated } from './server/rpc.ts';
+import { runInSlices } from './shared/time-slices.ts';
+
+/** Reading a long note takes several turns, and begins again if someone has typed meanwhile. */
+const attempts = 5;
+
+/** Implements the methods of `src/api/notes/suggestions.ts`. */
+export function suggestionHandlers(
+  soundParts: () => ClusterParts,
+  member: Pick<Member, 'newNoteId'>,
+): Pick<Handlers, keyof SuggestionResults> {
+  const sourceOf = (note: NoteId): string => soundParts().documents.use(note).text.toString();
+  const newThread = (): string => member.newNoteId().slice(-6);
+  const ownName = (): string => soundParts().agenda.reader().name;
+
+  function signed(thread: string, text: string): string {
+    const time = new Date(soundParts().clock.dateMs()).toISOString().replace(/\.\d+/, '');
+    return writeComment({ name: ownName(), time, thread }, text);
+  }
+
+  async function edit<Result>(
+    { note, committed = false, timeoutMs }: Validated<'suggestions.acceptAll'>,
+    plan: (source: string) => Generator<void, { readonly splices: readonly Splice[]; readonly result: Result }>,
+  ): Promise<Result & { index: number | null }> {
+    for (let attempt = 1; attempt <= attempts; attempt += 1) {
+      const source = sourceOf(note);
+      const planned = await runInSlices(soundParts().clock, plan(source), sliceMs, {});
+      if (planned === null || sourceOf(note) !== source) continue;
+      const { documents, commitProgress } = soundParts();
+      const limit = committed ? (timeoutMs ?? commitProgress.stallLimit()) : null;
+      return { ...planned.result, index: await documents.edit(note, planned.splices, limit) };
+    }
+    throw new ApiError('busy', 'The note changes faster than it can be read. Nothing was changed. Try again.');
+  }
+
+  function editOne(
+    params: Validated<'suggestions.accept'>,
+    plan: (suggestion: Suggestion, source: string) => Splice[],
+  ): Promise<{ index: number | null }> {
+    return edit(params, function* (source) {
+      const suggestion = (yield* suggestionsIn(source)).find((each) => nameOf(each) === params.suggestion);
+      if (suggestion === undefined) throw unknownSuggestionError();
+      return { splices: plan(suggestion, source), result: {} };
+    });
+  }
+
+  return {
+    'suggestions.list': async ({ note }) => {
+      const suggestions = await runInSlices(soundParts().clock, suggestionsIn(sourceOf(note)), sliceMs, {});
+      return { suggestions: (suggestions ?? []).map(lineOf) };
+    },
+    'suggestions.add': ({ from, to, insert, ifTextHash, ...params }) => {
+      const { text } = soundParts().documents.use(params.note);
+      if (ifTextHash !== undefined) requireTextHash(text, ifTextHash);
+      const [thread, passage] = [newThread(), text.sliceString(from, to)];
+      const words = writeRewording({ before: withoutCriticMarks(passage), after: insert });
+      if (to > text.length || readRewording({ text: words }) === null) throw invalidSuggestionError();
+      const splices = threadSplices(from, passage, thread, signed(thread, words));
+      return edit(params, function* (source) {
+        if (source.slice(from, to) !== passage) throw changedPassageError();
+        const marked = source.slice(0, from) + splices.map((mark) => mark.insert).join(passage) + source.slice(to);
+        const added = (yield* suggestionsIn(marked)).find((each) => each.thread.key === thread);
+        if (added?.changes.length !== 1 || !(yield* differsOnlyInComments(source, marked, [ownName()])))
+          throw noPassageError();
+        return { splices, result: { suggestion: nameOf(added) } };
+      });
+    },
+    'suggestions.reply': (params) =>
+      editOne(params, ({ thread }) =>
+        replySplices(thread, signed(thread.comments[0]?.signature?.thread ?? newThread(), params.text)),
+      ),
+    'suggestions.accept': (params) =>
+      editOne(params, (suggestion, source) => {
+        if (suggestion.changes.length === 0) throw changedPassageError();
+        return acceptSuggestions([suggestion], source);
+      }),
+    'suggestions.acceptAll': (params) =>
+      edit(params, function* (source) {
+        const all = yield* suggestionsIn(source);
+        const accepted = acceptableAmong(all).length;
+        return { splices: acceptSuggestions(all, source), result: { accepted, remaining: all.length - accepted } };
+      }),
+    'suggestions.reject': (params) => editOne(params, (suggestion) => rejectSuggestions([suggestion])),
+  };
+}
+
+function* suggestionsIn(source: string): Generator<void, Suggestion[]> {
+  return yield* suggestionsInSteps((yield* commentedNote(source)).threads, source);
+}
+
+function nameOf({ thread, before, after }: Suggestion): string {
+  return hashToHex(new Hasher().text(thread.key).text(before).text(after).finish()).slice(0, 16);
+}
+
+function lineOf(suggestion: Suggestion): SuggestionLine {
+  const { thread, before, after, changes } = suggestion;
+  const [[first, ...later], [{ from, to }]] = [thread.comments, thread.places];
+  const replies = later.map((reply) => ({ ...signatureOf(reply), text: reply.text }));
+  return {
+    suggestion: nameOf(suggestion),
+    place: [from, to],
+    before,
+    after,
+    isOutdated: changes.length === 0,
+    ...signatureOf(first),
+    replies,
+  };
+}
+
+function signatureOf(comment: NoteComment | undefined): Pick<SuggestionLine, 'by' | 'atMs'> {
+  return { by: comment?.signature?.name ?? null, atMs: Date.parse(comment?.signature?.time ?? '') || null };
+}
+
+const unknownSuggestionError = (): ApiError =>
+  new ApiError(
+    'unknown-suggestion',
+    'Someone has accepted, rejected or changed this suggestion. Nothing was changed. List the suggestions again.',
+  );
+
+const changedPassageError = (): ApiError =>
+  new ApiError('text-changed', 'The passage of this suggestion has changed. Nothing was changed. Read the note again.');
+
+const invalidSuggestionError = (): ApiError =>
+  new ApiError(
+    'invalid-request',
+    'A suggestion needs a range with text, and other words without comments. Nothing was changed. To insert words, repeat a neighbouring one.',
+  );
+
+const noPassageError = (): ApiError =>
+  new ApiError(
+    'refused',
+    'No comment can stand at this range. Nothing was changed. Begin and end it in text, outside of code, formulas, properties, tags and addresses.',
+  );

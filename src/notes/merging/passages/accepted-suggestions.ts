@@ -1,0 +1,33 @@
+import { threadsOf } from '../../text/comment-threads.ts';
+import { criticMarksIn, withoutCriticMarks } from '../../text/critic-marks.ts';
+import {
+  acceptSuggestions,
+  differingWords,
+  mayHaveSuggestions,
+  suggestionsAmong,
+  type Suggestion,
+} from '../../text/suggestions.ts';
+import type { Both } from '../words/sides.ts';
+
+/** Each suggestion is looked up in the whole passage. */
+const mostThreads = 200;
+
+/**
+ * Adds the suggestions that both sides have accepted to the base. Otherwise their words would stand twice if each side writes on:
+ *
+ *     base      at nine, with the suggestion “nine sharp”
+ *     side 0    at nine sharp today
+ *     side 1    at nine o'clock sharp
+ */
+export function withAcceptedByBoth(base: string, texts: Both<string>): string {
+  if (!mayHaveSuggestions(base)) return base;
+  const [old = '', ...changed] = [base, ...texts].map(withoutCriticMarks);
+  const isAccepted = (suggestion: Suggestion): boolean => {
+    const words = differingWords(suggestion).insert.trim();
+    const isDecided = texts.every((text) => !text.includes(suggestion.thread.comments[0]?.source ?? ''));
+    return isDecided && words !== '' && changed.every((text) => text.split(words).length > old.split(words).length);
+  };
+  const threads = threadsOf(criticMarksIn(base)).threads.slice(0, mostThreads);
+  const splices = acceptSuggestions(suggestionsAmong(threads, base).filter(isAccepted), base);
+  return splices.reduceRight((text, { from, to, insert }) => text.slice(0, from) + insert + text.slice(to), base);
+}
