@@ -35,7 +35,7 @@ export async function createNetwork(options: NetworkOptions): Promise<Network> {
   return network;
 }
 
-/** Connects the parts of the network: one class for each protocol of docs/protocol.md, discovery and diagnosis. */
+/** Connects the parts of the network: one class for each protocol of docs/development/protocol.md, discovery and diagnosis. */
 class LibP2PNetwork implements Network {
   readonly diagnosis: NetworkDiagnosis;
   readonly #host: Host;

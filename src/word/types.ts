@@ -30,7 +30,7 @@ export interface WordSource {
   readonly hasComments: boolean;
 }
 
-/** The things that a Word file does not carry, in the order of the report. docs/files.md says what becomes of each. */
+/** The things that a Word file does not carry, in the order of the report. docs/reference/import-export.md says what becomes of each. */
 export const wordLossKinds = [
   'missing-pictures',
   'unconverted-pictures',

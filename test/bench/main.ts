@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- NAME [FILE] [--json] [--against etcd|VERSION] [--rounds N] [--seconds S]`: measures real member processes
- * with real disk writes. docs/bench.md explains the figures.
+ * with real disk writes. docs/development/bench.md explains the figures.
  */
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';

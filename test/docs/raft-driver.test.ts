@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { projectDirectory } from '../../build/project.ts';
 
-const page = readFileSync(join(projectDirectory, 'docs', 'raft.md'), 'utf8');
+const page = readFileSync(join(projectDirectory, 'docs', 'development', 'raft.md'), 'utf8');
 const section = page.slice(page.indexOf('## A whole driver'));
 
-it('the driver in docs/raft.md prints the lines that the page shows', () => {
+it('the driver in docs/development/raft.md prints the lines that the page shows', () => {
   const printed = execFileSync(process.execPath, ['--input-type=module-typescript'], {
     cwd: projectDirectory,
     input: codeBlock('ts'),

@@ -13,7 +13,7 @@ export interface MetricsReport {
   };
   /** The number of commands that this laptop applied. */
   readonly commands: number;
-  /** The merges of this laptop whose rules would have lost or invented a word, so that the gate kept the text (docs/merging.md). */
+  /** The merges of this laptop whose rules would have lost or invented a word, so that the gate kept the text (docs/development/merging.md). */
   readonly mendedMerges: number;
   /**
    * The time from the moment when an entry was appended until a majority had stored it. Measured on the leader, so these are

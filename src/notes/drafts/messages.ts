@@ -1,4 +1,4 @@
-/** The messages with which neighbours share drafts. docs/protocol.md describes the protocol. */
+/** The messages with which neighbours share drafts. docs/development/protocol.md describes the protocol. */
 import type { WithAuthors } from '../text/edit-authors.ts';
 import type { ChangeJson, EditorId, NoteId } from '../types.ts';
 

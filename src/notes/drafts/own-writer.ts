@@ -10,7 +10,7 @@ const stepMarks = 2 ** 16;
 const nameMarkLength = 5;
 
 /**
- * This laptop as a writer. No stamp may be used twice (rule 1 of docs/merging.md), and a disk can lose steps that neighbours
+ * This laptop as a writer. No stamp may be used twice (rule 1 of docs/development/merging.md), and a disk can lose steps that neighbours
  * have. So each start takes a new random name.
  *
  * A clock that claims a future step would hide that step. So each name and each step ends with a mark that depends on a secret. The

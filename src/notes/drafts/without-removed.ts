@@ -1,4 +1,4 @@
-/** Takes the changes of removed laptops out of a draft. docs/merging.md has the rules. */
+/** Takes the changes of removed laptops out of a draft. docs/development/merging.md has the rules. */
 import { clockAfter, hasSeen, isLogWriter, sameStamp, type Clock, type Stamp } from '../stamps/clock.ts';
 import { orderOf } from '../stamps/draft-versions.ts';
 import type { EarlierLine } from '../stamps/earlier-lines.ts';

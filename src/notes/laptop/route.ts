@@ -1,4 +1,4 @@
-/** The route of an edit. `docs/merging.md` has this table too, and a test compares them. */
+/** The route of an edit. `docs/development/merging.md` has this table too, and a test compares them. */
 
 /** The relation of a laptop to the log, for one note. `LogContact` works it out. */
 export type Standing =

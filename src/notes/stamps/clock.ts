@@ -1,4 +1,4 @@
-/** Writers, stamps and clocks. docs/merging.md explains them. */
+/** Writers, stamps and clocks. docs/development/merging.md explains them. */
 
 /** Orders edits: the log of one epoch, or a laptop under a random name. Has 1 to 32 letters, digits, `-` or `_`. */
 export type Writer = string;

@@ -3,7 +3,7 @@ import type { Hash128 } from '../encoding/hash128.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason } from '../types.ts';
 
-/** An invite of the cluster, without the secret. See docs/protocol.md. */
+/** An invite of the cluster, without the secret. See docs/development/protocol.md. */
 export interface Invite {
   /** 32 hexadecimal digits. */
   readonly id: string;

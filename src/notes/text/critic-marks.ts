@@ -1,6 +1,6 @@
 // The state machine uses this file, so its results change only with a feature level.
 /**
- * Comments are CriticMarkup in the text of a note. `docs/comments.md` explains the form:
+ * Comments are CriticMarkup in the text of a note. `docs/reference/comments.md` explains the form:
  *
  *     We meet at {==nine==}{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: Too early?<<}{>>Bo · … · k3f9x2: No.<<}.
  *

@@ -1,5 +1,5 @@
 /**
- * A *doubt* is a place where a merge has guessed. It stays beside the text until a person has read it (docs/doubts.md). The state
+ * A *doubt* is a place where a merge has guessed. It stays beside the text until a person has read it (docs/reference/merge-rules.md). The state
  * machine uses these rules, so they change only with a feature level.
  */
 import type { ChangeSet, Text } from '@codemirror/state';

@@ -29,7 +29,7 @@ export interface ClusterState {
 }
 
 /**
- * Generates random frames of a hostile member. Excludes attacks that no Raft cluster can resist (docs/protocol.md, "A
+ * Generates random frames of a hostile member. Excludes attacks that no Raft cluster can resist (docs/development/protocol.md, "A
  * malicious member"): sending entries without having won an election, acknowledging entries that were not stored, and
  * voting twice. Also excludes requests that every member may send: removing members and transferring leadership.
  */

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { routes } from '../../../src/notes/laptop/route.ts';
 
 it('the table of routes in the docs is that of the code', () => {
-  const page = readFileSync(new URL('../../../docs/merging.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/development/merging.md', import.meta.url), 'utf8');
   const table = page.split('\n\n').find((block) => block.startsWith('| standing'))!;
   const rows = table.split('\n').slice(2);
   const documented = rows.map((row) => {

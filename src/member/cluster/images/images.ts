@@ -42,7 +42,7 @@ export type ImagesOptions = ImageFetcherOptions &
 const reportIntervalMs = 50;
 const linesPerReport = 1_000;
 
-/** Shares the images and other files of a cluster with its members, outside the log. See docs/images.md. */
+/** Shares the images and other files of a cluster with its members, outside the log. See docs/reference/attachments.md. */
 export class Images {
   readonly holders: ImageHolders;
   readonly release: ImageRelease;

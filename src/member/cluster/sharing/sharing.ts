@@ -35,7 +35,7 @@ export interface SharingOptions
   readonly memberEvents: Pick<MemberEvents, 'sharingChanged'>;
 }
 
-/** All that the group knows about its links for visitors, and the rules by which a tag shares a note. See docs/visitors.md. */
+/** All that the group knows about its links for visitors, and the rules by which a tag shares a note. See docs/reference/visitors.md. */
 export class Sharing {
   readonly links: GroupLinks;
   readonly decisions: Decisions;

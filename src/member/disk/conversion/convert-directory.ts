@@ -1,5 +1,5 @@
 /**
- * Converts a data directory of release 3ccad12 (docs/storage.md, "The upgrade from 0.1"). Each step can be repeated,
+ * Converts a data directory of release 3ccad12 (docs/development/storage.md, "The upgrade from 0.1"). Each step can be repeated,
  * so the next start continues after a crash. The original files are kept.
  */
 import { basename, join } from 'node:path';

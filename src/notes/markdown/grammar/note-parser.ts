@@ -1,4 +1,4 @@
-/** The grammar of notes: GitHub Flavored Markdown with the additions of Obsidian. `docs/markdown.md` describes it. */
+/** The grammar of notes: GitHub Flavored Markdown with the additions of Obsidian. `docs/reference/markdown.md` describes it. */
 import { parser, type InlineParser } from '@lezer/markdown';
 import { blockSyntax } from './blocks.ts';
 import { criticSyntax } from './critic-markup.ts';
