@@ -1,4 +1,5 @@
 /** The one list of all that a person can insert or format. The menu of the slash and the bar at a selection show the common ones, and find the rest. */
+import type { EditorState } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
 import type { CalloutTone } from '../../src/notes/markdown/callouts.ts';
 import type { Messages } from '../i18n/en/index.ts';
@@ -17,7 +18,9 @@ import { beginNoteLink, beginTagAtCursor } from './commands/note-completion.ts';
 import { askForAddress, chooseFormat } from './commands/selection-toolbar.ts';
 import * as styles from './commands/styles.ts';
 import { editorKeys } from './marks/editor-keys.ts';
+import { lineMarksAt } from './marks/line-marks.ts';
 import { dropSelection } from './marks/refusal.ts';
+import { cellAt } from './marks/table-cells.ts';
 import { chooseFiles, chooseImages } from './paste/dropped-files.ts';
 import { enlargePicture, resetPictureSize, stepPictureSize } from './preview/picture-size.ts';
 import { insertTable } from './tables/table-commands.ts';
@@ -128,6 +131,14 @@ const atSlash: readonly FormatId[] = [
 ];
 
 export const isCommonFormat = ({ id }: Format): boolean => atSlash.includes(id);
+
+/** A cell and a footnote cannot become another kind of line, and a heading has no tags. */
+export function worksAt({ id, group }: Format, state: EditorState, position: number): boolean {
+  const { heading: mark } = lineMarksAt(state, position);
+  if (cellAt(state, position) !== null) return group !== 'lines' && id !== 'anchor';
+  if (mark.startsWith('[^')) return group !== 'lines';
+  return id !== 'tag' || !mark.includes('#');
+}
 
 /** Whole words come first, then the beginnings of words, then parts of a name. Input methods put `'` between syllables. */
 export function formatsFor(typed: string, formats: readonly Format[]): Format[] {

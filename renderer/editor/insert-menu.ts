@@ -1,4 +1,4 @@
-/** The menu that `/` opens at the beginning of a line or after a space. With a Chinese input method, that key writes `、`. */
+/** The menu that `/` opens at the beginning of a line, after a space, or after a Chinese sentence. With a Chinese input method, that key writes `、`. */
 import {
   autocompletion,
   completionStatus,
@@ -10,11 +10,11 @@ import {
 } from '@codemirror/autocomplete';
 import type { Completion, CompletionSource } from '@codemirror/autocomplete';
 import { Prec, Transaction } from '@codemirror/state';
-import type { Extension } from '@codemirror/state';
+import type { EditorState, Extension } from '@codemirror/state';
 import { keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { shortcutName } from '../ui/input/shortcuts.ts';
 import { asTyped, completionKeys, isOffered } from './commands/note-completion.ts';
-import { formatsFor, isCommonFormat, type Format, type FormatWords } from './formats.ts';
+import { formatsFor, isCommonFormat, worksAt, type Format, type FormatWords } from './formats.ts';
 import { editorKeys } from './marks/editor-keys.ts';
 import { lineMarksAt } from './marks/line-marks.ts';
 
@@ -57,12 +57,15 @@ const reopenMenu = ViewPlugin.define((view) => {
   };
 });
 
-export function formatCompletion(words: FormatWords, formats: readonly Format[]): CompletionSource {
+export function formatCompletion(words: FormatWords, allFormats: readonly Format[]): CompletionSource {
   const optionOf = ({ id, label, run }: Format): Completion => ({
     label,
     ...(id === 'task' && { detail: words.ticks(shortcutName(editorKeys.tick)) }),
     apply: (view, _completion, from, to) => {
-      view.dispatch(insertCompletionText(view.state, '', from, to));
+      // The menu needs a space before its slash, but `H /subscript` means H₂.
+      const isBehindWord = /\S $/.test(textBefore(view.state, from));
+      const joinsWord = isBehindWord && (id === 'subscript' || id === 'superscript');
+      view.dispatch(insertCompletionText(view.state, '', joinsWord ? from - 1 : from, to));
       run(view);
     },
   });
@@ -80,17 +83,34 @@ export function formatCompletion(words: FormatWords, formats: readonly Format[])
     // A slash that is typed anew begins with the common formats.
     showsRest &&= context.explicit;
     const line = state.doc.lineAt(pos);
-    const typed = /(?<=^|\s)[/、／][^\s/、／]*$/.exec(line.text.slice(0, pos - line.from))?.[0];
+    const typed = /(?<=^|[\s。！？])[/、／][^\s/、／]*$/.exec(line.text.slice(0, pos - line.from))?.[0];
     if (typed === undefined || !isOffered(context, 'formats')) return null;
     const from = pos - typed.length;
     const name = typed.slice(1);
+    const formats = allFormats.filter((format) => worksAt(format, state, pos));
     if (name === '' && showsRest)
       return { from, options: formats.filter((format) => !isCommonFormat(format)).map(optionOf), filter: false };
     const found =
       name === '' ? [...formats.filter(isCommonFormat).map(optionOf), more] : formatsFor(name, formats).map(optionOf);
-    // Behind other words, a slash is often text: `cd /`, `yes / no`, `cd /code`.
-    const isBehindText = state.sliceDoc(lineMarksAt(state, pos).textFrom, from).trim() !== '';
-    const first = isBehindText && found.length > 0 ? [{ ...asTyped(typed), displayLabel: words.keepText }] : [];
+    const isText = mayBeText(textBefore(state, from), name, formats);
+    const first = isText && found.length > 0 ? [{ ...asTyped(typed), displayLabel: words.keepText }] : [];
     return { from, options: [...first, ...found], filter: false };
   };
+}
+
+const textBefore = (state: EditorState, position: number): string =>
+  state.sliceDoc(lineMarksAt(state, position).textFrom, position);
+
+/**
+ * Behind other words, a slash is often text, and Enter must keep it: `cd /`, `yes /no`, `cd /code`. It asks for a format behind the end
+ * of a sentence (`Sold out. /foot`), or with a whole name that is long or Chinese (`sold out /footnote`).
+ */
+function mayBeText(before: string, name: string, formats: readonly Format[]): boolean {
+  if (before.trim() === '') return false;
+  const endsSentence = /[^\s.][.!?。！？]["'”’)）*_]*\s*$/.test(before);
+  const isWholeName = formats.some(({ id, label }) =>
+    [id, label].some((each) => each.toLowerCase() === name.toLowerCase()),
+  );
+  const isDistinct = isWholeName && /.{5}|\p{Script=Han}/u.test(name);
+  return name === '' || !(endsSentence || isDistinct);
 }

@@ -1,5 +1,7 @@
 import { EditorView } from '@codemirror/view';
 
+const gridLine = '1px solid var(--line)';
+
 /** Colours and sizes are those of app.css. */
 export const theme = EditorView.theme({
   '&': { color: 'var(--ink)', backgroundColor: 'transparent' },
@@ -35,10 +37,15 @@ export const theme = EditorView.theme({
     color: 'var(--accent)',
   },
   '.cm-highlight': { borderRadius: '3px', background: 'color-mix(in srgb, var(--gold) 30%, transparent)' },
-  '.cm-subscript, .cm-superscript, .cm-footnote': { fontSize: '.75em', lineHeight: '0', verticalAlign: 'super' },
+  '.cm-subscript, .cm-superscript, .cm-footnote, .cm-aside::before': {
+    fontSize: '.75em',
+    lineHeight: '0',
+    verticalAlign: 'super',
+  },
   '.cm-subscript': { verticalAlign: 'sub' },
   '.cm-footnote': { paddingInline: '1px', color: 'var(--accent)' },
   '.cm-aside': { color: 'var(--ink-3)', fontSize: '.85em' },
+  '.cm-aside[data-number]::before': { content: 'attr(data-number)', paddingInline: '2px', color: 'var(--accent)' },
   '.cm-comment': { color: 'var(--ink-3)', fontStyle: 'italic', fontVariantLigatures: 'none' },
   '.cm-footnote-text': { color: 'var(--ink-2)', fontSize: '14px' },
 
@@ -127,8 +134,15 @@ export const theme = EditorView.theme({
   // CodeMirror's invisible elements are grid items too.
   '.cm-row > *': { gridRow: '1', gridColumn: '1' },
   '.cm-row > :not(.cm-cell)': { width: '0', pointerEvents: 'none' },
-  '.cm-cell': { minWidth: '0', padding: '7px 20px 7px 0', borderBottom: '1px solid var(--line)' },
-  '.cm-row-head .cm-cell': { color: 'var(--ink-2)', fontSize: '13px', fontWeight: '600' },
+  '.cm-cell': { minWidth: '0', padding: '7px 9px', borderBottom: gridLine, borderInlineEnd: gridLine },
+  '.cm-cell-first': { borderInlineStart: gridLine },
+  '.cm-row-head .cm-cell': {
+    borderTop: gridLine,
+    background: 'var(--hover)',
+    color: 'var(--ink-2)',
+    fontSize: '13px',
+    fontWeight: '600',
+  },
   '.cm-row-alignment': { height: '0', padding: '0', overflow: 'hidden', fontSize: '0', lineHeight: '0' },
 
   '.cm-formula-block': { display: 'inline-block', width: '100%', overflow: 'auto hidden', verticalAlign: 'middle' },

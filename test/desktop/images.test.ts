@@ -83,7 +83,8 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
   await ana.type('We meet at the harbour.\n/ima');
   await ana.page.getByRole('option', { name: 'Image' }).click();
   await (await choosing).setFiles(await file('harbour.png', harbour.content));
-  await ana.untilText(`We meet at the harbour.\n${attachmentMarkdown(harbour.name, 'harbour')}\n`);
+  await ana.untilText(`We meet at the harbour.\n${attachmentMarkdown(harbour.name, 'harbour.png')}\n`);
+  expect(await ana.shownText()).not.toContain('harbour.png');
 
   await untilShown(ana, 1360);
   await ana.copyImage(ana.get('picture').locator('img'));
@@ -106,10 +107,10 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
   const bo = await letBoJoin();
   await bo.openNote('Offsite in Lisbon');
   await untilShown(bo, 1360, 1360, 200);
-  await ana.get('picture-state').filter({ hasText: 'on both laptops' }).nth(2).waitFor();
+  await ana.get('picture').and(ana.page.getByTitle('on both laptops')).nth(2).waitFor();
   await ana
     .get('file-chip')
-    .filter({ hasText: /Offer \[v2\] #final.pdf.*2.3 MB · on both laptops/s })
+    .filter({ hasText: /Offer \[v2\] #final.pdf.*2.3 MB/s })
     .waitFor();
   await checkScreen(ana, 'images');
 
@@ -124,7 +125,10 @@ it('a laptop that joins later saves a PDF with the same bytes, and shows a copy'
   await dropFiles(ana, '.cm-line:last-child', [await file('Offer [v2] #final.pdf', offer)]);
   const bo = await letBoJoin();
   await bo.openNote('Offer');
-  const chip = bo.get('editor').getByTestId('file-chip').filter({ hasText: 'on both laptops' });
+  const chip = bo
+    .get('editor')
+    .getByTestId('file-chip')
+    .filter({ has: bo.get('save-file') });
   await bo.chooseInDialogs(desktop.file('saved.pdf'));
   await chip.getByTestId('save-file').click();
   await bo.page.getByText('Saved as saved.pdf').waitFor();
@@ -265,8 +269,8 @@ it('an image waits until a majority has it, and missing and damaged ones say so'
   await ana.page.getByText('This image is damaged').waitFor();
   await ana.page.getByText('when a laptop that has it is here').waitFor();
   await checkScreen(ana, 'images-waiting');
-  const state = ana.get('picture-state').first();
+  const state = ana.page.locator('.cm-line').first().getByTestId('picture-state');
   expect(await state.textContent()).toContain('waiting');
   await bo.start();
-  await state.filter({ hasText: 'on both laptops' }).waitFor();
+  await state.waitFor({ state: 'detached' });
 });

@@ -3,6 +3,7 @@ import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { CalloutTone } from '../../../src/notes/markdown/callouts.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
 import { passageIn } from '../comments/passages.ts';
 import { runsInLines } from '../comments/runs.ts';
@@ -12,6 +13,7 @@ import { asIndentation, isBlank, lineMarksAt, linesBetween } from '../marks/line
 import { isInCode, nodeAround } from '../marks/nodes.ts';
 import { outsideOfPairs, pairsAround } from '../marks/pairs.ts';
 import { refuseFormat } from '../marks/refusal.ts';
+import { wholeTree } from '../syntax/whole-tree.ts';
 import { insertBlock, selectedBlockLines } from './formatting.ts';
 
 /** Puts the selected lines into a callout. In a callout, changes its type, or removes it if it has this type. */
@@ -137,7 +139,7 @@ function enclose(view: EditorView, above: readonly string[], below: readonly str
   return true;
 }
 
-/** Puts the next free number behind the selection, and the cursor into its footnote at the end of the note. */
+/** Puts the next free number behind the selection, and the cursor into its footnote. Footnotes stand in the order of reading. */
 export const insertFootnote: Command = (view) => {
   const { state } = view;
   const { doc, selection } = state;
@@ -152,13 +154,29 @@ export const insertFootnote: Command = (view) => {
   const isBehindSpace =
     selection.main.empty && /^\S $/.test(state.sliceDoc(Math.max(lineMarksAt(state, at).textFrom, at - 2), at));
   const gap = at < doc.length && doc.lineAt(doc.length).length === 0 ? '\n' : '\n\n';
+  const next = nextFootnoteFrom(state, at);
+  const [before, after] = next === null ? [gap, ''] : ['', '\n\n'];
   const changes = state.changes([
     { from: isBehindSpace ? at - 1 : at, to: at, insert: `[^${number}]` },
-    { from: doc.length, insert: `${gap}[^${number}]: ` },
+    { from: next ?? doc.length, insert: `${before}[^${number}]: ${after}` },
   ]);
-  view.dispatch({ changes, selection: { anchor: changes.newLength }, userEvent: 'input.format', scrollIntoView: true });
+  const anchor = next === null ? changes.newLength : changes.mapPos(next, 1) - after.length;
+  view.dispatch({ changes, selection: { anchor }, userEvent: 'input.format', scrollIntoView: true });
   return true;
 };
+
+/** Returns the start of the next footnote that the text mentions for the first time. Null: there is none outside quotes and lists. */
+function nextFootnoteFrom(state: EditorState, position: number): number | null {
+  const note = new ParsedNote(wholeTree(state), state.doc);
+  const earlier = new Set<number>();
+  for (const cursor = note.tree.cursor(); cursor.next();) {
+    const from = cursor.name === 'FootnoteReference' ? note.definitionOf(cursor.node)?.from : undefined;
+    if (from === undefined || earlier.has(from)) continue;
+    if (cursor.from >= position && from > position && from === state.doc.lineAt(from).from) return from;
+    earlier.add(from);
+  }
+  return null;
+}
 
 /** Ends the paragraph or item with an ID, which `[[Title#^` then suggests. */
 export const insertAnchor: Command = (view) => {
@@ -169,7 +187,9 @@ export const insertAnchor: Command = (view) => {
   if (frameAt(state, to) !== null || isInCode(state, to)) return refuseFormat(view);
   const end = nodeAround(state, line.from + line.text.trimEnd().length, -1, ['Paragraph', 'Task'])?.to ?? line.to;
   if (nodeAround(state, end, -1, ['BlockId']) !== null) return refuseFormat(view);
-  const space = /\S/.test(state.sliceDoc(Math.max(0, end - 1), end)) ? ' ' : '';
+  // The next letter must not touch the ID.
+  const space =
+    (end === to && line.text.trim() !== '') || /\S/.test(state.sliceDoc(Math.max(0, end - 1), end)) ? ' ' : '';
   const changes = { from: end, insert: `${space}^${newThreadId(Math.random)}` };
   view.dispatch({ changes, selection: { anchor: to }, userEvent: 'input.format' });
   return true;

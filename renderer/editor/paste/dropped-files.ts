@@ -8,14 +8,15 @@ import {
   attachmentTypes,
   fileMarkdown,
   isImageName,
+  savedFileName,
 } from '../../../src/api/attachments/attachments.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode } from '../../client/rpc.ts';
 import { isAddress } from '../../../src/notes/markdown/addresses.ts';
 import { attachmentHost, leaveLabel } from '../preview/attachments.ts';
-import { shownPosition } from '../marks/folds.ts';
 import { dropSelection } from '../marks/refusal.ts';
 import { cellAt } from '../marks/table-cells.ts';
+import { dropPosition } from './drop-position.ts';
 import { insertText } from './insertion.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 import { KeptPlace, keptPlaces } from './kept-places.ts';
@@ -47,7 +48,7 @@ export function droppedFiles(words: FileWords): Extension {
     drop(event, view) {
       const files = Array.from(event.dataTransfer?.files ?? []);
       if (files.length === 0) return false;
-      view.dispatch({ selection: { anchor: shownPosition(view.state, view.posAtCoords(event, false)) } });
+      view.dispatch({ selection: { anchor: dropPosition(view.state, view.posAtCoords(event, false)) } });
       void insertFiles(view, files, true);
       return true;
     },
@@ -80,7 +81,7 @@ function choose(view: EditorView, accept: string): boolean {
 }
 
 interface Converted {
-  readonly type: 'attachment' | 'text' | 'problem';
+  readonly type: 'picture' | 'file' | 'text' | 'problem';
   readonly text: string;
 }
 
@@ -108,13 +109,19 @@ export async function insertFiles(view: EditorView, files: readonly File[], inse
   if (messages.length > 0) view.dispatch({ effects: setProblems.of(messages) });
 }
 
-/** An attachment gets a line of its own, and a cursor at its place continues below. A line break would end a table. */
+/**
+ * An attachment gets a line of its own, and a cursor at its place continues below. But a line break would end a table, and files stay
+ * within a sentence.
+ */
 function insertConverted(target: InsertionTarget, parts: readonly Converted[], hasCursor: boolean): void {
   const { doc, selection } = target.state;
   const { from, to } = selection.main;
-  const gap = cellAt(target.state, from) === null ? '\n' : ' ';
-  const before = parts[0]?.type === 'attachment' && from > doc.lineAt(from).from ? gap : '';
-  const after = parts.at(-1)?.type === 'attachment' && (hasCursor || to < doc.lineAt(to).to) ? gap : '';
+  const [left, right] = [doc.sliceString(doc.lineAt(from).from, from), doc.sliceString(to, doc.lineAt(to).to)];
+  const isInSentence = left.trim() !== '' && right.trim() !== '' && parts.every(({ type }) => type === 'file');
+  const gap = isInSentence || cellAt(target.state, from) !== null ? ' ' : '\n';
+  const isApartBefore = parts[0]?.type === 'text' ? !/[\p{L}\p{N}]$/u.test(left) : left === '' || left.endsWith(gap);
+  const isApartAfter = parts.at(-1)?.type === 'text' || (right === '' ? !hasCursor : right.startsWith(gap));
+  const [before, after] = [isApartBefore ? '' : gap, isApartAfter ? '' : gap];
   insertText(target, before + parts.map(({ text }) => text).join(gap) + after, 'input.drop');
 }
 
@@ -134,9 +141,11 @@ async function convert(file: File, insertsText: boolean, state: EditorState, wor
     const name = await state.facet(attachmentHost)?.add(content, file.name);
     if (name === undefined) return failed('internal');
     const isImage = isImageName(name);
+    // The ending tells the name of a file from a caption.
+    const pictureLabel = savedFileName(name, file.name);
     return {
-      type: 'attachment',
-      text: isImage ? attachmentMarkdown(name, file.name.replace(/\.\w+$/, '')) : fileMarkdown(name, file.name),
+      type: isImage ? 'picture' : 'file',
+      text: isImage ? attachmentMarkdown(name, pictureLabel) : fileMarkdown(name, file.name),
     };
   } catch (error) {
     return failed(failureCode(error));

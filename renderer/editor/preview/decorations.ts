@@ -6,13 +6,14 @@ import { isFirstBlock } from '../../../src/notes/markdown/parsed-note.ts';
 import { highlightCode } from './code-highlighting.ts';
 import { decorateDiagram } from './diagrams.ts';
 import { foldProperties } from './folded-properties.ts';
+import { decorateAside, decorateFootnote } from './footnotes.ts';
 import { decorateFormula } from './formulas.ts';
 import { decorateDetailsTag, decorateTaggedText } from './html-tags.ts';
 import { decorateImage } from './images.ts';
 import { decorateListItem } from './list-items.ts';
 import { decorateLink } from './links.ts';
 import type { Nesting } from './nesting.ts';
-import { decorateFootnote, decorateNoteLink, decorateTag } from './note-links.ts';
+import { decorateNoteLink, decorateTag } from './note-links.ts';
 import type { Preview } from './preview.ts';
 import { decorateTable } from './tables.ts';
 
@@ -42,9 +43,7 @@ const textStyles: Readonly<Partial<Record<NodeName, Decoration>>> = {
   Summary: mark('cm-summary'),
   Comment: mark('cm-comment'),
   BlockId: mark('cm-aside'),
-  InlineFootnote: mark('cm-aside'),
   LinkReference: mark('cm-aside'),
-  FootnoteLabel: mark('cm-footnote'),
   CodeInfo: mark('cm-code-label'),
 };
 
@@ -54,9 +53,9 @@ const isPlain = nodeTest([
   'BulletList', 'OrderedList', 'FootnoteDefinition', 'TableHeader', 'TableRow', 'Paragraph', 'TableCell', 'ATXHeading1',
   'ATXHeading2', 'ATXHeading3', 'ATXHeading4', 'ATXHeading5', 'ATXHeading6', 'LinkReference', 'Emphasis',
   'StrongEmphasis', 'Strikethrough', 'Highlight', 'Subscript', 'Superscript', 'Summary', 'Comment', 'InlineCode',
-  'InlineFootnote', 'Escape', 'Entity', 'LineBreak', 'BlockId', 'HTMLTag', 'HardBreak', 'CalloutMark', 'CodeMark',
+  'Escape', 'Entity', 'LineBreak', 'BlockId', 'HTMLTag', 'HardBreak', 'CalloutMark', 'CodeMark',
   'FormulaMark', 'CommentMark', 'LinkMark', 'EmphasisMark', 'StrikethroughMark', 'HighlightMark', 'TagMark',
-  'TaskMarker', 'CodeInfo', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'FootnoteLabel', 'HTMLBlock',
+  'TaskMarker', 'CodeInfo', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'HTMLBlock',
   'CommentBlock', 'ProcessingInstructionBlock', 'ProcessingInstruction',
 ]);
 
@@ -100,7 +99,10 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
     case 'NoteTag':
       return decorateTag(node.node, preview);
     case 'FootnoteReference':
-      return decorateFootnote(node.node, preview);
+    case 'FootnoteLabel':
+      return decorateFootnote(node, preview);
+    case 'InlineFootnote':
+      return decorateAside(node, preview);
     // Unlike other marks, these stay hidden at the cursor.
     case 'PassageMark':
     case 'CriticComment':

@@ -13,14 +13,20 @@ import { attachmentAtCursor, attachmentHost, attachmentOf, AttachmentWidget, typ
 import type { Preview } from './preview.ts';
 
 /** Inclusive, so that the chip encloses both widgets. */
-const chip = Decoration.mark({ class: 'cm-file', inclusive: true, attributes: { 'data-testid': 'file-chip' } });
+const chipWith = (className: string): Decoration =>
+  Decoration.mark({ class: className, inclusive: true, attributes: { 'data-testid': 'file-chip' } });
+const chip = chipWith('cm-file');
+const smallChip = chipWith('cm-file cm-file-small');
 
 /** Returns false, and adds nothing, if the node is no link to an attachment. */
 export function decorateFile(node: SyntaxNode, preview: Preview): boolean {
   const file = attachmentOf(node, preview.note);
   if (file === null) return false;
   const { name, label, from, labelFrom, labelTo, to } = file;
-  preview.add(chip, from, to);
+  const line = preview.doc.lineAt(from);
+  const isInSentence =
+    /\p{L}/u.test(line.text.slice(0, from - line.from)) || /\p{L}/u.test(line.text.slice(to - line.from));
+  preview.add(isInSentence ? smallChip : chip, from, to);
   preview.hide(from, labelFrom, Decoration.replace({ widget: new AttachmentWidget({ part: 'icon', name }) }));
   for (const { index, 0: controls } of preview.note.slice(labelFrom, labelTo).matchAll(directionControls))
     preview.hide(labelFrom + index, labelFrom + index + controls.length);
@@ -57,6 +63,7 @@ export const fileChips: Extension = [
       fontSize: '14px',
       textIndent: '0',
     },
+    '.cm-file-small': { margin: '0', paddingInlineStart: '5px', boxShadow: 'none', lineHeight: '1.4' },
     '.cm-file > span': { color: 'inherit' },
     // An entity can be a control of the direction too.
     '.cm-file [contenteditable=false]': { unicodeBidi: 'isolate' },

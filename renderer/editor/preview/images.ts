@@ -1,6 +1,7 @@
-/** Shows `![plan](attachments/…)` as a picture. Its label is the caption, which ends with the state of the image. */
+/** Shows `![plan](attachments/…)` as a picture. Its label is the caption, but the name of a file appears only at the cursor. */
 import { Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { isFileName } from '../../../src/notes/markdown/captions.ts';
 import { attachmentOf, AttachmentWidget } from './attachments.ts';
 import type { Preview } from './preview.ts';
 
@@ -10,10 +11,11 @@ const caption = Decoration.mark({ class: 'cm-caption' });
 export function decorateImage(node: SyntaxNode, preview: Preview): boolean {
   const image = attachmentOf(node, preview.note);
   if (image?.isPicture !== true) return false;
-  const { name, from, labelFrom, labelTo, to } = image;
+  const { name, label, from, labelFrom, labelTo, to } = image;
   const picture = new AttachmentWidget({ part: 'picture', name, width: preview.note.widthOf(node) });
   preview.hide(from, labelFrom, Decoration.replace({ widget: picture }));
-  if (labelFrom < labelTo) preview.add(caption, labelFrom, labelTo);
+  if (isFileName(label) && !preview.isTouched(from, to)) preview.hide(labelFrom, labelTo);
+  else if (labelFrom < labelTo) preview.add(caption, labelFrom, labelTo);
   preview.hide(labelTo, to, Decoration.replace({ widget: new AttachmentWidget({ part: 'state', name }) }));
   return true;
 }
@@ -54,7 +56,8 @@ export const pictureStyle = EditorView.theme({
   ':is(.cm-attachment-picture > :hover, .cm-image-dragged) .cm-picture-handle': { opacity: '1' },
   '[aria-readonly=true] .cm-picture-handle': { display: 'none' },
   '.cm-caption, .cm-attachment-state': { color: 'var(--ink-3)', fontSize: '12.5px' },
-  '.cm-attachment-state': { display: 'inline-block' },
+  // Keeps the line of the caption, so that the text below never moves.
+  '.cm-attachment-state': { display: 'inline-block', minWidth: '1px' },
   '.cm-caption span': { color: 'inherit' },
-  '.cm-caption ~ .cm-attachment-state::before': { content: '" · "' },
+  '.cm-caption ~ .cm-attachment-state > ::before': { content: '" · "' },
 });

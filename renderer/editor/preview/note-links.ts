@@ -27,7 +27,6 @@ export interface LinkTargets {
 
 const tagMark = Decoration.mark({ class: 'cm-tag' });
 const linkMark = Decoration.mark({ class: 'cm-link cm-note-link' });
-const footnoteMark = Decoration.mark({ class: 'cm-footnote cm-note-link' });
 
 export function decorateTag(node: SyntaxNode, preview: Preview): undefined {
   if (isTag(node)) preview.add(tagMark, node.from, node.to);
@@ -35,11 +34,6 @@ export function decorateTag(node: SyntaxNode, preview: Preview): undefined {
 
 export function decorateNoteLink(node: SyntaxNode, preview: Preview): undefined {
   preview.add(linkMark, node.from, node.to);
-  preview.hideMarks(node);
-}
-
-export function decorateFootnote(node: SyntaxNode, preview: Preview): undefined {
-  if (preview.note.definitionOf(node) !== null) preview.add(footnoteMark, node.from, node.to);
   preview.hideMarks(node);
 }
 

@@ -60,8 +60,8 @@ function decorateCells(
     const [before, after] = [content.prevSibling, content.nextSibling];
     const from = column === 0 ? lineStart : (before?.from ?? lineStart);
     const to = column === contents.length - 1 ? row.to : (after?.from ?? row.to);
-    const kind = row.name !== 'TableHeader' ? 'cell' : content.from === content.to ? 'empty head' : 'head';
-    if (from < to) preview.add(cell(column, alignmentOf(column), kind), from, to);
+    const role = row.name === 'TableHeader' ? 'columnheader' : 'cell';
+    if (from < to) preview.add(cell(column, alignmentOf(column), role), from, to);
     // Further spaces appear at the cursor, because a person may just have typed them.
     const isEdited = preview.isTouched(from + 1, to);
     preview.hide(from, isEdited && before !== null ? Math.min(content.from, before.to + 1) : content.from);
@@ -71,16 +71,16 @@ function decorateCells(
 
 const cells = new Map<string, Decoration>();
 
-function cell(column: number, alignment: Alignment, kind: 'cell' | 'head' | 'empty head'): Decoration {
-  const key = `${column} ${alignment} ${kind}`;
+function cell(column: number, alignment: Alignment, role: 'cell' | 'columnheader'): Decoration {
+  const key = `${column} ${alignment} ${role}`;
   const known =
     cells.get(key) ??
     Decoration.mark({
       // The hidden bars must be inside the cell. Otherwise, a cursor beside them appears at the start of the row.
       inclusive: true,
-      class: kind === 'empty head' ? 'cm-cell cm-cell-empty' : 'cm-cell',
+      class: column === 0 ? 'cm-cell cm-cell-first' : 'cm-cell',
       attributes: {
-        role: kind === 'cell' ? 'cell' : 'columnheader',
+        role,
         style: `grid-column: ${column + 1}; text-align: ${alignment}`,
       },
     });
@@ -105,7 +105,4 @@ export const tableScrolling: Extension = Prec.highest(
 export const tableStyle = EditorView.theme({
   // The head decides on which side the first column is, whatever the letters of a row are.
   '.cm-row': { direction: 'inherit' },
-  '.cm-cell': { paddingInlineEnd: '20px' },
-  // Shows the columns of a new table.
-  '.cm-cell-empty': { background: 'var(--paper-3) content-box' },
 });

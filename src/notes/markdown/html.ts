@@ -29,6 +29,8 @@ import { diagramSourceOf } from './diagrams.ts';
 import { placeInAddress, placesOf, type LinkPlace } from './places.ts';
 import { ShownText } from './shown-text.ts';
 import { columnsOf, type TableColumn } from './table-columns.ts';
+import { isFileName } from './captions.ts';
+import { footnoteNumberOf } from './footnote-numbers.ts';
 
 /** The decisions that depend on where the HTML is shown. */
 export interface HtmlTarget {
@@ -77,7 +79,6 @@ const fixedMarkup = {
   Subscript: element('sub'),
   Superscript: element('sup'),
   InlineCode: element('code'),
-  InlineFootnote: element('small'),
 } satisfies Partial<Record<NodeName, Markup>>;
 
 const isFixed = (name: NodeName): name is keyof typeof fixedMarkup => name in fixedMarkup;
@@ -240,7 +241,9 @@ class HtmlWriter {
       case 'FootnoteDefinition':
         return block('div', ' class="footnote"');
       case 'FootnoteLabel':
-        return `<sup>${escapeHtml(this.#shown.textOf(node))}</sup> `;
+        return `<sup>${footnoteNumberOf(node, note) ?? ''}</sup> `;
+      case 'InlineFootnote':
+        return element('small', attribute('data-number', String(footnoteNumberOf(node, note) ?? '')));
       case 'Table': {
         this.#columns = columnsOf(node, note);
         const width = this.#columns.reduce((sum, { least }) => sum + least + 1, 0);
@@ -289,7 +292,7 @@ class HtmlWriter {
       case 'FootnoteReference': {
         if (note.definitionOf(node) === null) return contentOnly;
         const [open, close] = this.#link(node, target.linkToNote({ title: '', heading: note.textOf(node) }));
-        return [`<sup>${open}`, `${close}</sup>`];
+        return `<sup>${open}${footnoteNumberOf(node, note) ?? ''}${close}</sup>`;
       }
       case 'Link':
       case 'Reference':
@@ -344,6 +347,7 @@ class HtmlWriter {
       const description = escapeHtml(this.#shown.textOf(node));
       const width = attribute('width', String(this.#note.widthOf(node) ?? ''));
       const image = `<img${attribute('src', address)} alt="${description}"${width}${title}>`;
+      if (isFileName(description)) return `${image}<span class="caption"></span>`;
       return [`${image}<span class="caption">`, '</span>'];
     }
     const heading = placeInAddress(address);

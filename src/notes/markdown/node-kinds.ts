@@ -191,6 +191,13 @@ export const headingNodes = namesWhere(({ level }) => level !== undefined);
 export const underlinedHeadings: NodeNames = ['SetextHeading1', 'SetextHeading2'];
 export const imageNodes: NodeNames = ['Image', 'ImageReference'];
 /** Their look depends on a definition elsewhere in the note. */
-export const referenceNodes: NodeNames = ['Reference', 'ImageReference', 'FootnoteReference', 'LinkReference'];
+export const referenceNodes: NodeNames = [
+  'Reference',
+  'ImageReference',
+  'FootnoteReference',
+  'FootnoteLabel',
+  'InlineFootnote',
+  'LinkReference',
+];
 /** Their lines begin with marks or an indentation. */
 export const itemsAndQuotes: NodeNames = ['ListItem', 'Blockquote'];

@@ -46,6 +46,8 @@ describe('The editor and the export', () => {
       '| a | b |\n|-|-|\n| [[Plan|the plan]] | 500 |\n| `a|b` | $|x|$ |\n| c | 700 | paid |',
       'a b the plan 500 a|b |x| c 700 paid',
     ],
+    ['a[^2] b[^Why] c[^2] d[^no]\n\n[^1]: e\n[^why]: f[^1]\n[^2]: g', 'a1 b2 c1 d[^no] 3 e 2 f3 1 g'],
+    ['a^[aside] b[^1]\n\n[^1]: c', 'a[aside] b2 2 c'],
     ['| a | b |\n|-|-|\n| ` | ` |', 'a b ` `'],
     ['> text\n> | a |\n> |-|\n> | `b\\|c` |', 'text a b|c'],
     ['1. Pack\n2. Eat\n2. Drive\n   1. a\n   1. [x] b\n3. Swim', '1. Pack 2. Eat 3. Drive 1. a 2. b 4. Swim'],

@@ -64,6 +64,7 @@ describe('A format', () => {
     ['danger', '> [!tip] Boats\n> a‸', '', '> [!danger] Boats\n> a‸'],
     ['tip', '> [!tip] Boats\n> a‸', '', 'Boats\na‸'],
     ['footnote', 'a[^1] b ‸.\n\n[^1]: c', 'd', 'a[^1] b[^2].\n\n[^1]: c\n\n[^2]: d‸'],
+    ['footnote', 'a ‸\n\nb[^1]\n\n[^1]: c', 'd', 'a[^2]\n\nb[^1]\n\n[^2]: d‸\n\n[^1]: c'],
     ['footnote', '‸a‸ b', 'c', 'a[^1] b\n\n[^1]: c‸'],
     ['properties', 'a‸', 'trip', '---\ntags: trip‸\n---\na'],
     ['tag', 'a ‸trip‸', '', 'a #trip‸'],
@@ -174,6 +175,13 @@ describe.each([formattingEn, formattingZhCN])('The menu with the entry $names.ta
     ['/h1', '# ‸'],
     ['/H2', '## ‸'],
     ['/h3', '### ‸'],
+    ['Sold out. /foot', 'Sold out.[^1]\n\n[^1]: ‸'],
+    ['sold out /footnote', 'sold out[^1]\n\n[^1]: ‸'],
+    ['买帐篷。、待办', '- [ ] 买帐篷。‸'],
+    ['H /subscript', 'H<sub>‸…‸</sub>'],
+    ['cd /code', 'cd /code‸'],
+    ['cp . /code', 'cp . /code‸'],
+    ['Yes. /', 'Yes. /‸'],
     ['/code', '```\n‸\n```'],
     ['、', '- [ ] ‸'],
     ['、标题', '## ‸'],
@@ -193,6 +201,13 @@ describe.each([formattingEn, formattingZhCN])('The menu with the entry $names.ta
     expect([...common, ...rest].map(({ label }) => label).sort()).toEqual(Object.values(words.names).sort());
     expect((await suggestions(source, keys))!.options).toHaveLength(13);
   });
+
+  it.each(['|a|\n|-|\n|b /todo‸|', '[^1]: a /todo‸', '## a /hashtag‸'])(
+    'offers nothing that fails in %j',
+    async (text) => {
+      expect((await suggestions(source, Keyboard.at(text)))!.options).toEqual([]);
+    },
+  );
 
   it('finds each format by its name', async () => {
     for (const name of Object.values(words.names)) {

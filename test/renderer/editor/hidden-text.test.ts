@@ -22,7 +22,7 @@ class EditorWithoutWindow implements EditorUnderTest {
     ...['Mod-b', 'Mod-i', 'Mod-u', 'Mod-e', 'Mod-Shift-x', 'Mod-Alt-2', 'Mod-Shift-7', 'Mod-Shift-8', 'Mod-Shift-9'],
     ...['Mod-a', 'Mod-Home', 'Mod-End', 'Mod-Shift-Home', 'Mod-Shift-End', 'Escape', 'Copy', 'Shift-Backspace'],
     ...['Alt-Backspace', 'Alt-Delete', 'Mod-f', 'F3', 'Shift-F3', 'Mod-g', 'Mod-Shift-g'],
-    ...['Mod-Alt-j', 'Mod-Alt-k', 'Mod-Shift-Enter', 'Mod-Shift-k', 'Alt-Enter', 'Shift-Alt-Enter'],
+    ...['Mod-Alt-j', 'Mod-Alt-k', 'Mod-Shift-Enter', 'Mod-Shift-k', 'Alt-Enter', 'Shift-Alt-Enter', 'Mod-Alt-Enter'],
     ...Object.keys(commands),
   ];
   #keyboard = new FullKeyboard('');

@@ -155,3 +155,14 @@ it.each(['$3, or 2$', 'costs $4 and $5', '$4 and x$', '$ a$', '$a $', '$a$5'])('
 it.each(['$a$', '$2x + 1$', '$x, y$', '$a \\$ b$'])('%s is a formula', (text) => {
   expect(shownText(stateOf(`\n${text}`))).toBe('\n');
 });
+
+it.each([
+  ['plan.png', ''],
+  ['IMG_2041', ''],
+  ['Screenshot 2026-03-14 at 09.30.12', ''],
+  ['Image 2', 'Image 2'],
+  ['Screenshot of the plan', 'Screenshot of the plan'],
+])('a picture with the label %j has the caption %j, and shows its label at the cursor', (label, caption) => {
+  const text = `\n![${label}](attachments/${'a'.repeat(64)}.png)`;
+  expect([0, 1].map((cursor) => shownText(stateOf(text, cursor)).trim())).toEqual([caption, label]);
+});

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Content } from '../../../renderer/editor/paste/html/content.ts';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
+import { dropPosition } from '../../../renderer/editor/paste/drop-position.ts';
 import { insertPasted } from '../../../renderer/editor/paste/insertion.ts';
 import { cellsInText } from '../../../renderer/editor/paste/pasted-cells.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
@@ -50,4 +51,16 @@ it('finds cells in plain text only if it is a table', () => {
     ['Boat', '240'],
   ]);
   expect(['\tindented', 'a\tb\nc', `${table}\n\nEnd`].map(cellsInText)).toEqual([null, null, null]);
+});
+
+it.each([
+  ['the har‸bour, at nine', 'the harbour,‸ at nine'],
+  ['the ‸harbour', 'the ‸harbour'],
+  ['- u‸n**fair** play', '- un**fair**‸ play'],
+  ['[a ma‸p](x.org "of it") b', '[a map](x.org "of it")‸ b'],
+  ['我们在码‸头见，九点。', '我们在码头见，‸九点。'],
+  ['|a|b|\n|-|-|\n|te‸nt|2|', '|a|b|\n|-|-|\n|tent‸|2|'],
+  ['a\n‸\nb', 'a\n‸\nb'],
+])('a file that is dropped at %j goes to %j', (pointed, place) => {
+  expect(dropPosition(Keyboard.at(pointed).state, pointed.indexOf('‸'))).toBe(place.indexOf('‸'));
 });

@@ -1,4 +1,4 @@
-<!-- The end of a file chip: the size, the laptops that have the file, and the buttons. -->
+<!-- The end of a file chip: the type, the size and the buttons. A chip within a sentence leaves out what it can. -->
 <script lang="ts">
   import { savedFileName } from '../../../../src/api/attachments/attachments.ts';
   import { isProgram, shownTypeOf } from '../../../../src/api/attachments/file-kinds.ts';
@@ -11,14 +11,15 @@
   import { shortcutName } from '../../../ui/input/shortcuts.ts';
   import { actOnFile } from './file-actions.ts';
   import PictureState from './PictureState.svelte';
+  import { whereaboutsOf } from './whereabouts.ts';
 
   let { app, name, label }: { app: AppState; name: string; label: string } = $props();
   const t = $derived(i18n.messages.chips);
   const line = $derived(app.images.stateOf(name));
   const fileName = $derived(savedFileName(name, label));
-  /** Anyone can write any label, so the chip always names the type of the saved file. */
+  /** Anyone can write any label, so the chip names the type of the saved file. */
   const type = $derived(shownTypeOf(fileName));
-  const facts = $derived([isProgram(fileName) ? '' : type, line === null ? '' : i18n.bytes(line.bytes)]);
+  const whereabouts = $derived(whereaboutsOf(app, name));
 </script>
 
 {#snippet button(action: FileAction, icon: IconName, key: string)}
@@ -26,20 +27,19 @@
     type="button"
     class="button quiet square"
     aria-label={`${t[action]} ${fileName}`}
-    title={`${t[action]} (${shortcutName(key)})`}
+    title={`${t[action]} (${shortcutName(key)})\n${whereabouts ?? ''}`}
     data-testid="{action}-file"
     onmousedown={(event) => event.preventDefault()}
     onclick={() => void actOnFile(app, action, name, label)}><Icon name={icon} size={16} /></button
   >
 {/snippet}
 
-<span class="details">
+<span class="details" title={whereabouts}>
   {#if isProgram(fileName)}<strong data-testid="file-program">{t.program(type)}</strong>{/if}
   <span class="facts-of-file" data-testid="file-state">
-    {facts.map((fact) => (fact === '' ? '' : `${fact} · `)).join('')}{#if line?.here === true}<PictureState
-        {app}
-        {name}
-      />{:else}{line === null ? t.missing : t.arriving}{/if}
+    {#if !isProgram(fileName) && type !== ''}<span class:optional={label === fileName}>{type}</span>{/if}
+    {#if line !== null}<span class="optional">{i18n.bytes(line.bytes)}</span>{/if}
+    {#if line?.here === true}<PictureState {app} {name} />{:else}{line === null ? t.missing : t.arriving}{/if}
   </span>
   {#if line?.here === true}
     {@render button('save', 'export', editorKeys.openLink)}
@@ -63,6 +63,9 @@
     white-space: nowrap;
   }
   .facts-of-file {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 8px;
     padding-inline: 8px 6px;
     color: var(--ink-2);
     font-size: 12.5px;
@@ -76,5 +79,18 @@
   .details .button:hover {
     background: none;
     color: var(--accent);
+  }
+  :global(.cm-file-small) .optional {
+    display: none;
+  }
+  :global(.cm-file-small) .facts-of-file {
+    padding-inline: 4px 0;
+  }
+  :global(.cm-file-small) .details {
+    min-height: 24px;
+  }
+  :global(.cm-file-small) .details .button {
+    width: 24px;
+    min-height: 24px;
   }
 </style>

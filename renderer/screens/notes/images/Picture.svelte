@@ -3,7 +3,7 @@
   import type { PictureSource } from '../../../state/files/images-state.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
-  let { images, name }: { images: PictureSource; name: string } = $props();
+  let { images, name, tooltip }: { images: PictureSource; name: string; tooltip?: () => string | undefined } = $props();
   const t = $derived(i18n.messages.images);
   const line = $derived(images.find(name));
   const address = $derived(images.addressOf(name));
@@ -28,7 +28,7 @@
   }
 </script>
 
-<span class="frame" data-testid="picture" style:width="{width}px" style:aspect-ratio={ratio ?? 4}>
+<span class="frame" title={tooltip?.()} data-testid="picture" style:width="{width}px" style:aspect-ratio={ratio ?? 4}>
   {#if isShown}
     <img src={address} alt={t.image} draggable="false" decoding="async" onerror={failed} />
     <span class="cm-picture-handle" title={i18n.messages.formatting.picture.handle} data-testid="picture-handle"></span>

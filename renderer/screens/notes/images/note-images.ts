@@ -12,6 +12,7 @@ import { actOnFile } from './file-actions.ts';
 import FileDetails from './FileDetails.svelte';
 import Picture from './Picture.svelte';
 import PictureState from './PictureState.svelte';
+import { whereaboutsOf } from './whereabouts.ts';
 
 /** Connects an editor to the images and files of the group. */
 export function noteImages(app: AppState): Extension {
@@ -36,6 +37,7 @@ function mountPart(
 ): ReturnType<typeof mount> {
   if (part === 'icon') return mount(Icon, { target, props: { name: 'attachment', size: 16 } });
   if (part === 'file') return mount(FileDetails, { target, props: { app, name, label } });
-  if (part === 'picture') return mount(Picture, { target, props: { images: app.images, name } });
+  if (part === 'picture')
+    return mount(Picture, { target, props: { images: app.images, name, tooltip: () => whereaboutsOf(app, name) } });
   return mount(PictureState, { target, props: { app, name } });
 }

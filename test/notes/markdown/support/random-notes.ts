@@ -177,6 +177,10 @@ const definitions = joined([
   part('[^1]: Ibid.\n\n    **More**', '1 Ibid. More'),
 ]);
 
+/** An aside counts among the footnotes, so `[^1]` must come first to keep its number. */
+const footnoteBefore = (body: readonly NotePart[]): NotePart[] =>
+  body.some(({ source }) => source.includes('^[')) ? [part('fact[^1]', 'fact1')] : [];
+
 export const randomNote: fc.Arbitrary<NotePart> = fc
   .tuple(frontMatter, blocks(2, 1))
-  .map(([head, body]) => joined([head, joined([...body, definitions], '\n\n')]));
+  .map(([head, body]) => joined([head, joined([...footnoteBefore(body), ...body, definitions], '\n\n')]));

@@ -39,7 +39,8 @@ const faultOfLetter = (action: string, after: Sight): string | null =>
   action === '"ж"' && !after.text.slice(0, after.selection.to).endsWith('ж') ? 'the letter is not at the cursor' : null;
 
 /** These keys open, find or copy something. */
-const readingKeys = /^(?:(?:Shift-)?(?:Alt-Enter|F3)|Mod-(?:f|g|Shift-[gk]|Shift-Enter)|Alt-F10|Copy|nextComment)$/;
+const readingKeys =
+  /^(?:(?:Shift-)?(?:Alt-Enter|F3)|Mod-(?:f|g|Shift-[gk]|Shift-Enter|Alt-Enter)|Alt-F10|Copy|nextComment)$/;
 const sizeKeys = /^(?:Mod-Alt-[jk]|resetPictureSize)$/;
 const commentCommands = /^(?:comment|reply|editComment|deleteComment|resolve)$/;
 

@@ -58,7 +58,7 @@ const links = /!?\[[^[\]\n]*\](?:\([^)\n]*\)|\[\w*\])/g;
 /** These keys would hardly ever meet their target by chance. */
 const targets: readonly (readonly [keys: RegExp, target: RegExp])[] = [
   [/^(?:Mod-Alt-[jk]|Mod-Shift-Enter|resetPictureSize)$/, /!\[[^[\]\n]*\]\(attachments[^)\n]*\)/g],
-  [/^(?:link|Mod-Shift-k|(?:Shift-)?Alt-Enter)$/, links],
+  [/^(?:link|Mod-Shift-k|(?:Shift-|Mod-)?Alt-Enter)$/, links],
   [/^suggestion$/, /\[\[[^[\]\n]*\]\]/g],
   [/^(?:add|remove)(?:Row|Column|Table)/, /(?<=\| )[^|\n-]+(?= \|)/g],
 ];

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { formatDate } from '../../../../renderer/state/organizing/date-format.ts';
 import {
+  firstGapIn,
   templateTagsAmong,
   textFromTemplate,
   textUnderTag,
@@ -85,3 +86,10 @@ it('the tags of imported folders with templates count like #template', () => {
   expect(templateTagsAmong(tags)).toEqual(['Meta/01-Templates', '_templates', '笔记模板']);
   expect(textFromTemplate('Text\n\n#Meta/Templates/Daily #diary\n', values, 'Meta/Templates')).toBe('Text\n\n#diary\n');
 });
+
+it.each(['**Date:** today\n**Present:** ‸\n\n- ', '---\nauthor: \n---\n## Tasks\n- [ ] ‸'])(
+  'the first key fills the gap in %j',
+  (text) => {
+    expect(firstGapIn(text.replace('‸', ''))).toBe(text.indexOf('‸'));
+  },
+);

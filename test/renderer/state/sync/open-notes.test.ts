@@ -82,6 +82,16 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
+test('a prepared note has its text before its editor exists, and gets a new editor', async () => {
+  const window = new Window(new LocalDocument('kept'));
+  window.notes.prepare(note);
+  await window.client.settle();
+  const view = window.client.view();
+  const makeEditor = vi.spyOn(view, 'makeEditor');
+  expect(window.notes.enter(note, view).state.type).toBe('open');
+  expect(makeEditor).toHaveBeenCalledExactlyOnceWith('kept', expect.anything());
+});
+
 describe('a note that is closed', () => {
   test('while the disk is full still gets the last input when there is space again', async () => {
     const { document, window } = await typeOnFullDisk();

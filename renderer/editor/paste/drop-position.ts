@@ -1,0 +1,24 @@
+import type { EditorState } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import { kindOf } from '../../../src/notes/markdown/node-kinds.ts';
+import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { shownPosition } from '../marks/folds.ts';
+import { outsideOfPairs } from '../marks/pairs.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+
+/** Chinese has no spaces, so a word counts until the end of its clause. */
+const boundary = /[\s，。、；：！？]/;
+const restOfWord = /^[^\s，。、；：！？]*[，。、；：！？]*[”’」）]*/;
+
+/** Returns the place for a file that is dropped at a position. Within a word, that is behind the word and its punctuation. */
+export function dropPosition(state: EditorState, pointed: number): number {
+  const position = shownPosition(state, pointed);
+  const note = parsedNoteOf(state);
+  let block: SyntaxNode = note.tree.resolveInner(position);
+  while (block.parent !== null && kindOf(block).place !== 'text' && !block.type.is('Block')) block = block.parent;
+  const shown = new ShownText(note, block);
+  const at = shown.positionOf(position);
+  const rest = restOfWord.exec(shown.text.slice(at))?.[0] ?? '';
+  if (rest === '' || boundary.test(shown.text[at - 1] ?? ' ')) return position;
+  return outsideOfPairs(state, shown.sourceOf(at, at + rest.length).to);
+}

@@ -1,0 +1,27 @@
+/** Shows footnotes with their numbers in the order of reading. The written label appears at the cursor. */
+import { Decoration } from '@codemirror/view';
+import type { SyntaxNodeRef } from '@lezer/common';
+import { footnoteNumberOf } from '../../../src/notes/markdown/footnote-numbers.ts';
+import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
+import type { Preview } from './preview.ts';
+import { textInPlace } from './text-in-place.ts';
+
+const reference = Decoration.mark({ class: 'cm-footnote cm-note-link' });
+const label = Decoration.mark({ class: 'cm-footnote' });
+
+/** Decorates a `FootnoteReference` or a `FootnoteLabel`. */
+export function decorateFootnote(node: SyntaxNodeRef, preview: Preview): undefined {
+  const [open, close] = hiddenMarksOf(node, preview.note);
+  if (open === undefined || close === undefined) return;
+  preview.add(node.name === 'FootnoteLabel' ? label : reference, node.from, node.to);
+  if (preview.isTouched(node.from, node.to)) return;
+  preview.hideMarks(node);
+  preview.hide(open.to, close.from, textInPlace(String(footnoteNumberOf(node, preview.note) ?? '')));
+}
+
+export function decorateAside(node: SyntaxNodeRef, preview: Preview): undefined {
+  const number = footnoteNumberOf(node, preview.note);
+  const attributes = number === null ? {} : { 'data-number': String(number) };
+  preview.add(Decoration.mark({ class: 'cm-aside', attributes }), node.from, node.to);
+  preview.hideMarks(node);
+}
