@@ -210,8 +210,9 @@ export class AppState {
   }
 
   #arrive(): void {
-    const [edited, waiting] = [this.edited, this.#onArrival];
-    if (edited === null || edited.view === null || waiting?.note !== edited.note) return;
+    const waiting = this.#onArrival;
+    const edited = this.panes.all.find((pane) => pane.edited?.note === waiting?.note)?.edited;
+    if (waiting === null || !edited?.view) return;
     this.#onArrival = null;
     waiting.run(edited, edited.view);
   }

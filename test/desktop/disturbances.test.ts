@@ -24,6 +24,8 @@ let devTools: CDPSession;
 let ana: ControlClient;
 let bo: MemberProcess;
 let budget: string;
+/** The note in the second pane. */
+let beside: string;
 let linking: string;
 let pictureMarkdown: string;
 let notes = 0;
@@ -37,7 +39,8 @@ beforeAll(async () => {
   await everyoneVotes([bo], 2);
   ana = await app.connectToMember();
   devTools = await app.page.context().newCDPSession(app.page);
-  await app.resize(1280, 800);
+  // Beside the narrowest second pane, the first one has room for the cards of comments.
+  await app.resize(1680, 800);
   budget = await writeNote(bo, 'Budget', '# Bus\n\n# Food\n\n- [ ] Pay\n- [ ] Count\n\nIs this enough, @Ana? #money\n');
   linking = await writeNote(bo, 'Index');
   for (const title of ['Old', 'Older']) await bo.call('notes.delete', { note: await writeNote(bo, title, 'x') });
@@ -54,6 +57,7 @@ const press = async (...keys: readonly string[]): Promise<void> => {
   for (const key of keys) await app.page.keyboard.press(key);
 };
 const rowOf = (note: string) => app.page.locator(`[data-note="${note}"]`);
+const otherPane = () => app.page.locator('.note-pane:not(.focused)');
 const textOf = async (note: string): Promise<string> => (await bo.call('notes.read', { note, local: true })).text;
 const asBo = { committed: true, ...patiently };
 
@@ -87,6 +91,17 @@ const outsideEvents: Readonly<Record<string, (note: string) => Promise<unknown>>
     await bo.call('notes.pin', { note, pinned: true, ...patiently });
   },
   'a colleague mentions me': (note) => bo.call('notes.append', { note, text: '\n@Ana, please', ...asBo }),
+  async 'a colleague types in the other pane, and deletes its note'() {
+    const isShown = (await otherPane().count()) > 0;
+    const splices = [{ from: 0, to: (await textOf(beside)).length, insert: `Source ${notes}` }];
+    await bo.call('notes.edit', { note: beside, splices, ...asBo });
+    if (isShown)
+      await otherPane()
+        .filter({ hasText: `Source ${notes}` })
+        .waitFor();
+    await bo.call('notes.delete', { note: beside, ...patiently });
+    if (isShown) await otherPane().getByTestId('note-gone').waitFor();
+  },
   async 'the leader changes'() {
     const { cluster } = await bo.until('there is a leader', (status) => status.cluster?.writable === true);
     const { member: to } = cluster!.members.find(({ member }) => member !== cluster!.leader)!;
@@ -150,6 +165,8 @@ async function tidyUp(note: string): Promise<void> {
   await app.untilSaved();
   await ana.call('notes.pin', { note, pinned: false, ...patiently });
   await ana.call('notes.delete', { note, ...patiently });
+  const { notes: deleted } = await bo.call('bin.list', {});
+  if (deleted.some((line) => line.note === beside)) await bo.call('bin.restore', { note: beside, ...patiently });
 }
 
 async function disturb({ text = 'Tents', begin, finish, holds }: UnfinishedState): Promise<void> {
@@ -174,7 +191,19 @@ async function disturb({ text = 'Tents', begin, finish, holds }: UnfinishedState
   }
 }
 
-describe('others do not disturb', () => {
+describe('with two panes, others do not disturb', () => {
+  beforeAll(async () => {
+    beside = await writeNote(bo, 'Source');
+    await rowOf(beside).click({ modifiers: ['Alt'] });
+    await app.page.locator('.cm-content:focus').waitFor();
+    await app.get('pane-divider').press('End');
+    await press('Shift+F6');
+    return async () => {
+      await rowOf(beside).click();
+      await app.get('close-pane').click();
+    };
+  });
+
   for (const [name, state] of Object.entries(unfinishedStates))
     it(name, state.needsElectron ? { tags: 'electron' } : {}, () => disturb(state));
 });

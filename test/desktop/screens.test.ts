@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import { beforeAll, describe, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { addressOf, askAt, everyoneVotes, idOf, type MemberProcess } from '../member/support/harness.ts';
 import { step, stepWith, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
@@ -123,6 +123,11 @@ describe('screens are accessible:', () => {
     await step('the cluster, after a joint configuration', async () => {
       await app.get('nav-cluster').click();
       await app.get('log-row').first().waitFor();
+      await app.resize(1280, 800);
+      const person = (await app.get('member-card').last().boundingBox())!;
+      const ring = (await app.page.locator('.pane.picture').boundingBox())!;
+      expect(person.y).toBeLessThan(ring.y);
+      expect(ring.y + ring.height).toBeLessThanOrEqual(800);
       await check('cluster');
     });
 

@@ -9,17 +9,15 @@ export const welcomeEn = {
   welcome: {
     title: 'Notes for the people in the room',
     lead: 'No account, no server. Your notes live on your own laptops.',
-    seenAs: 'They see you as',
+    seenAs: 'Others see you as',
     yourName: 'Your name',
     nearby: {
       title: 'Nearby',
       cannotFind: 'Can’t find your group?',
-      none: 'No group here yet',
-      noneHint: 'Start one below, and the others see it here. Or open Raftpad on a laptop that is in your group.',
+      none: 'No group nearby yet',
       alone: (names: readonly string[]): string =>
         `${verb(names, 'has', 'have')} Raftpad open, without a group. Start one, and they see it.`,
       off: 'This laptop does not look around',
-      offHint: 'An invite link or an address still works.',
       people: (names: readonly string[], more: number): string =>
         [...names, ...(more > 0 ? [count(more, 'other', 'others')] : [])].join(', '),
       ask: 'Ask to join',

@@ -82,7 +82,7 @@
 
 <svelte:document bind:visibilityState={visibility} />
 
-<Page testId="live" playback={watch.hasStarted ? playback : null}>
+<Page testId="live" {isPresenting} playback={watch.hasStarted ? playback : null}>
   {#snippet bar()}
     <LabBar>
       <button

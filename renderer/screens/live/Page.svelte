@@ -1,7 +1,6 @@
-<!-- The layout of the live view and of a saved recording: the stage fills the window, and the charts follow. -->
+<!-- The layout of the live view and of a saved recording: the people, the stage, and the charts. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
   import Scaled from '../../lab/Scaled.svelte';
   import Chart from './Chart.svelte';
   import type { Playback } from './playback.svelte.ts';
@@ -13,12 +12,14 @@
     playback: Playback | null;
     bar: Snippet;
     stage: Snippet;
+    /** On a projector, the stage comes first and fills the window. */
+    isPresenting?: boolean;
+    /** The people. */
     children?: Snippet;
   }
-  let { testId, playback, bar, stage, children }: Props = $props();
+  let { testId, playback, bar, stage, isPresenting = false, children }: Props = $props();
   const replay = $derived(playback?.replay);
   const laptops = $derived(playback?.names.size ?? 0);
-  const isCrowd = $derived(laptops > smallClusterSize);
   /** The stage needs more room for a larger ring and more lanes. Each size fits on a projector with 720 lines. */
   const height = $derived(laptops <= 5 ? 610 : 656);
   /** The charts change once a second. */
@@ -27,11 +28,11 @@
 
 <main data-testid={testId}>
   {@render bar()}
-  <div class="scrolling" class:crowd={isCrowd}>
-    <div class="first" class:empty={playback === null} style:--least="{height}px">
+  <div class="scrolling" class:stage-first={isPresenting || children === undefined}>
+    {@render children?.()}
+    <div class="stage" class:empty={playback === null} style:--least="{height}px">
       {#if playback === null}{@render stage()}{:else}<Scaled width={1000} {height}>{@render stage()}</Scaled>{/if}
     </div>
-    {@render children?.()}
     {#if replay !== undefined}
       <div class="charts">
         {#each measures as measure (measure)}
@@ -45,29 +46,34 @@
 <style>
   main {
     display: grid;
-    grid-template: 56px minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
   }
   main > :global(header) {
-    padding: 0 24px;
+    flex-wrap: wrap;
+    padding: 8px 24px;
   }
   .scrolling {
     position: relative;
     display: flex;
     flex-direction: column;
     gap: 14px;
-    padding: 0 14px 20px 24px;
+    padding: 1px 14px 20px 24px;
     overflow-y: scroll;
     container-type: inline-size;
   }
-  /* The top of the next pane stays in sight. */
-  .first {
+  .stage {
     display: grid;
     flex: none;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    height: max(var(--least), 100% - 36px);
+    height: max(var(--least), 100% - var(--rest, 230px));
+  }
+  /* The top of the next pane stays in sight. */
+  .stage-first > .stage {
+    --rest: 36px;
+    order: -1;
   }
   @container (max-width: 719px) {
-    .first:not(.empty) {
+    .stage:not(.empty) {
       height: auto;
     }
   }
@@ -79,30 +85,16 @@
     grid-template-columns: repeat(4, minmax(0, 1fr));
     gap: 14px;
   }
-  /* Nobody would find the charts below the list of a class. */
-  .crowd > :is(.first, .charts) {
-    order: -1;
-  }
   @media (max-width: 1080px) {
     main > :global(header) {
       gap: 8px;
-      padding: 0 16px;
+      padding-inline: 16px;
     }
     .scrolling {
-      padding: 0 6px 16px 16px;
+      padding: 1px 6px 16px 16px;
     }
     .charts {
       grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-  }
-  /* The bar needs a second row. */
-  @media (max-width: 899px) {
-    main {
-      grid-template-rows: auto minmax(0, 1fr);
-    }
-    main > :global(header) {
-      flex-wrap: wrap;
-      padding-block: 8px;
     }
   }
 </style>

@@ -253,8 +253,9 @@ export class DesktopApp {
     return ControlClient.connect(join(this.dataFolder, 'member'));
   }
 
+  /** Of two panes, only the focused one counts. */
   get(testId: string): Locator {
-    return this.page.getByTestId(testId);
+    return this.page.locator(`[data-testid="${testId}"]:not(.note-pane:not(.focused) *)`);
   }
 
   async screenshot(name: string): Promise<void> {

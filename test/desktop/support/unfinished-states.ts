@@ -167,6 +167,13 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       await scene.press('ArrowUp');
     },
   },
+  'the palette that opens a note beside': {
+    begin: (scene) =>
+      scene
+        .press('ControlOrMeta+t')
+        .then(() => untilFocused(scene, 'input'))
+        .then(() => scene.press('ArrowDown')),
+  },
   'the dialog that renames a tag': field(({ app }) => app.page.locator('[data-tag=money]').press('F2')),
   'the dialog that moves a tag into another': field(async (scene) => {
     await scene.app.page.locator('[data-tag=money]').click({ button: 'right' });
@@ -356,6 +363,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
 
   // Focused rows
   'a note in the list': { begin: ({ row }) => row.focus() },
+  'the divider of the panes': focused(keys(), '[data-testid=pane-divider]'),
   'a tag in the tree': focused(keys(), '[data-tag=money]'),
   'a task in "For me"': focused(({ app }) => app.showOtherTasks(), '[data-testid=task] input'),
   'a mention in "For me"': {

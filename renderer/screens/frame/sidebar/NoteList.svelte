@@ -46,7 +46,9 @@
   /** Changes when the person opens a note, or moves it by editing or pinning it. The edits of others never scroll the list. */
   const openRow = $derived.by((): string | null => {
     const line = notes?.find(({ note }) => note === app.notes.selected);
-    return line === undefined ? null : JSON.stringify([line.note, line.pinned, filter?.scope, shown.order]);
+    return line === undefined
+      ? null
+      : JSON.stringify([line.note, line.pinned, filter?.scope, shown.order, app.sidebar.isWide]);
   });
   /** In a list by title, a note moves when the person names it. */
   const ownTitle = $derived.by((): string | null => {

@@ -133,10 +133,14 @@
     grid-template-columns: auto minmax(0, 1fr) 160px 244px;
     align-items: center;
     gap: 12px;
-    padding: 9px 0;
+    padding: 3px 0;
     border-top: 1px solid var(--hair);
   }
   .who {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    column-gap: 10px;
     overflow-wrap: anywhere;
   }
   b {
@@ -176,10 +180,11 @@
     height: 100%;
     background: var(--accent);
   }
-  @media (max-width: 899px) {
+  @container (max-width: 619px) {
     li {
       grid-template-columns: auto minmax(0, 1fr);
       row-gap: 2px;
+      padding-block: 9px;
     }
     li > :global(:nth-child(n + 3)) {
       grid-column: 2;

@@ -16,6 +16,8 @@
   let { cluster, onleave }: { cluster: ClusterStatus; onleave: () => void } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
+  /** A long list scrolls, so that the ring and the logs below it stay in view. */
+  const isLong = $derived(cluster.members.length > 5);
   let removing = $state.raw<MemberLine | null>(null);
   const handOver = new Action();
   /** The target of the latest transfer of leadership. */
@@ -46,7 +48,8 @@
   <AbsentGuests {cluster} />
   <GuestsOffer />
   <UnseenLaptops {cluster} />
-  <ul>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <ul class:long={isLong} tabindex={isLong ? 0 : undefined} aria-label={t.cluster.members}>
     {#each cluster.members as member (member.member)}
       <MemberRow
         {cluster}
@@ -106,6 +109,10 @@
   h2 {
     font-size: 13.5px;
     font-weight: 650;
+  }
+  .long {
+    max-height: max(185px, 100vh - 640px);
+    overflow-y: auto;
   }
   .former {
     display: grid;

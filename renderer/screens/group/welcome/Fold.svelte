@@ -4,14 +4,13 @@
   import Icon from '../../../ui/Icon.svelte';
 
   interface Props {
-    icon: 'plus' | 'more' | 'notes';
+    icon: 'more' | 'notes';
     title: string;
-    hint?: string;
     testId: string;
     isOpen?: boolean;
     children: Snippet;
   }
-  let { icon, title, hint = '', testId, isOpen = $bindable(false), children }: Props = $props();
+  let { icon, title, testId, isOpen = $bindable(false), children }: Props = $props();
   let fold: HTMLDetailsElement;
 
   /** Only after a click: a part that is open from the start must not take the focus. */
@@ -25,16 +24,13 @@
 <details class="fold" bind:open={isOpen} data-testid={testId} bind:this={fold} ontoggle={unfolded}>
   <summary>
     <Icon name={icon} />
-    <span>{title} <span class="hint">{hint}</span></span>
+    <span>{title}</span>
     <Icon name="turn" />
   </summary>
   <div class="inside">{@render children()}</div>
 </details>
 
 <style>
-  .hint {
-    font-weight: 400;
-  }
   .inside {
     display: grid;
     gap: 8px;

@@ -8,7 +8,7 @@
 
   type NearbyCluster = NearbyStatus['clusters'][number];
 
-  let { laptopName, mdns }: { laptopName: string; mdns: boolean } = $props();
+  let { laptopName, mdns, isMain }: { laptopName: string; mdns: boolean; isMain: boolean } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.welcome.nearby);
@@ -32,13 +32,13 @@
 <section aria-labelledby="nearby">
   <header>
     {#if mdns}<i aria-hidden="true"></i>{/if}
-    <h2 id="nearby" class="caption">{words.title}</h2>
+    <h2 id="nearby" class="caption">{clusters.length > 0 ? words.title : mdns ? words.none : words.off}</h2>
     <button type="button" class="link" data-testid="find-out-why" onclick={() => app.show('network')}
       >{words.cannotFind}</button
     >
   </header>
-  <div class="pane">
-    {#each clusters as cluster (keyOf(cluster))}
+  <div class:pane={clusters.length > 0}>
+    {#each clusters as cluster, index (keyOf(cluster))}
       {@const people = peopleOf(cluster)}
       {@const names = people.slice(0, mostNames).map(({ name }) => name)}
       {@const isAsked = asked === keyOf(cluster)}
@@ -51,7 +51,7 @@
         </div>
         <button
           type="button"
-          class="button soft"
+          class="button large {isMain && index === 0 ? 'primary' : 'soft'}"
           disabled={laptopName === '' || ask.busy}
           aria-label={words.askNamed(cluster.name)}
           data-testid="ask-to-join"
@@ -59,17 +59,16 @@
         >
       </div>
     {:else}
-      <div class="none" data-testid="nearby-looking">
-        <h3>{mdns ? words.none : words.off}</h3>
-        <p class="hint">{mdns ? (alone.length > 0 ? words.alone(alone) : words.noneHint) : words.offHint}</p>
-      </div>
+      {#if alone.length > 0}<p class="hint">{words.alone(alone)}</p>{/if}
     {/each}
   </div>
 </section>
 
 <style>
   section {
-    margin-top: 24px;
+    margin: 20px 0 12px;
+    padding-bottom: 16px;
+    border-bottom: 1px solid var(--hair);
   }
   header {
     display: flex;
@@ -147,12 +146,5 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-  .none {
-    padding: 20px;
-  }
-  .none h3 {
-    font-size: 15px;
-    font-weight: 650;
   }
 </style>

@@ -1,4 +1,4 @@
-<!-- The first screen of a laptop without a group: groups nearby, and other ways to begin. -->
+<!-- The first screen of a laptop without a group: one main button, which joins a group nearby or else starts one. -->
 <script lang="ts">
   import type { MemberStatus } from '../../../../src/api/contract.ts';
   import { privateFolder } from '../../../../src/api/shell/groups.ts';
@@ -30,13 +30,14 @@
     if (laptopName !== '') await app.connection.call('setName', { name: laptopName }).catch(() => undefined);
   }
 
+  let isStarting = $state(false);
+  const hasGroupNearby = $derived((app.member.nearby?.clusters.length ?? 0) > 0);
   const color = $derived(nextColor(app.member.nearby?.clusters[0]?.people ?? []));
 </script>
 
 <div data-testid="welcome">
   <h1 class="title">{words.title}</h1>
   <p class="lead">{words.lead}</p>
-  <Nearby {laptopName} mdns={self.mdns} />
   <label>
     <Face name={laptopName} {color} size={34} />
     <span>{words.seenAs}</span>
@@ -53,7 +54,9 @@
       onchange={() => void saveName()}
     />
   </label>
-  <StartCluster {laptopName} />
+  <StartCluster {laptopName} isMain={!hasGroupNearby} bind:isOpen={isStarting} />
+  <!-- Groups appear below the button, so that it does not move under the pointer. -->
+  <Nearby {laptopName} mdns={self.mdns} isMain={!isStarting} />
   <div class="fold">
     <button
       type="button"
@@ -94,7 +97,7 @@
     display: flex;
     align-items: center;
     gap: 12px;
-    margin: 20px 0 14px;
+    margin: 28px 0 20px;
     color: var(--ink-2);
     font-size: 14.5px;
   }

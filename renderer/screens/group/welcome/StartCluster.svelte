@@ -2,12 +2,13 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Fold from './Fold.svelte';
+  import Icon from '../../../ui/Icon.svelte';
 
-  let { laptopName }: { laptopName: string } = $props();
+  let { laptopName, isMain, isOpen = $bindable() }: { laptopName: string; isMain: boolean; isOpen: boolean } = $props();
   const app = useApp();
   const words = $derived(i18n.messages.welcome.create);
   const start = new Action();
+  let field: HTMLInputElement;
   let clusterName = $state('');
 
   function submit(event: SubmitEvent): void {
@@ -18,9 +19,14 @@
   }
 </script>
 
-<Fold icon="plus" title={words.title} hint={words.term} testId="start-group">
+<details bind:open={isOpen} data-testid="start-group" ontoggle={() => field.focus()}>
+  <summary>
+    <span class="button large" class:primary={isMain && !isOpen}><Icon name="plus" />{words.title}</span>
+    <span class="hint">{words.term}</span>
+  </summary>
   <form class="line" onsubmit={submit}>
     <input
+      bind:this={field}
       class="input"
       maxlength="80"
       autocomplete="off"
@@ -36,10 +42,20 @@
     >
   </form>
   {#if start.failure !== null}<p class="error" role="alert">{i18n.messages.failures[start.failure]}</p>{/if}
-</Fold>
+</details>
 
 <style>
+  summary {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 12px;
+    width: fit-content;
+    border-radius: 10px;
+    cursor: pointer;
+  }
   .line {
+    margin-top: 12px;
     display: flex;
     gap: 8px;
   }
