@@ -93,7 +93,10 @@ module.exports = {
       own: '^src/(check/|api/checked-run/|simulation/(shared/random|clients/linearizability)\\.ts$)',
       packages: 'zod',
     }),
-    onlyImports('word', { own: '^src/(word/|api/|notes/(markdown|text)/)', packages: 'docx/|@lezer/' }),
+    onlyImports('word', {
+      own: '^src/(word/|api/|notes/(markdown|text)/)',
+      packages: 'docx/|katex/|@lezer/|@codemirror/state',
+    }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
     {
       name: 'state-machine-uses-only-frozen-text',
