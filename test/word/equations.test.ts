@@ -37,7 +37,7 @@ describe('an equation', () => {
     ['has accents and roots', tex`\hat a\sqrt[3]b`, 'acc{\u0302{a}} rad{deg{3} {b}}'],
     ['goes on behind a space', tex`a\quad\large b`, 'a " " b'],
     ['has lines', tex`a\\b`, 'm{mr{{a}} mr{{b}}}'],
-    ['ends a row with its tag', tex`\begin{align*}\tag1 a&=b\end{align*}`, 'm{mr{{a} {◌ = b " " "(1)"}}}'],
+    ['ends a row with its tag', tex`\begin{align*}\tag1 a&=b\end{align*}`, 'm{mr{{a} {"" ◌ = b " " "(1)"}}}'],
   ])('%s', async (_claim, formula, outline) => {
     expect(await outlineOf(formula)).toBe(outline);
   });

@@ -2,7 +2,7 @@
 import { mathmlOf, nothing, type MathNode } from './mathml.ts';
 import { element, elementWith, settingsOf, type OfficeMath } from './omml.ts';
 import { cellsOf, isLargeOperator, operandAt, rowOf } from './rows.ts';
-import { blank, needsOperands, runsOf, spaceOf } from './signs.ts';
+import { blank, emptyText, needsOperands, runsOf, spaceOf } from './signs.ts';
 
 /** Returns null for TeX that Word has no equation for. */
 export function equationOf(tex: string): OfficeMath | null {
@@ -163,8 +163,14 @@ function matrix({ attributes, children }: MathNode): OfficeMath {
   return element(
     'm',
     element('mPr', ...settings, element('mcs', ...columns)),
-    ...rows.map((cells) => element('mr', ...forEachColumn((column) => argument('e', ...(cells[column] ?? []))))),
+    ...rows.map((cells) =>
+      element('mr', ...forEachColumn((column) => cellOf(cells[column] ?? [], alignments[column]))),
+    ),
   );
+}
+
+function cellOf(nodes: readonly MathNode[], alignment: string | undefined): OfficeMath {
+  return element('e', ...(alignment === 'left' ? [emptyText()] : []), ...writeRow(rowOf(nodes)));
 }
 
 /** Writes `\boxed`, `\cancel`, and the outer rules of an array. */

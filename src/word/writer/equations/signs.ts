@@ -8,6 +8,9 @@ import { element, elementWith, OfficeMath } from './omml.ts';
 /** An invisible operand. Word shows a dotted box for an empty one, and LibreOffice an error. */
 export const blank = (): OfficeMath => run('\u200b');
 
+/** LibreOffice ignores the alignment of a column, but puts a cell to the left if it begins with text. */
+export const emptyText = (): OfficeMath => run('', 'nor');
+
 /** These signs are not literal, so that they keep the gaps of operators. LibreOffice wants an operand on both sides of them. */
 export const needsOperands = ({ name, text }: MathNode): boolean => name === 'mo' && /^[+=<>]$/.test(text);
 
