@@ -364,6 +364,8 @@ async function settleDoubt(examples: ExampleRunner): Promise<void> {
   await untilDraft(gus, note);
   fay = await laptops.restart(fay);
   await expect.poll(async () => (await fay.call('doubts.list', {})).total, { timeout: 60_000 }).toBe(1);
+  const exported = await fay.call('notes.export', { path: await laptops.folder() });
+  expect(exported.unsettled).toEqual([{ note, title: 'Trip', versions: 0, doubts: 1, suggestions: 0 }]);
   const { doubts } = await examples.run(fay, 'doubts.list');
   await examples.run(fay, 'doubts.versions');
   await examples.run(fay, 'doubts.settle', { note, doubt: doubts[0]!.doubt });
