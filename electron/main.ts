@@ -192,10 +192,10 @@ function run({ profile, memberArguments }: CommandLine): void {
   followLifecycle(window, groups);
 
   void app.whenReady().then(() => {
-    restrictSession(session.defaultSession);
-    serveApp(session.defaultSession, path.join(__dirname, 'renderer'), () => folders.pathOf(folders.shown));
     // The processes of the member and the window start first, and the rest happens meanwhile. The member takes longest.
     groups.start();
+    restrictSession(session.defaultSession);
+    serveApp(session.defaultSession, path.join(__dirname, 'renderer'), () => folders.pathOf(folders.shown));
     nativeTheme.themeSource = settings.current.colorScheme;
     if (!startsHidden()) window.show();
     applySettings();
