@@ -77,10 +77,11 @@ export async function startSession(
 /** Returns the format that keeps out each release which does not know this feature level. */
 export function memberFormatOf(featureLevel: number): MemberFile['formatVersion'] {
   if (featureLevel < 3) return 1;
-  return featureLevel < 4 ? 2 : 3;
+  if (featureLevel < 4) return 2;
+  return featureLevel < 5 ? 3 : 4;
 }
 
-const newestFormat = 3;
+const newestFormat = 4;
 /** The numbers of a session's commands stay below `numberLimit`. */
 const maxSession = numberLimit / commandsPerSession - 1;
 
@@ -139,7 +140,7 @@ const keptCopy = z.strictObject({
   appliedIndex: z.int().min(0).optional(),
 });
 const memberFile = z.strictObject({
-  formatVersion: z.literal([1, 2, newestFormat]),
+  formatVersion: z.literal([1, 2, 3, newestFormat]),
   name,
   session: z.int().min(0).max(maxSession),
   cluster: z

@@ -79,7 +79,7 @@ describe('member.json', () => {
   });
 
   it('of a newer Raftpad is not reported as damaged', async () => {
-    writeFileSync(path, '{"formatVersion": 4, "anything": true}');
+    writeFileSync(path, '{"formatVersion": 5, "anything": true}');
     await expect(readMemberFile(path)).rejects.toThrow(NewerFormatError);
     await expect(readMemberFile(path)).rejects.toThrow(/format 4.*Update Raftpad/);
   });
