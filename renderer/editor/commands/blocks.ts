@@ -7,6 +7,7 @@ import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
 import { passageIn } from '../comments/passages.ts';
 import { runsInLines } from '../comments/runs.ts';
+import { foldHiding } from '../marks/folds.ts';
 import { contentOf, frameAt, type Frame } from '../marks/frames.ts';
 import { withWholeUnits } from '../marks/inline-text.ts';
 import { asIndentation, isBlank, lineMarksAt, linesBetween } from '../marks/line-marks.ts';
@@ -165,14 +166,15 @@ export const insertFootnote: Command = (view) => {
   return true;
 };
 
-/** Returns the start of the next footnote that the text mentions for the first time. Null: there is none outside quotes and lists. */
+/** Returns the start of the next footnote that the text mentions for the first time. Null: there is none outside quotes, lists and folds. */
 function nextFootnoteFrom(state: EditorState, position: number): number | null {
   const note = new ParsedNote(wholeTree(state), state.doc);
   const earlier = new Set<number>();
   for (const cursor = note.tree.cursor(); cursor.next();) {
     const from = cursor.name === 'FootnoteReference' ? note.definitionOf(cursor.node)?.from : undefined;
     if (from === undefined || earlier.has(from)) continue;
-    if (cursor.from >= position && from > position && from === state.doc.lineAt(from).from) return from;
+    const isFree = from === state.doc.lineAt(from).from && foldHiding(state, from) === null;
+    if (cursor.from >= position && from > position && isFree) return from;
     earlier.add(from);
   }
   return null;

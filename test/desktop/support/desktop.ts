@@ -403,7 +403,7 @@ export class DesktopApp {
     const client = await this.connectToMember();
     const waiting = async (): Promise<string> => String((await client.call('status', {})).waitingEdits);
     await this.until('no edit waits', async () => (await waiting()) === '0', waiting).finally(() => client.close());
-    await this.page.locator('[data-testid=saved][data-waiting="0"]').waitFor();
+    await this.page.locator('[data-testid=saved][data-waiting="0"]').first().waitFor();
   }
 
   /** The name of the leader, as this laptop knows it. */
