@@ -58,8 +58,8 @@ export interface EditorVisit {
   readonly parent: HTMLElement;
   readonly words: EditorWords;
   readonly targets: LinkTargets;
-  /** The button that begins a comment, in the bar at a selection. Null: there is no such bar, as a phone shows its own menu there. */
-  readonly comment: BarButton | null;
+  /** The last buttons of the bar at a selection. Null: there is no such bar, as a phone shows its own menu there. */
+  readonly review: Readonly<Record<'comment' | 'suggest', BarButton>> | null;
   readonly drafts: DraftKeeper;
   /** Absent: all formats. */
   readonly formats?: readonly Format[];
@@ -116,12 +116,12 @@ const currentVisit = new Compartment();
 const writeProtection = new Compartment();
 
 function extensionsOf(visit: EditorVisit): Extension {
-  const { words, targets, comment } = visit;
+  const { words, targets, review } = visit;
   const { formatting } = words;
   const formats = visit.formats ?? formatsOf(formatting);
-  const bars = comment && {
-    text: textBar(formatting, formats, comment),
-    picture: pictureBar(formatting, comment),
+  const bars = review && {
+    text: { ...textBar(formatting, formats, review.comment), beforeLast: review.suggest },
+    picture: pictureBar(formatting, review.comment),
     formats: formatChoice(formatting, formats),
   };
   return [

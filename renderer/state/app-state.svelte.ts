@@ -29,6 +29,7 @@ import { failureCode } from '../client/failure.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { ProjectorState } from './projector-state.svelte.ts';
 import { SearchState } from './notes/search-state.svelte.ts';
+import { forgetSeenTexts } from './notes/seen-texts.ts';
 import { SettingsState } from './settings-state.svelte.ts';
 import { SharesState } from './notes/shares-state.svelte.ts';
 import { SidebarState } from './sidebar-state.svelte.ts';
@@ -252,6 +253,8 @@ export class AppState {
 
   async tidyUp(): Promise<void> {
     this.unread.save();
+    if (this.notes.notes !== null || this.member.status?.cluster === null)
+      forgetSeenTexts((note) => this.notes.find(note) === null);
     for (const stop of this.panes.all.map(stopIn)) if (stop?.place) savePlace(stop.note, stop.place);
     await removeEmptyNotes(this, () => false);
     await this.unsent.save();

@@ -35,3 +35,7 @@ export function remembered(key: string): unknown {
     return null;
   }
 }
+
+export function forget(key: string): void {
+  localStorage.removeItem(key);
+}

@@ -1,5 +1,7 @@
 import { join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { writeComment } from '../../src/notes/text/critic-marks.ts';
+import { writeRewording } from '../../src/notes/text/suggestions.ts';
 import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import { fill } from '../member/support/filled-log.ts';
@@ -15,7 +17,15 @@ import { recordSpans, type Span } from './spans.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { memoryMb, restWindow } from './usage.ts';
 
-export const keystrokeParts = ['followers', 'drafts', 'yjs', 'other-window', 'start', 'long-note'] as const;
+export const keystrokeParts = [
+  'followers',
+  'drafts',
+  'yjs',
+  'other-window',
+  'start',
+  'long-note',
+  'suggestions',
+] as const;
 
 const lettersPerRound = 20;
 /** V8 decides when an idle member frees its garbage. After 20 s, that can still be half of its memory. */
@@ -51,6 +61,7 @@ export async function keystroke({ against, rounds, parts }: BenchOptions): Promi
       ...(has('followers') && (await measureFollowers(against, turns))),
       ...(has('drafts') && (await measureWithoutMajority(turns))),
       ...(has('yjs') && (await measureBesideYjs(turns))),
+      ...(has('suggestions') && (await measureAmongSuggestions(turns))),
     };
     if (!has('other-window') && !has('start') && !has('long-note')) return { figures };
     for (const desktop of desktops) pairs.push(await startPair(desktop));
@@ -156,6 +167,56 @@ async function addLeader({ members }: Desktop, { bosMember }: Pair): Promise<voi
   await everyoneVotes([chen], 3);
   await chen.call('handOver', { to: (await chen.call('status', {})).self.member });
   chen.client.close();
+}
+
+/** Compares typing among 200 suggestions with typing among 200 comments of the same length. Measures only this version. */
+async function measureAmongSuggestions(rounds: number): Promise<Figures> {
+  const desktop = new Desktop();
+  try {
+    const pair = await startPair(desktop);
+    await pair.bo.get('nav-settings').click();
+    await pair.ana.page.evaluate(recordWork);
+    const comments = [writeRewording({ before: 'station', after: 'harbour' }), 'Why not the harbour??'];
+    const spans = await inTurns(comments, rounds, (comment) => measureAmongThreads(pair, comment)).finally(() =>
+      pair.bosMember.close(),
+    );
+    const [suggestionsMs = NaN, commentsMs = NaN] = spans.map((letters) => median(letters.map(({ cpuMs }) => cpuMs)));
+    return {
+      'keystroke.suggestions.cpu.p50Ms': suggestionsMs,
+      'keystroke.comments.cpu.p50Ms': commentsMs,
+      'keystroke.suggestions.timesComments': suggestionsMs / commentsMs,
+    };
+  } finally {
+    await desktop.close();
+  }
+}
+
+/** Replaces the note with 200 paragraphs that each have a thread, and types in the middle one, beside the cards. */
+async function measureAmongThreads({ ana, bosMember, note }: Pair, comment: string): Promise<Span[]> {
+  const paragraphs = Array.from({ length: 200 }, (_, i) => {
+    const mark = writeComment({ name: 'Bo', time: '2026-03-14T09:30:00Z', thread: String(100_000 + i) }, comment);
+    return `We meet at the {==station==}${mark} and take the train. ${'The weather changes quickly. '.repeat(8)}\n\n`;
+  });
+  const [insert, text] = [paragraphs.join(''), await ana.text()];
+  while ((await bosMember.call('notes.read', { note })).text !== text) await wait(100);
+  await bosMember.call('notes.edit', { note, splices: [{ from: 0, to: text.length, insert }], committed: true });
+  await ana.untilText(insert);
+  await ana.page.keyboard.press('F8'); // makes room for the cards
+  await ana.page.evaluate(
+    `${view}.dispatch({ selection: { anchor: ${insert.length / 2} }, scrollIntoView: true, userEvent: 'select' })`,
+  );
+  await wait(1_000); // the parser finishes
+  await focusText(ana);
+  const endRecording = await recordSpans(ana.page);
+  await typeLetters(ana);
+  return await endRecording();
+}
+
+async function typeLetters({ page }: DesktopApp): Promise<void> {
+  for (let letter = 0; letter < lettersPerRound; letter += 1) {
+    await page.keyboard.type('x');
+    await wait(50 + Math.random() * 50);
+  }
 }
 
 async function loseThreeOthers({ members }: Desktop, { bosMember }: Pair): Promise<void> {
@@ -278,10 +339,7 @@ async function measureLongNote({ ana, bosMember, note }: Pair): Promise<Span[]> 
       await wait(50 + Math.random() * 100);
     }
   });
-  for (let letter = 0; letter < lettersPerRound; letter += 1) {
-    await ana.page.keyboard.type('x');
-    await wait(50 + Math.random() * 50);
-  }
+  await typeLetters(ana);
   isTyping = false;
   await Promise.all(others);
   await blurText(ana);

@@ -145,10 +145,14 @@ describe('two people who organize their notes', () => {
     await ana.openNote('Camp');
     await ana.untilText(await bo.text());
     await ana.get('notices-waiting').waitFor();
+    await ana.get('next-doubt').click();
+    await expect.poll(() => ana.get('doubt-side').locator('b').allInnerTexts()).toEqual(['Bo', 'Ana']);
     await checkScreen(ana, 'two-versions');
     await ana.get('keep-both').click();
     await bo.untilText(`${base}ten\nWe meet at six`);
-    await press('ControlOrMeta+z', 'ControlOrMeta+End', 'Tab', 'Tab', 'Enter');
+    await press('ControlOrMeta+z', 'F8');
+    await ana.page.locator('[data-testid=two-versions]:focus').waitFor();
+    await press('Tab', 'Tab', 'Enter');
     await bo.untilText(`${base}six`);
     // The notice of the two versions has gone with them.
     await ana.get('notices-waiting').waitFor({ state: 'detached' });

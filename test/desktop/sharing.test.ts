@@ -90,6 +90,7 @@ describe('a host who shares with browsers', () => {
       expect(await scan(app.get('qr-code'))).toBe((await links())[0]?.urls[0]);
       expect(await links()).toMatchObject([{ access: 'write', scope: { type: 'note' } }]);
       await checkScreen(app, 'share-code');
+      await app.unfold('share-details');
       await app.get('extend-share-day').click();
       await expect
         .poll(async () => (await links()).map((link) => link.expiresAtMs - link.createdAtMs))
@@ -122,6 +123,7 @@ describe('a host who shares with browsers', () => {
       await app.get('view-practice').click();
       await app.get('share-lab').click();
       await app.get('make-share').click();
+      await app.unfold('share-details');
       await app.get('project-share').click();
       expect(await scan(app.get('projected-code').getByTestId('qr-code'))).toMatch(/^http:.*\/lab\/$/);
       await app.page.keyboard.press('Escape');

@@ -116,7 +116,7 @@ describe('a suggestion', () => {
   const layout =
     '# _ _ _\n\n_ _ **_ _ _** _ _. _ _ _ _.\n\n- [ ] _ _ _ _\n- _ _ _ _\n\n| a | b |\n| --- | --- |\n| _ _ _ | _ _ |\n\n周五_出发，_带上_帐篷。';
 
-  it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 8)))(
+  it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 17)))(
     'applies once, and only if someone accepts it, among three people in changing rooms (seed %i)',
     async (seed) => {
       const random = new Random(seed);

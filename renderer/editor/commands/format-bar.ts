@@ -20,16 +20,19 @@ export interface BarContents {
   readonly buttons: readonly BarButton[];
   /** Stands apart, at the end. */
   readonly last: BarButton;
+  readonly beforeLast?: BarButton;
 }
 
-export function formatBar(view: EditorView, dom: HTMLElement, { label, buttons, last }: BarContents): TooltipView {
+export function formatBar(view: EditorView, dom: HTMLElement, contents: BarContents): TooltipView {
+  const { label, buttons, beforeLast, last } = contents;
   dom.setAttribute('role', 'toolbar');
   dom.setAttribute('aria-label', label);
   // A press between two buttons would take the focus and the selection from the text.
   dom.addEventListener('mousedown', (event) => event.preventDefault());
   dom.addEventListener('keydown', (event) => moveInBar(view, dom, event));
   const elements = buttons.map((each) => buttonFor(view, each));
-  dom.append(...elements, document.createElement('hr'), buttonFor(view, last));
+  const apart = [beforeLast, last].flatMap((each) => (each === undefined ? [] : buttonFor(view, each)));
+  dom.append(...elements, document.createElement('hr'), ...apart);
   const showState = (state: EditorState): void => {
     for (const [index, { run }] of buttons.entries())
       if (run.isOn !== undefined) elements[index]?.setAttribute('aria-pressed', String(run.isOn(state)));

@@ -23,6 +23,7 @@ export const toolbarPaths = {
   list: 'M8 5.5h8.5M8 10h8.5M8 14.5h8.5M4 5.5h.01M4 10h.01M4 14.5h.01',
   task: 'M5.5 4h9A1.5 1.5 0 0 1 16 5.5v9a1.5 1.5 0 0 1-1.5 1.5h-9A1.5 1.5 0 0 1 4 14.5v-9A1.5 1.5 0 0 1 5.5 4M7.2 10.2l2 2 3.8-4.2',
   comment: iconPaths.comment,
+  suggest: iconPaths.suggest,
   photo: iconPaths.image,
   addRow: 'M3.5 3.5h13v5.5h-13zM10 3.5V9M10 12v5M7.5 14.5h5',
   addColumn: 'M3.5 3.5H9v13H3.5zM3.5 10H9M14.5 7.5v5M12 10h5',

@@ -1,31 +1,37 @@
 /** Adds, answers, edits, deletes and resolves comments. Each of these only inserts or deletes whole marks, and is one step of undo. */
 import { isolateHistory } from '@codemirror/commands';
-import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
+import { Facet, type ChangeSpec, type EditorState, type TransactionSpec } from '@codemirror/state';
 import { EditorView, type Command } from '@codemirror/view';
-import { marksOfPlace, type CommentThread } from '../../../src/notes/text/comment-threads.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { marksOfPlace, replySplices, threadSplices } from '../../../src/notes/text/comment-threads.ts';
 import {
-  mayHaveCriticMarks,
   newThreadId,
-  passageEnd,
-  passageStart,
   writeComment,
   type CommentSignature,
   type NoteComment,
 } from '../../../src/notes/text/critic-marks.ts';
+import { readRewording, writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { dropSelection } from '../marks/refusal.ts';
 import { passageIn, placeNear } from './passages.ts';
 import { outsideOfMarks } from './runs.ts';
+import { deletedPassage, fittedWords, suggestedPassageIn, wordsAt } from './suggested-passages.ts';
 import {
   activate,
   activeField,
   draftsField,
   dropDraft,
+  isQuestion,
   marginCardsOf,
   setDraft,
   threadAt,
   threadsIn,
 } from './threads.ts';
 import type { CommentCard, CommentDraft, MarginCard } from './threads.ts';
+
+/** Allows comments and suggestions in a text that is read-only. */
+export const isReviewer = Facet.define<boolean, boolean>({ combine: (values) => values.includes(true) });
+
+const takesComments = (state: EditorState): boolean => !state.readOnly || state.facet(isReviewer);
 
 /**
  * Opens the field for a comment on the selection. Without a selection, takes the thread at the cursor, or else the word or the line.
@@ -34,16 +40,33 @@ import type { CommentCard, CommentDraft, MarginCard } from './threads.ts';
 export function beginComment(view: EditorView, random = Math.random): boolean {
   const { state } = view;
   const { main } = state.selection;
-  if (state.readOnly) return false;
+  if (!takesComments(state)) return false;
   const thread = main.empty ? threadAt(state, main.head) : undefined;
   if (thread !== undefined) {
     view.dispatch({ effects: activate.of({ key: thread.key, wantsFocus: true }) });
     return true;
   }
-  const passage = passageIn(state, main.empty ? (state.wordAt(main.head) ?? state.doc.lineAt(main.head)) : main);
+  return beginDraft(view, newThreadId(random), passageIn(state, chosenRange(state)), '');
+}
+
+/** Like `beginComment`. The field has the words of the passage. */
+export function beginSuggestion(view: EditorView, random = Math.random): boolean {
+  const { state } = view;
+  const passage = suggestedPassageIn(state, chosenRange(state));
+  return (
+    takesComments(state) &&
+    beginDraft(view, newThreadId(random), passage, passage === null ? '' : wordsAt(state, passage))
+  );
+}
+
+function chosenRange(state: EditorState): SourceRange {
+  const { main } = state.selection;
+  return main.empty ? (state.wordAt(main.head) ?? state.doc.lineAt(main.head)) : main;
+}
+
+function beginDraft(view: EditorView, key: string, passage: SourceRange | null, replaces: string): boolean {
   if (passage === null) return dropSelection(view);
-  const key = newThreadId(random);
-  const draft = { ...passage, key, text: '', earlier: [], edit: null };
+  const draft = { ...passage, key, text: replaces, replaces, earlier: [], edit: null };
   const effects = [setDraft.of(draft), activate.of({ key, wantsFocus: true }), EditorView.scrollIntoView(passage.to)];
   view.dispatch({ effects, selection: { anchor: passage.to } });
   return true;
@@ -51,38 +74,47 @@ export function beginComment(view: EditorView, random = Math.random): boolean {
 
 export const nextComment: Command = (view) => nextCard(view, marginCardsOf(view.state));
 
-/** Turns to the card after the active one, or after the cursor. The doubt at the cursor comes first, because no other key enters it. */
+/** Turns to the card after the active one, or after the cursor. The question at the cursor comes first, because no other key enters it. */
 export function nextCard(view: EditorView, cards: readonly MarginCard[]): boolean {
   const { state } = view;
   const active = cards.findIndex(
-    (card) => card.key === state.field(activeField) && !('doubt' in card && view.hasFocus),
+    (card) => card.key === state.field(activeField) && !(isQuestion(card) && view.hasFocus),
   );
   const card = (active < 0 ? cards.find(({ to }) => to >= state.selection.main.head) : cards[active + 1]) ?? cards[0];
-  if (card === undefined) return dropSelection(view);
-  const anchor = outsideOfMarks(state, card.to);
-  const effects = [
-    activate.of({ key: card.key, wantsFocus: true }),
-    EditorView.scrollIntoView(anchor, { y: 'center' }),
-  ];
+  return card === undefined ? dropSelection(view) : turnToCard(view, card, true);
+}
+
+export function turnToCard(view: EditorView, card: MarginCard, wantsFocus: boolean): true {
+  const anchor = outsideOfMarks(view.state, card.to);
+  const effects = [activate.of({ key: card.key, wantsFocus }), EditorView.scrollIntoView(anchor, { y: 'center' })];
   view.dispatch({ selection: { anchor }, effects });
   return true;
 }
 
 /** Remembers the words in the fields of a card. */
 export function editDraft(card: CommentCard, words: Partial<Pick<CommentCard, 'draft' | 'edit'>>): TransactionSpec {
-  const { key, from, to, comments, status, draft, edit } = { ...card, ...words };
+  const { key, from, to, comments, status, draft, replaces, edit } = { ...card, ...words };
   const isGone = draft === '' && edit === null && (status === 'open' || card.edit !== null);
-  return { effects: isGone ? dropDraft.of(key) : setDraft.of({ key, from, to, text: draft, earlier: comments, edit }) };
+  return {
+    effects: isGone
+      ? dropDraft.of(key)
+      : setDraft.of({ key, from, to, text: draft, replaces, earlier: comments, edit }),
+  };
 }
 
 /** Writes a draft into the note. The draft stays until `dropDraft`, because the note may be too long for it. */
 export function sendDraft(state: EditorState, key: string, author: Omit<CommentSignature, 'thread'>): TransactionSpec {
   const draft = state.field(draftsField).find((each) => each.key === key);
-  if (draft === undefined || draft.text.trim() === '') return {};
+  if (draft === undefined) return {};
+  if (draft.replaces !== '') return commentStep(state, newSuggestion(state, draft, { ...author, thread: key }));
+  if (draft.text.trim() === '') return {};
   const id = isForeign(draft) ? newThreadId(Math.random) : key;
   const comment = writeComment({ ...author, thread: id }, draft.text.trim());
   const thread = threadsIn(state).find((each) => each.key === key);
-  return step(state, thread ? reply(thread, comment) : newThread(state, draft, [...sourcesOf(draft.earlier), comment]));
+  return commentStep(
+    state,
+    thread ? replySplices(thread, comment) : newThread(state, draft, [...sourcesOf(draft.earlier), comment]),
+  );
 }
 
 /**
@@ -93,17 +125,20 @@ export function saveEdit(state: EditorState, key: string): TransactionSpec {
   const draft = state.field(draftsField).find((each) => each.key === key);
   if (draft === undefined || draft.edit === null) return {};
   const { comment, text } = draft.edit;
-  if (comment.signature === null || text.trim() === '') return {};
-  const insert = writeComment(comment.signature, text.trim());
+  const rewording = readRewording(comment);
+  const words =
+    rewording === null ? text.trim() : writeRewording({ ...rewording, after: fittedWords(state, draft, text) });
+  if (comment.signature === null || words === '') return {};
+  const insert = writeComment(comment.signature, words);
   const thread = threadsIn(state).find((each) => each.key === key);
   if (thread === undefined) {
     const earlier = sourcesOf(draft.earlier).map((source) => (source === comment.source ? insert : source));
-    return step(state, newThread(state, draft, [...new Set([...earlier, insert])]));
+    return commentStep(state, newThread(state, draft, [...new Set([...earlier, insert])]));
   }
   const marks = thread.places.flatMap(({ tail }) => tail).filter(({ source }) => source === comment.source);
   // Someone has edited or deleted the comment while the person was writing.
-  if (marks.length === 0) return step(state, reply(thread, insert));
-  return step(state, insert === comment.source ? [] : marks.map(({ from, to }) => ({ from, to, insert })));
+  if (marks.length === 0) return commentStep(state, replySplices(thread, insert));
+  return commentStep(state, insert === comment.source ? [] : marks.map(({ from, to }) => ({ from, to, insert })));
 }
 
 /** The replies of others stay. The marks of the passage go with its last comment. */
@@ -113,7 +148,7 @@ export function deleteComment(state: EditorState, key: string, comment: NoteComm
     const hasOthers = place.tail.some(({ type, source }) => type === 'comment' && source !== comment.source);
     return hasOthers ? place.tail.filter(({ source }) => source === comment.source) : marksOfPlace(place);
   });
-  return step(
+  return commentStep(
     state,
     marks.map(({ from, to }) => ({ from, to })),
   );
@@ -123,30 +158,32 @@ export function deleteComment(state: EditorState, key: string, comment: NoteComm
 export function resolveThread(state: EditorState, key: string): TransactionSpec {
   const places = threadsIn(state).find((thread) => thread.key === key)?.places ?? [];
   const marks = places.flatMap(marksOfPlace).map(({ from, to }) => ({ from, to }));
-  return step(state, marks);
+  return commentStep(state, marks);
 }
 
-/** Each version of a line gets the reply, so that no choice between them drops it. */
-function reply({ comments, places }: CommentThread, insert: string): ChangeSpec {
-  return places
-    .filter(({ tail }) => tail.some(({ source }) => source === comments[0]?.source))
-    .map(({ tail, to }) => ({ from: tail.at(-1)?.to ?? to, insert }));
+/** Quotes the passage as it is now. The card has said so if someone has changed it meanwhile. */
+function newSuggestion(state: EditorState, draft: CommentDraft, signature: CommentSignature): ChangeSpec {
+  const chosen = suggestedPassageIn(state, draft);
+  const after = fittedWords(state, chosen ?? draft, draft.text);
+  const passage = chosen !== null && after === '' ? deletedPassage(state, chosen) : chosen;
+  const text = writeRewording({ before: passage === null ? draft.replaces : wordsAt(state, passage), after });
+  return readRewording({ text }) === null ? [] : newThread(state, draft, [writeComment(signature, text)], passage);
 }
 
 /** Someone may have deleted the passage while the person was writing. */
-function newThread(state: EditorState, draft: CommentDraft, sources: readonly string[]): ChangeSpec {
+function newThread(
+  state: EditorState,
+  draft: CommentDraft,
+  sources: readonly string[],
+  passage = passageIn(state, draft),
+): ChangeSpec {
   const comments = sources.join('');
-  const passage = passageIn(state, draft);
   if (passage === null) {
     const from = placeNear(state, draft.to);
     return from === null ? { from: state.doc.length, insert: `\n\n${comments}` } : { from, insert: comments };
   }
-  const text = state.sliceDoc(passage.from, passage.to);
-  const needsLabel = text.includes('\n') || mayHaveCriticMarks(text);
-  return [
-    { from: passage.from, insert: passageStart(needsLabel && !isForeign(draft) ? draft.key : null) },
-    { from: passage.to, insert: passageEnd + comments },
-  ];
+  const id = isForeign(draft) ? null : draft.key;
+  return threadSplices(passage.from, state.sliceDoc(passage.from, passage.to), id, comments);
 }
 
 /** A thread that another app has begun has no ID. */
@@ -154,8 +191,9 @@ const isForeign = ({ earlier }: CommentDraft): boolean => earlier[0]?.signature 
 
 const sourcesOf = (comments: readonly NoteComment[]): string[] => comments.map(({ source }) => source);
 
-function step(state: EditorState, spec: ChangeSpec): TransactionSpec {
-  const changes = state.changes(state.readOnly ? [] : spec);
+/** Makes one step of undo, which the rules for typed text leave alone. */
+export function commentStep(state: EditorState, spec: ChangeSpec): TransactionSpec {
+  const changes = state.changes(takesComments(state) ? spec : []);
   const selection = state.selection.map(changes, 1);
   return { changes, selection, userEvent: 'comment', annotations: isolateHistory.of('full') };
 }

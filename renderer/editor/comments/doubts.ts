@@ -1,6 +1,5 @@
 /** The places of the open note where a merge has guessed. The member lists them, because they are not in the text. */
 import { StateEffect, StateField } from '@codemirror/state';
-import type { EditorState } from '@codemirror/state';
 import type { DoubtLine } from '../../../src/api/contract.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 
@@ -25,7 +24,3 @@ export const doubtsField = StateField.define<readonly DoubtCard[]>({
       .filter(({ from, to }) => from < to);
   },
 });
-
-export function doubtAt(state: EditorState, position: number): DoubtCard | undefined {
-  return state.field(doubtsField).find(({ from, to }) => from <= position && position <= to);
-}

@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import type { PassageEdge, UnsentComment } from '../../../src/api/notes/unsent.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { criticMarksIn, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { draftsField, threadsIn, type CommentDraft } from './threads.ts';
+import { draftsField, editableWords, threadsIn, type CommentDraft } from './threads.ts';
 
 export interface DraftKeeper {
   read(): readonly UnsentComment[];
@@ -28,12 +28,13 @@ export function keptDrafts(keeper: DraftKeeper): Extension {
 
 /** Describes the drafts that have typed words. */
 export function unsentComments(state: EditorState): UnsentComment[] {
-  return state.field(draftsField).flatMap(({ key, text, edit, earlier, from, to }) => {
-    const isEdited = edit !== null && edit.text !== edit.comment.text;
-    if (text === '' && !isEdited) return [];
+  return state.field(draftsField).flatMap(({ key, text, replaces, edit, earlier, from, to }) => {
+    const isEdited = edit !== null && edit.text !== editableWords(edit.comment);
+    if (text === replaces && !isEdited) return [];
     return {
       thread: key,
       text,
+      ...(replaces !== '' && { replaces }),
       edit: isEdited ? { source: edit.comment.source, text: edit.text } : null,
       earlier: earlier.map(({ source }) => source),
       passage: { start: edgeAt(state.doc, from), end: edgeAt(state.doc, to), length: to - from },
@@ -54,7 +55,8 @@ function edgeAt(doc: Text, position: number): PassageEdge {
   };
 }
 
-function restored(state: EditorState, { thread: key, text, edit, earlier, passage }: UnsentComment): CommentDraft {
+function restored(state: EditorState, unsent: UnsentComment): CommentDraft {
+  const { thread: key, text, replaces = '', edit, earlier, passage } = unsent;
   const thread = threadsIn(state).find((each) => each.key === key);
   const { from, to } = thread?.places[0] ?? findAmongMarks(state, passage);
   return {
@@ -62,6 +64,7 @@ function restored(state: EditorState, { thread: key, text, edit, earlier, passag
     from,
     to,
     text,
+    replaces,
     earlier: thread?.comments ?? earlier.map(readComment),
     edit: edit && { comment: readComment(edit.source), text: edit.text },
   };

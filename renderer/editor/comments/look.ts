@@ -1,37 +1,68 @@
-/** The colour of passages and doubts, and the updates that their cards follow. */
-import type { EditorState, Extension } from '@codemirror/state';
+/** The colour of passages and open questions, and the updates that their cards follow. */
+import type { EditorState, Extension, Range } from '@codemirror/state';
 import { Decoration, EditorView, type ViewUpdate } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { suggestionOf } from '../../../src/notes/text/suggestions.ts';
 import { inlineTexts } from '../marks/inline-text.ts';
+import { linesBetween } from '../marks/line-marks.ts';
 import { within } from '../marks/nodes.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { doubtsField } from './doubts.ts';
+import { questionsOf } from './questions.ts';
+import { suggestedChanges } from './suggestion-look.ts';
 import { activeField, draftsField, threadsField } from './threads.ts';
+import { versionsField } from './two-versions.ts';
 
 const highlight = Decoration.mark({ class: 'cm-highlight' });
-const passage = Decoration.mark({ class: 'cm-passage', attributes: { 'data-testid': 'passage' } });
-const activePassage = Decoration.mark({
-  class: 'cm-passage cm-passage-active',
-  attributes: { 'data-testid': 'passage' },
-});
+const [passage, suggested] = [looksOf('passage'), looksOf('suggested')];
+const firstVersion = Decoration.line({ class: 'cm-first-version' });
+const secondVersion = Decoration.line({ class: 'cm-second-version' });
 const doubt = Decoration.mark({ class: 'cm-doubt', attributes: { 'data-testid': 'doubted-place' } });
+
+function looksOf(name: string): Readonly<Record<'resting' | 'active', Decoration>> {
+  const attributes = { 'data-testid': name };
+  return {
+    resting: Decoration.mark({ class: `cm-${name}`, attributes }),
+    active: Decoration.mark({ class: `cm-${name} cm-${name}-active`, attributes }),
+  };
+}
 
 /** A mark around the bars of a table would break its grid, so each line and cell gets its own. */
 const passages = EditorView.decorations.of(({ state, viewport }) => {
   const { threads = [], highlights = [] } = state.field(threadsField) ?? {};
-  const marked = (mark: Decoration, ranges: readonly SourceRange[]): ReturnType<Decoration['range']>[] =>
-    within(viewport, ranges)
-      .flatMap((range) => inlineTexts(state, range))
-      .map(({ from, to }) => mark.range(from, to));
-  const lookOf = (key: string): Decoration => (key === state.field(activeField) ? activePassage : passage);
-  const drafts = state.field(draftsField).filter((draft) => threads.every(({ key }) => key !== draft.key));
-  return Decoration.set(
-    [
-      marked(highlight, highlights),
-      ...threads.map(({ key, places }) => marked(lookOf(key), places)),
-      ...drafts.map((draft) => marked(lookOf(draft.key), [draft])),
-    ].flat(),
-    true,
-  );
+  const decorations: Range<Decoration>[] = [];
+  const textsOf = (ranges: readonly SourceRange[]): SourceRange[] =>
+    within(viewport, ranges).flatMap((range) => inlineTexts(state, range));
+  const mark = (look: Decoration, texts: readonly SourceRange[]): void =>
+    void decorations.push(...texts.map(({ from, to }) => look.range(from, to)));
+  const lookOf = (key: string, isSuggested: boolean): Decoration =>
+    (isSuggested ? suggested : passage)[key === state.field(activeField) ? 'active' : 'resting'];
+
+  mark(highlight, textsOf(highlights));
+  for (const thread of threads) {
+    const texts = textsOf(thread.places);
+    if (texts.length === 0) continue;
+    const suggestion = suggestionOf(thread, parsedNoteOf(state));
+    mark(lookOf(thread.key, suggestion !== null), texts);
+    if (suggestion !== null) decorations.push(...suggestedChanges(suggestion, texts));
+  }
+  for (const draft of state.field(draftsField))
+    if (threads.every(({ key }) => key !== draft.key)) mark(lookOf(draft.key, draft.replaces !== ''), textsOf([draft]));
+  return Decoration.set(decorations, true);
+});
+
+const twoVersions = EditorView.decorations.of(({ state, viewport }) => {
+  const marked = (look: Decoration, from: number, to: number): Range<Decoration>[] =>
+    within(viewport, [{ from, to }]).flatMap((range) =>
+      linesBetween(state, range.from, range.to).map((line) => look.range(line.from)),
+    );
+  const lines = state
+    .field(versionsField)
+    .flatMap(({ versions: { from, firstTo, heading, second } }) => [
+      ...marked(firstVersion, from, firstTo),
+      ...marked(secondVersion, heading.from, state.doc.line(heading.number + second.length).to),
+    ]);
+  return Decoration.set(lines, true);
 });
 
 /** Code has no inline texts, but can have a doubt. */
@@ -56,18 +87,49 @@ export function watchCards(view: EditorView, watch: (update: ViewUpdate) => void
 
 const cardUpdates = EditorView.updateListener.of((update) => {
   const hasCards = (state: EditorState): boolean =>
-    state.field(threadsField) !== null || state.field(draftsField).length > 0 || state.field(doubtsField).length > 0;
+    state.field(threadsField) !== null || state.field(draftsField).length > 0 || questionsOf(state).length > 0;
   const isChanged = update.transactions.length > 0 || update.geometryChanged || update.viewportChanged;
   if (isChanged && (hasCards(update.state) || hasCards(update.startState))) watchers.get(update.view)?.(update);
 });
 
+/** A comment is gold, a suggestion red and teal, and an open question purple. Their lines differ too. */
 const style = EditorView.theme({
   '.cm-passage': {
     background: 'color-mix(in srgb, var(--gold) 14%, transparent)',
     borderBottom: '2px solid var(--gold)',
   },
   '.cm-passage-active': { background: 'color-mix(in srgb, var(--gold) 28%, transparent)', '--ink-3': 'var(--ink-2)' },
-  '.cm-doubt': { background: 'var(--warn-soft)', borderBottom: '2px dashed var(--warn)', '--ink-3': 'var(--ink-2)' },
+  '.cm-suggested': { borderBottom: '2px dotted var(--accent)' },
+  '.cm-suggested-active': { background: 'var(--paper-3)', borderBottomStyle: 'solid', '--ink-3': 'var(--ink-2)' },
+  '.cm-struck': { color: 'var(--danger)' },
+  '.cm-new-words': {
+    borderRadius: '3px',
+    background: 'var(--accent-soft)',
+    color: 'var(--accent)',
+    textDecoration: 'none',
+  },
+  '.cm-doubt': {
+    background: 'var(--candidate-soft)',
+    borderBottom: '2px dashed var(--candidate)',
+    '--ink-3': 'var(--ink-2)',
+  },
+  '.cm-line.cm-first-version': {
+    background: 'var(--paper-2)',
+    boxShadow: '-14px 0 var(--paper-2), -17px 0 var(--candidate)',
+  },
+  '.cm-line.cm-second-version': {
+    background: 'var(--candidate-soft)',
+    boxShadow: '-14px 0 var(--candidate-soft), -17px 0 var(--candidate)',
+    color: 'var(--ink)',
+    '--ink-3': 'var(--ink-2)',
+  },
+  // The box replaces the indentation and the bar of the quote.
+  '.cm-line.cm-second-version.cm-nested': { margin: '0', paddingInlineStart: 'calc(var(--indent) - 17px)' },
+  '.cm-line.cm-second-version::before': { display: 'none' },
 });
 
-export const commentLook: Extension = [passages, doubts, cardUpdates, style];
+/** The elements in the text that have a card. */
+export const placesWithCard =
+  '.cm-passage, .cm-suggested, .cm-new-words, .cm-doubt, .cm-first-version, .cm-second-version';
+
+export const commentLook: Extension = [passages, doubts, twoVersions, cardUpdates, style];

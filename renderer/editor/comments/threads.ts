@@ -6,9 +6,10 @@ import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/notes/text/comment-threads.ts';
 import { mayHaveCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
+import { readRewording } from '../../../src/notes/text/suggestions.ts';
 import { isParsed } from '../marks/nodes.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
-import { doubtAt, doubtsField, type DoubtCard } from './doubts.ts';
+import { questionAt, questionsOf, type QuestionCard } from './questions.ts';
 
 /** Null until the note has a mark. A keystroke then costs only a look at the typed text. */
 export const threadsField = StateField.define<CommentThreads | null>({
@@ -56,6 +57,8 @@ export interface CommentDraft extends SourceRange {
   /** The key of the thread, or the ID of a new one. */
   readonly key: string;
   readonly text: string;
+  /** For a new suggestion: the passage with which `text` began. Otherwise empty. */
+  readonly replaces: string;
   /** The comments that the person answers. They return with the reply if someone resolves the thread meanwhile. */
   readonly earlier: readonly NoteComment[];
   readonly edit: CommentEdit | null;
@@ -66,6 +69,9 @@ export interface CommentEdit {
   readonly comment: NoteComment;
   readonly text: string;
 }
+
+/** Returns the words with which the field for a comment begins. Of a suggestion, people change only the new words. */
+export const editableWords = (comment: NoteComment): string => readRewording(comment)?.after ?? comment.text;
 
 export const setDraft = StateEffect.define<CommentDraft>();
 /** Has the key of the draft. */
@@ -93,7 +99,7 @@ export const draftsField = StateField.define<readonly CommentDraft[]>({
 /** `wantsFocus`: the next input belongs to the field of this thread. Without a key, no thread is active. */
 export const activate = StateEffect.define<{ readonly key: string | null; readonly wantsFocus: boolean }>();
 
-/** The key of the thread or doubt at the cursor, or of the one that the person has turned to. Typing elsewhere ends that. */
+/** The key of the thread or question at the cursor, or of the one that the person has turned to. Typing elsewhere ends that. */
 export const activeField = StateField.define<string | null>({
   create: () => null,
   update(key, transaction) {
@@ -102,7 +108,7 @@ export const activeField = StateField.define<string | null>({
     const isTypingOn = key !== null && transaction.isUserEvent('input');
     if (!transaction.isUserEvent('select') && !isTypingOn) return key;
     const { head } = transaction.newSelection.main;
-    return (threadAt(transaction.state, head) ?? doubtAt(transaction.state, head))?.key ?? null;
+    return (threadAt(transaction.state, head) ?? questionAt(transaction.state, { from: head, to: head }))?.key ?? null;
   },
 });
 
@@ -111,6 +117,8 @@ export interface CommentCard extends SourceRange {
   readonly key: string;
   readonly comments: readonly NoteComment[];
   readonly draft: string;
+  /** See `CommentDraft`. */
+  readonly replaces: string;
   readonly edit: CommentEdit | null;
   /** `resolved`: only the draft keeps the thread in sight. */
   readonly status: 'new' | 'open' | 'resolved';
@@ -120,17 +128,36 @@ export interface CommentCard extends SourceRange {
 export function cardsOf(state: EditorState): CommentCard[] {
   const cards = new Map<string, CommentCard>();
   for (const { key, comments, places } of threadsIn(state))
-    cards.set(key, { key, comments, from: places[0].from, to: places[0].to, draft: '', edit: null, status: 'open' });
-  for (const { key, from, to, text, earlier, edit } of state.field(draftsField)) {
+    cards.set(key, {
+      key,
+      comments,
+      from: places[0].from,
+      to: places[0].to,
+      draft: '',
+      replaces: '',
+      edit: null,
+      status: 'open',
+    });
+  for (const { key, from, to, text, replaces, earlier, edit } of state.field(draftsField)) {
     const status = earlier.length === 0 ? 'new' : 'resolved';
-    cards.set(key, { ...(cards.get(key) ?? { key, from, to, comments: earlier, status }), draft: text, edit });
+    cards.set(key, {
+      ...(cards.get(key) ?? { key, from, to, comments: earlier, status }),
+      draft: text,
+      replaces,
+      edit,
+    });
   }
   return [...cards.values()].sort((a, b) => a.from - b.from);
 }
 
-export type MarginCard = CommentCard | DoubtCard;
+export type MarginCard = CommentCard | QuestionCard;
 
-/** Like `cardsOf`, with the doubts among them. */
+export const isQuestion = (card: MarginCard): card is QuestionCard => !('comments' in card);
+
+export const isSuggestion = ({ comments }: Pick<CommentCard, 'comments'>): boolean =>
+  readRewording(comments[0]) !== null;
+
+/** Like `cardsOf`, with the open questions among them. */
 export function marginCardsOf(state: EditorState): MarginCard[] {
-  return [...state.field(doubtsField), ...cardsOf(state)].sort((a, b) => a.from - b.from);
+  return [...questionsOf(state), ...cardsOf(state)].sort((a, b) => a.from - b.from);
 }

@@ -3,7 +3,7 @@ import { count } from './grammar.ts';
 export const forMeEn = {
   forMe: {
     mine: 'My tasks',
-    mentions: 'Mentions and replies',
+    mentions: 'Mentions, comments and suggestions',
     others: 'Other open tasks',
     done: 'Mentions that are done',
     markDone: 'Mark as done',
@@ -13,11 +13,16 @@ export const forMeEn = {
     noAnswer: (group: string) => `“${group}” does not answer, so its lines may be missing.`,
     reading: 'Reading the older notes…',
     empty: 'Nothing needs you now.',
-    emptyHint: (name: string) => `Each task, line and comment with @${name} appears here, from all your groups.`,
+    emptyHint: (name: string) =>
+      `Each task, line and comment with @${name} appears here, from all your groups. So do comments and suggestions on your text.`,
     more: (hidden: string) => `Show more (${hidden})`,
     ticked: (task: string) => `Done: ${task}`,
     overdue: 'overdue',
-    wrote: { comment: (name: string) => `${name} commented`, reply: (name: string) => `${name} replied` },
+    wrote: {
+      comment: (name: string) => `${name} commented`,
+      reply: (name: string) => `${name} replied`,
+      suggestion: (name: string) => `${name} suggested`,
+    },
     people: 'People',
     unread: 'Changed by others',
     notify: 'Notify me of mentions',

@@ -119,12 +119,16 @@ export const notesEn = {
   history: {
     title: 'History',
     close: 'Close the history',
+    sinceSeen: 'Since you last saw it',
+    putBack: 'Put back',
+    putBackWords: (words: string): string => `Put back: ${words}`,
+    isBack: 'The words are back in the note.',
     loading: 'Reading the history…',
     failed: 'The history could not be read.',
     empty: 'No versions yet',
     emptyHint: 'Write something. A pause of five minutes or a large deletion ends a version.',
     onlyOne:
-      'This is the only version so far. A new one begins after a pause of five minutes, or with a large deletion.',
+      'This is the only version so far. A new one begins after a pause of five minutes, with a large deletion, or when someone deletes the words of another.',
     waiting: 'The newest versions are not on most laptops yet. You can bring them back all the same.',
     waitingVersion: 'Waiting ·',
     you: 'You',
@@ -157,7 +161,9 @@ export const notesEn = {
           ? 'Until then, the group cannot share changes without a majority, attach files other than images, invite a room or have over nine laptops, and the history may miss deleted text.'
           : featureLevel < 3
             ? 'Until then, the group cannot invite guests without a vote, and changes that were made apart merge less well.'
-            : 'Until then, changes that were made apart merge less well.'
+            : featureLevel < 4
+              ? 'Until then, changes that were made apart merge less well.'
+              : 'Until then, the history may miss words that a colleague deletes soon after they were written.'
       } Removing an outdated laptop from the group helps too.`,
     needsUpdate: 'has an older Raftpad',
     mergeEntry: (title: string): string => `Draft of “${title}” offered for merging`,
@@ -196,9 +202,9 @@ export const notesEn = {
     mergedText:
       'You and someone else changed it while you were apart. Both changes are kept, but the meaning may have changed.',
     showPlace: 'Show the place',
-    choice: 'Two versions of the same text',
-    first: 'Keep the one above',
-    second: 'Keep this one',
+    choice: 'Two versions of this text',
+    choiceText: 'Two people changed it while they were apart. Which should stay?',
+    first: 'First version',
     both: 'Keep both',
   },
 };

@@ -3,6 +3,7 @@ import { count, list, verb } from './grammar.ts';
 
 const notes = (value: number): string => count(value, 'note', 'notes');
 const visitors = (value: number): string => count(value, 'visitor', 'visitors');
+const verbs = { read: 'read', suggest: 'read and comment on', write: 'read and change' } as const;
 
 export const sharingEn = {
   subjects: { all: 'All notes', lab: 'The practice lab', deleted: 'A deleted note' },
@@ -19,6 +20,7 @@ export const sharingEn = {
   access: 'What visitors may do',
   accesses: {
     read: { name: 'Read', description: 'They see each change.' },
+    suggest: { name: 'Comment and suggest', description: 'The text changes only if someone accepts.' },
     write: { name: 'Read and write', description: 'They type, comment and add photos.' },
   },
   make: 'Create the code',
@@ -28,7 +30,7 @@ export const sharingEn = {
     const subject = isOneNote
       ? 'this note, including its comments and %%remarks%%'
       : 'these notes, including their comments and %%remarks%%';
-    return `Anyone with this code can ${access === 'write' ? 'read and change' : 'read'} ${subject}. So can someone who tampers with this network. For secrets, use the app.`;
+    return `Anyone with this code can ${verbs[access]} ${subject}. So can someone who tampers with this network. For secrets, use the app.`;
   },
   history: 'The history shows what visitors write under the names that they choose, together with yours.',
   historyBeforeUpdate: 'Until all laptops are updated, what visitors write appears under your name in the history.',
@@ -42,17 +44,18 @@ export const sharingEn = {
     'Raftpad uses no network while it shows your private notes. Switch to a group or start one, and open Practice there.',
 
   qr: 'QR code of the link',
-  scan: 'Scan the code with a phone on the same Wi-Fi. If nothing opens, turn off mobile data.',
+  scan: 'Scan the code with a phone on the same Wi-Fi.',
   link: 'Link for a browser',
+  details: 'More about this link',
   enlarge: 'Enlarge for a projector',
   shrink: 'Back to the details',
   until: (time: string): string => `until ${time}`,
   noNetwork: 'This laptop has no network. Join a Wi-Fi or a phone’s hotspot, and the code appears here.',
   noPort: 'Other programs use all ports that Raftpad has for browsers. Close them, and restart Raftpad.',
-  help: 'Still nothing opens?',
+  help: 'Nothing opens?',
   address: 'Try another address of this laptop',
   obstacles: (port: number): string =>
-    `A firewall on this laptop must allow TCP port ${port}. Networks for guests often keep devices apart: use a phone’s hotspot then.`,
+    `Turn off mobile data on the phone. A firewall on this laptop must allow TCP port ${port}. Networks for guests often keep devices apart: use a phone’s hotspot then.`,
   diagnose: 'Examine the network',
   visitors: (here: number): string => (here === 0 ? 'No visitor is here' : `${visitors(here)} here`),
   unproven: 'Visitors choose their own names.',

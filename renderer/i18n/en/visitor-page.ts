@@ -78,6 +78,7 @@ export const visitorPageEn = {
     onlyDeletions: 'You have only deleted text.',
   },
   bar: { label: 'Undo and formats', undo: 'Undo', redo: 'Redo', indent: 'Indent', outdent: 'Outdent' },
+  reviewHint: 'Select some words first, outside code blocks, formula blocks and properties.',
   nextComment: 'Next comment',
   removed: { deleted: 'The comment is deleted.', resolved: 'The comments are resolved.' },
   photo: {

@@ -3,7 +3,7 @@ import type { forMeEn } from '../en/for-me.ts';
 export const forMeZhCN: typeof forMeEn = {
   forMe: {
     mine: '我的任务',
-    mentions: '提及和回复',
+    mentions: '提及、评论和建议',
     others: '其他未完成的任务',
     done: '已处理的提及',
     markDone: '标为已处理',
@@ -13,11 +13,11 @@ export const forMeZhCN: typeof forMeEn = {
     noAnswer: (group) => `“${group}”没有响应，它的内容可能没有列出。`,
     reading: '正在读取较早的笔记…',
     empty: '现在没有需要你处理的事。',
-    emptyHint: (name) => `你所有小组中写有 @${name} 的任务、文字和评论，都会显示在这里。`,
+    emptyHint: (name) => `你所有小组中写有 @${name} 的任务、文字和评论，以及对你所写内容的评论和建议，都会显示在这里。`,
     more: (hidden) => `显示更多（${hidden}）`,
     ticked: (task) => `已完成：${task}`,
     overdue: '已逾期',
-    wrote: { comment: (name) => `${name} 评论`, reply: (name) => `${name} 回复` },
+    wrote: { comment: (name) => `${name} 评论`, reply: (name) => `${name} 回复`, suggestion: (name) => `${name} 建议` },
     people: '成员',
     unread: '其他人修改过',
     notify: '有人提到我时通知我',

@@ -111,11 +111,15 @@ export const notesZhCN: typeof notesEn = {
   history: {
     title: '历史',
     close: '关闭历史',
+    sinceSeen: '上次查看后的改动',
+    putBack: '放回',
+    putBackWords: (words) => `放回：${words}`,
+    isBack: '这些文字已放回笔记。',
     loading: '正在读取历史…',
     failed: '无法读取历史。',
     empty: '还没有版本',
     emptyHint: '写点什么吧。每停顿五分钟，或删除大段文字，就会留下一个版本。',
-    onlyOne: '目前只有这一个版本。停顿五分钟后再写，或删除大段文字，就会开始新的版本。',
+    onlyOne: '目前只有这一个版本。停顿五分钟后再写、删除大段文字或删除别人写的文字，就会开始新的版本。',
     waiting: '最新的版本还没有到多数电脑上，但同样可以恢复。',
     waitingVersion: '等待中 ·',
     you: '你',
@@ -148,7 +152,9 @@ export const notesZhCN: typeof notesEn = {
           ? '在此之前，小组在没有多数时无法共享更改，不能添加图片以外的附件，不能邀请整个房间，最多只能有九台电脑，历史中也可能缺少被删除的文字。'
           : featureLevel < 3
             ? '在此之前，小组不能邀请没有投票权的访客，分开时所做的更改也合并得不够好。'
-            : '在此之前，分开时所做的更改合并得不够好。'
+            : featureLevel < 4
+              ? '在此之前，分开时所做的更改合并得不够好。'
+              : '在此之前，刚写下就被别人删除的文字可能不会留在历史中。'
       }把版本较旧的电脑移出小组也可以启用新功能。`,
     needsUpdate: 'Raftpad 版本较旧',
     mergeEntry: (title) => `请求合并“${title}”的草稿`,
@@ -183,8 +189,8 @@ export const notesZhCN: typeof notesEn = {
     mergedText: '断开期间，你和其他人都修改了这里。双方的修改都已保留，但意思可能有变化。',
     showPlace: '查看此处',
     choice: '同一段文字的两个版本',
-    first: '保留上面的',
-    second: '保留这个',
+    choiceText: '两人在断开期间都修改了这里。要保留哪一个？',
+    first: '第一个版本',
     both: '都保留',
   },
 };

@@ -1,6 +1,8 @@
 import type { sharingEn } from '../en/sharing.ts';
 import { fullList, list, number } from './grammar.ts';
 
+const verbs = { read: '阅读', suggest: '阅读和评论', write: '阅读和修改' } as const;
+
 export const sharingZhCN: typeof sharingEn = {
   subjects: { all: '全部笔记', lab: '练习页', deleted: '已删除的笔记' },
   titles: {
@@ -16,13 +18,14 @@ export const sharingZhCN: typeof sharingEn = {
   access: '网页访客的权限',
   accesses: {
     read: { name: '只读', description: '可以看到每处修改。' },
+    suggest: { name: '评论和建议', description: '有人接受后，正文才会改变。' },
     write: { name: '可编辑', description: '可以输入、评论和添加照片。' },
   },
   make: '生成二维码',
   refused: '没有分享任何内容。这台电脑的链接太多，或者没有空闲的端口。请结束一个链接后再试。',
 
   rights: (access, isOneNote) =>
-    `任何拿到此二维码的人都能${access === 'write' ? '阅读和修改' : '阅读'}${isOneNote ? '这篇' : '这些'}笔记，包括其中的评论和 %%注释%%。篡改此网络的人也能做到。机密内容请使用应用。`,
+    `任何拿到此二维码的人都能${verbs[access]}${isOneNote ? '这篇' : '这些'}笔记，包括其中的评论和 %%注释%%。篡改此网络的人也能做到。机密内容请使用应用。`,
   history: '网页访客写的内容在历史中记在他们自己填写的名字下，并注明是通过你写的。',
   historyBeforeUpdate: '在所有电脑都更新之前，网页访客写的内容在历史中记在你的名下。',
   photos: (megabytes) => `他们用这个二维码最多可添加 ${megabytes} MB 的照片。`,
@@ -33,16 +36,18 @@ export const sharingZhCN: typeof sharingEn = {
   privateLab: '显示私人笔记时，Raftpad 不使用网络。请切换到一个小组或创建小组，再在那里打开「练习」。',
 
   qr: '链接的二维码',
-  scan: '请用连着同一 Wi-Fi 的手机扫码。如果打不开，请关闭移动数据。',
+  scan: '请用连着同一 Wi-Fi 的手机扫码。',
   link: '供浏览器打开的链接',
+  details: '此链接的详情',
   enlarge: '放大以便投影',
   shrink: '返回详情',
   until: (time) => `有效至 ${time}`,
   noNetwork: '这台电脑没有联网。连上 Wi-Fi 或手机热点后，二维码就会显示在这里。',
   noPort: 'Raftpad 供浏览器使用的端口都被其他程序占用。请关闭这些程序，再重启 Raftpad。',
-  help: '还是打不开？',
+  help: '打不开？',
   address: '试试这台电脑的其他地址',
-  obstacles: (port) => `这台电脑的防火墙必须允许 TCP 端口 ${port}。公共网络常会隔离设备，这时请改用手机热点。`,
+  obstacles: (port) =>
+    `请关闭手机的移动数据。这台电脑的防火墙必须允许 TCP 端口 ${port}。公共网络常会隔离设备，这时请改用手机热点。`,
   diagnose: '检查网络',
   visitors: (here) => (here === 0 ? '目前没有网页访客' : `${number(here)} 位网页访客在线`),
   unproven: '网页访客的名字由他们自己填写。',

@@ -11,7 +11,7 @@ import {
 import { privateFolder } from '../../../src/api/shell/groups.ts';
 import { beginTag } from '../../editor/commands/note-completion.ts';
 import { chooseFormat } from '../../editor/commands/selection-toolbar.ts';
-import { beginComment, nextComment } from '../../editor/comments/commands.ts';
+import { beginComment, beginSuggestion, nextComment } from '../../editor/comments/commands.ts';
 import { undoAtFocus } from '../../editor/menu-undo.ts';
 import { openFind } from '../../editor/find/find-commands.ts';
 import { toggleAllFolds, toggleFold } from '../../editor/outline/folding.ts';
@@ -25,6 +25,7 @@ import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
 import { changeEach, duplicateOf } from '../../state/organizing/note-actions.ts';
 import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
 import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
+import { decideSuggestion, turnToSuggestion } from './suggestion-keys.ts';
 import { focusNextPart, toggleSidebar } from './window-parts.ts';
 
 /** `notes`: the notes that a menu belongs to, or else the edited one. */
@@ -118,6 +119,15 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       edited?.view && (beginComment(edited.view) || toast.show(i18n.messages.comments.needsText)),
   },
   'next-comment': { icon: 'comment', run: inText(nextComment) },
+  suggest: {
+    icon: 'suggest',
+    run: ({ edited, toast }) =>
+      edited?.view && (beginSuggestion(edited.view) || toast.show(i18n.messages.comments.suggestions.needsText)),
+  },
+  'next-suggestion': { icon: 'suggest', run: (app) => turnToSuggestion(app, 1) },
+  'previous-suggestion': { icon: 'suggest', run: (app) => turnToSuggestion(app, -1) },
+  'accept-suggestion': { icon: 'check', run: (app) => decideSuggestion(app, 'accepted') },
+  'reject-suggestion': { icon: 'close', run: (app) => decideSuggestion(app, 'rejected') },
   rename: { icon: 'pen', run: onNote((note, app) => app.editTitle(note)) },
   insert: { icon: 'plus', run: inText(chooseFormat) },
   image: { icon: 'image', run: inText(chooseImages) },

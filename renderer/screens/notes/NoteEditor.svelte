@@ -20,12 +20,13 @@
   import { folding } from '../../editor/outline/folding.ts';
   import { diagrams } from '../../editor/preview/diagrams.ts';
   import { namesChanged } from '../../editor/preview/mentions.ts';
-  import { twoVersions } from '../../editor/preview/two-versions.ts';
   import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
-  import { commentButton, commentHost } from './comments/app-comments.ts';
+  import { commentHost, reviewButton } from './comments/app-comments.ts';
   import Comments from './comments/Comments.svelte';
   import DoubtSides from './doubts/DoubtSides.svelte';
   import { OpenDoubts } from './doubts/open-doubts.ts';
+  import { lastSeenText } from './history/last-seen.svelte.ts';
+  import SinceSeenLink from './history/SinceSeenLink.svelte';
   import { diagramHost } from './images/enlarge.ts';
   import { noteImages } from './images/note-images.ts';
   import Backlinks from './organizing/Backlinks.svelte';
@@ -76,6 +77,8 @@
   /** The last change was refused, because the note would be too long. */
   let isTooLong = $state(false);
   const doubts = new OpenDoubts(app.connection, note);
+  let areDoubtsKnown = $state(false);
+  void doubts.loaded.then(() => (areDoubtsKnown = true));
 
   $effect(() => {
     if (view !== null && session !== null && phase.type === 'open') doubts.showIn(view, session);
@@ -108,7 +111,7 @@
         ...t.editor,
       },
       targets: linkTargets(app, note),
-      comment: commentButton(app),
+      review: { comment: reviewButton(app, 'comment'), suggest: reviewButton(app, 'suggest') },
       drafts: app.unsent.commentsOf(note),
       onLocalChange() {
         isTooLong = false;
@@ -135,7 +138,7 @@
             // Keeps some lines below the cursor in sight.
             EditorView.cursorScrollMargin.of({ x: 5, y: 96 }),
             pendingRanges(() => i18n.messages.notes.pendingMark),
-            twoVersions(() => i18n.messages.versions),
+            lastSeenText(app, note),
             notePresence({
               note,
               session: () => opened,
@@ -258,16 +261,17 @@
 <article class="screen">
   <h1 class="visually-hidden">{title === '' ? t.notes.untitled : title}</h1>
   <NoteBar {note} {pane} {view} {isNarrow} isDeleted={phase.type === 'deleted'}>
+    <SinceSeenLink {note} {isNarrow} />
     {#if phase.type === 'open'}<Backlinks {note} {title} />{/if}
     {#if view !== null}
       {@const shown = view}
       {#key view}
         <Comments
           {view}
-          host={commentHost(app)}
+          host={commentHost(app, note)}
           isReadOnly={phase.type === 'deleted'}
-          isOpening={phase.type === 'opening'}
-          awaitsDoubts={doubts.hasAny}
+          isOpening={phase.type === 'opening' || !areDoubtsKnown}
+          awaitsDoubts={areDoubtsKnown && doubts.hasAny}
         >
           {#snippet doubtCard(card, isActive)}<DoubtSides view={shown} {card} {isActive} />{/snippet}
         </Comments>

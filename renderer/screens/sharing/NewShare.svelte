@@ -14,7 +14,7 @@
   const t = $derived(i18n.messages);
   const id = $props.id();
   const making = new Action();
-  const accesses: readonly VisitAccess[] = ['read', 'write'];
+  const accesses: readonly VisitAccess[] = ['read', 'suggest', 'write'];
   const durations: readonly VisitDuration[] = ['hour', 'day', 'week'];
   let access = $state<VisitAccess>('read');
   let duration = $state<VisitDuration>('hour');
@@ -27,7 +27,7 @@
       label={t.sharing.access}
       choices={accesses.map((value) => ({ value, ...t.sharing.accesses[value] }))}
       current={access}
-      columns={2}
+      columns={1}
       testId="share-access"
       onchoose={(chosen: VisitAccess) => (access = chosen)}
     />

@@ -1,4 +1,4 @@
-<!-- The code of a link, its visitors, and help if a phone cannot open it. -->
+<!-- The code of a link. Its terms, its visitors, and help if a phone cannot open it are folded. -->
 <script lang="ts">
   import type { VisitLine } from '../../../src/api/contract.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -11,7 +11,6 @@
   import UnreachableShare from '../shared/UnreachableShare.svelte';
   import ExtendShare from './ExtendShare.svelte';
   import ProjectedCode from './ProjectedCode.svelte';
-  import ShareRights from './ShareRights.svelte';
   import Visitors from './Visitors.svelte';
   import { termsOf } from './share-words.ts';
 
@@ -34,12 +33,36 @@
 
 {#if url === undefined}
   <UnreachableShare />
-  <p class="hint">{termsOf(link)}</p>
 {:else}
   <div class="code">
     <QrCode text={url} label={t.sharing.qr} />
-    <div class="beside">
-      <p>{t.sharing.scan}</p>
+    <p>{t.sharing.scan}</p>
+    <CopyButton text={url} label={t.invite.copy} isPrimary />
+  </div>
+  {#if isProjected}<ProjectedCode {link} {url} onclose={() => (isProjected = false)} />{/if}
+{/if}
+<details class="fold" data-testid="share-details">
+  <summary><Icon name="info" />{t.sharing.details}<Icon name="turn" size={16} /></summary>
+  <div class="inside">
+    <p>{termsOf(link)}</p>
+    <div class="buttons">
+      <ExtendShare {link} /><ExtendShare {link} duration="day" />
+      {#if link.scope.type !== 'lab'}
+        <button
+          type="button"
+          class="button"
+          data-testid="another-share"
+          onclick={() => (shares.page = { type: 'new', scope: link.scope })}>{t.sharing.another}</button
+        >
+      {/if}
+      {#if url !== undefined}
+        <button type="button" class="button" data-testid="project-share" onclick={() => (isProjected = true)}
+          ><Icon name="projector" size={16} />{t.sharing.enlarge}</button
+        >
+      {/if}
+    </div>
+    {#if link.scope.type !== 'lab'}<Visitors {link} />{/if}
+    {#if url !== undefined && shares.port !== null}
       <input
         class="input"
         readonly
@@ -48,24 +71,7 @@
         value={url}
         onfocus={(event) => event.currentTarget.select()}
       />
-      <div class="buttons">
-        <CopyButton text={url} label={t.invite.copy} isPrimary />
-        <button type="button" class="button" data-testid="project-share" onclick={() => (isProjected = true)}
-          ><Icon name="projector" size={16} />{t.sharing.enlarge}</button
-        >
-      </div>
-      <p class="hint">{termsOf(link)}</p>
-      <div class="buttons"><ExtendShare {link} /><ExtendShare {link} duration="day" /></div>
-    </div>
-  </div>
-  {#if isProjected}<ProjectedCode {link} {url} onclose={() => (isProjected = false)} />{/if}
-{/if}
-<ShareRights scope={link.scope} access={link.access} />
-{#if link.scope.type !== 'lab'}<Visitors {link} />{/if}
-{#if url !== undefined && shares.port !== null}
-  <details class="fold" data-testid="share-help">
-    <summary><Icon name="network" />{t.sharing.help}<Icon name="turn" size={16} /></summary>
-    <div class="inside">
+      <h3 class="caption">{t.sharing.help}</h3>
       {#if link.urls.length > 1}
         <div class="field">
           <label for={id}>{t.sharing.address}</label>
@@ -83,19 +89,11 @@
       <div>
         <button type="button" class="link" data-testid="share-diagnose" onclick={diagnose}>{t.sharing.diagnose}</button>
       </div>
-    </div>
-  </details>
-{/if}
+    {/if}
+  </div>
+</details>
 {#if ending.failure !== null}<p class="error" role="alert">{t.failures[ending.failure]}</p>{/if}
 <div class="actions">
-  {#if link.scope.type !== 'lab'}
-    <button
-      type="button"
-      class="button quiet another"
-      data-testid="another-share"
-      onclick={() => (shares.page = { type: 'new', scope: link.scope })}>{t.sharing.another}</button
-    >
-  {/if}
   <button
     type="button"
     class="button danger"
@@ -115,11 +113,13 @@
 <style>
   .code {
     display: grid;
-    grid-template-columns: 220px minmax(0, 1fr);
-    align-items: center;
-    gap: 12px 20px;
+    justify-items: center;
+    gap: 12px;
+    text-align: center;
   }
-  .beside,
+  .code > :global(svg) {
+    max-width: 220px;
+  }
   .inside {
     display: grid;
     gap: 10px;
@@ -143,17 +143,5 @@
     margin-bottom: -20px;
     padding-block: 8px 20px;
     background: var(--raised);
-  }
-  .another {
-    margin-inline: -13px auto;
-  }
-  @media (max-width: 719px) {
-    .code {
-      grid-template-columns: minmax(0, 1fr);
-    }
-    .code > :global(svg) {
-      max-width: 220px;
-      margin-inline: auto;
-    }
   }
 </style>

@@ -1,5 +1,12 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { DoubtLine, InboxMention, InboxTask, PartialList, TaskLine } from '../../../src/api/contract.ts';
+import type {
+  DoubtLine,
+  InboxMention,
+  InboxTask,
+  PartialList,
+  TaskLine,
+  TwoVersionsLine,
+} from '../../../src/api/contract.ts';
 import { compareMentions, compareTasks } from '../../../src/api/notes/inbox-order.ts';
 import { privateFolder, type GroupFolder } from '../../../src/api/shell/groups.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
@@ -10,7 +17,7 @@ import { NoteQuery } from './note-query.svelte.ts';
 export type InGroup<Line> = Line & { readonly folder: GroupFolder };
 
 interface ForMeLines {
-  readonly doubts: DoubtLine;
+  readonly doubts: DoubtLine | TwoVersionsLine;
   readonly mentions: InboxMention;
   readonly mine: InboxTask | TaskLine;
   readonly others: TaskLine;
@@ -175,11 +182,13 @@ export class ForMeState {
     const member = this.#memberOf(folder);
     const limit = Math.max(...Object.values(this.#limits));
     const reading = isFirst ? { withinMs: firstReadingMs } : {};
-    const [{ tasks: mine, mentions, done, isComplete }, merged] = await Promise.all([
+    const [{ tasks: mine, mentions, done, isComplete }, merged, unmerged] = await Promise.all([
       member.call('inbox.list', { limit, newSinceMs: this.#openedAtMs, ...reading }),
       member.call('doubts.list', { mine: true, limit }),
+      member.call('doubts.versions', { mine: true, limit }),
     ]);
-    const own = { doubts: { lines: merged.doubts, total: merged.total }, mentions, mine, done };
+    const doubts = { lines: [...unmerged.versions, ...merged.doubts], total: unmerged.total + merged.total };
+    const own = { doubts, mentions, mine, done };
     // The tasks of others are folded at the end of the page, so they can come with the second answer.
     if (isFirst && folder !== privateFolder)
       return { lists: { ...own, others: lastAnswers.get(folder)?.lists.others ?? noLines }, isComplete: false };

@@ -5,7 +5,7 @@
   import type { BarButton, BarEntry } from '../../editor/commands/format-bar.ts';
   import { indentLines, outdentLines } from '../../editor/commands/list-keys.ts';
   import { toolbarPaths, type ToolbarIcon } from '../../editor/commands/toolbar-button.ts';
-  import { beginComment } from '../../editor/comments/commands.ts';
+  import { beginComment, beginSuggestion } from '../../editor/comments/commands.ts';
   import { undoOnce } from '../../editor/undo-once.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { VisitState } from '../state/visit-state.svelte.ts';
@@ -50,6 +50,11 @@
     panel = null;
     if (!beginComment(view)) visit.toast.show(comments.needsText);
   }
+
+  function suggest(): void {
+    panel = null;
+    if (!beginSuggestion(view)) visit.toast.show(comments.suggestions.needsText);
+  }
 </script>
 
 {#snippet button(icon: ToolbarIcon, label: string, onclick: () => unknown, attributes: object = {})}
@@ -82,7 +87,11 @@
       {@render button(entry.icon, entry.label, () => format(entry), { 'aria-pressed': entry.run.isOn?.(editor) })}
     {/each}
     {@render button('comment', comments.write, comment)}
-    {@render button('photo', visitorPage.photo.add, () => toggle('photo'), { 'aria-expanded': panel === 'photo' })}
+    {#if editor.selection.main.empty}
+      {@render button('photo', visitorPage.photo.add, () => toggle('photo'), { 'aria-expanded': panel === 'photo' })}
+    {:else}
+      {@render button('suggest', comments.suggestions.send, suggest)}
+    {/if}
     {@render button('more', formatting.more, () => toggle('more'), { 'aria-expanded': panel === 'more' })}
   </div>
   {#if panel === 'photo'}

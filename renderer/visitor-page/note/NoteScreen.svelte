@@ -15,6 +15,7 @@
   import type { VisitState } from '../state/visit-state.svelte.ts';
   import KeyboardBar from './KeyboardBar.svelte';
   import { revealPlace } from './note-links.ts';
+  import ReviewBar from './ReviewBar.svelte';
   import SaveCopy from './SaveCopy.svelte';
   import SavedLine from './SavedLine.svelte';
   import { commentHost, editorVisit, makeVisitorEditor } from './visitor-editor.ts';
@@ -114,7 +115,7 @@
     <Comments
       {view}
       host={commentHost(visit, view)}
-      isReadOnly={!visit.canWrite}
+      isReadOnly={!visit.canComment}
       isOpening={phase.type === 'opening'}
     />
   {/if}
@@ -143,7 +144,11 @@
 {:else if phase.type === 'open' && phase.unkept !== null}
   <p class="problem" role="alert">{t.notes.unkept} {t.failures[phase.unkept]}</p>
 {/if}
-{#if view !== null && visit.canWrite}<KeyboardBar {visit} {view} />{/if}
+{#if view !== null && visit.canWrite}
+  <KeyboardBar {visit} {view} />
+{:else if view !== null && visit.canComment}
+  <ReviewBar {visit} {view} />
+{/if}
 {#if isSavingCopy}<SaveCopy {visit} {note} onclose={() => (isSavingCopy = false)} />{/if}
 
 <style>

@@ -21,7 +21,7 @@
     const { cluster, delivery, connected } = visit.member;
     if (visit.text.isLate) return ['not-sent', visitorPage.saved.notSent];
     if (!connected) return ['unknown', visitorPage.saved.notConnected];
-    if (!visit.canWrite) return ['reading', visitorPage.saved.readOnly];
+    if (!visit.canComment) return ['reading', visitorPage.saved.readOnly];
     const onHost = visitorPage.saved.onHost(visit.link.welcome?.hostName ?? '');
     if (cluster === null || line === null || line.draftHolders !== null || (delivery.isHeldUp && line.waiting))
       return ['waiting', onHost];

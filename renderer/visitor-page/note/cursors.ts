@@ -9,7 +9,7 @@ const reportMs = 200;
 /** The host moves a cursor with the text, so a report only corrects it now and then. */
 const whileTypingMs = 2_000;
 
-/** Shows the cursors of other people, and tells them that of a writer. */
+/** Shows the cursors of other people, and tells them that of a writer or reviewer. */
 export function cursors(visit: VisitState, note: string): Extension {
   const { presence, text } = visit;
   const plugin = ViewPlugin.define((view) => {
@@ -34,7 +34,7 @@ export function cursors(visit: VisitState, note: string): Extension {
       timer ??= setTimeout(() => {
         timer = undefined;
         showOthers();
-        if (visit.canWrite) report();
+        if (visit.canComment) report();
       }, reportMs);
     };
     const stopListening = [presence.onMoved(showOthers), visit.connection.onConnected(() => (reported = ''))];
@@ -47,7 +47,7 @@ export function cursors(visit: VisitState, note: string): Extension {
       destroy() {
         clearTimeout(timer);
         for (const stop of stopListening) stop();
-        if (visit.canWrite) presence.leave();
+        if (visit.canComment) presence.leave();
       },
     };
   });

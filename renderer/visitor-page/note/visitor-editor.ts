@@ -1,12 +1,12 @@
 /** Makes the editor of the app fit a visitor and a phone. */
 import { EditorState, Transaction, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { isReviewer } from '../../editor/comments/commands.ts';
 import { makeEditor, type EditorVisit } from '../../editor/editor.ts';
 import { formatsOf, type Format } from '../../editor/formats.ts';
 import { foldControls } from '../../editor/outline/fold-controls.ts';
 import { folding } from '../../editor/outline/folding.ts';
 import { diagrams } from '../../editor/preview/diagrams.ts';
-import { twoVersions } from '../../editor/preview/two-versions.ts';
 import { undoOnce } from '../../editor/undo-once.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { diagramHost } from '../../screens/notes/images/enlarge.ts';
@@ -36,7 +36,7 @@ export function editorVisit(visit: VisitState, note: string, parent: HTMLElement
       ...t.editor,
     },
     targets: linkTargets(visit, note),
-    comment: null,
+    review: null,
     drafts: visit.unsent.comments.commentsOf(note),
     formats: visitorFormats(),
     onLocalChange() {
@@ -60,13 +60,12 @@ export function makeVisitorEditor(
     text,
     extensions: [
       synchronization,
-      visit.canWrite ? writing(visit) : reading,
+      visit.canWrite ? writing(visit) : visit.canComment ? reviewing(visit) : reading,
       noteFiles(visit),
       // In an address of the member, the diagram would cross the network unencrypted.
       diagrams(diagramHost, (encodedSvg) => `data:image/svg+xml,${encodedSvg}`),
       folding,
       foldControls(() => i18n.messages.outline),
-      twoVersions(() => i18n.messages.versions),
       webLinksByTouch,
       cursors(visit, settings.note),
     ],
@@ -76,6 +75,16 @@ export function makeVisitorEditor(
 
 /** A tap opens no keyboard. */
 const reading = [EditorState.readOnly.of(true), EditorView.editable.of(false)];
+
+/** A reviewer has a cursor to select with, but only the field of a card opens the keyboard. */
+function reviewing(visit: VisitState): Extension {
+  return [
+    EditorState.readOnly.of(true),
+    isReviewer.of(true),
+    EditorView.contentAttributes.of({ inputmode: 'none' }),
+    stepLimit(() => visit.toast.show(i18n.messages.visitorPage.tooMuch)),
+  ];
+}
 
 function writing(visit: VisitState): Extension {
   return [
@@ -101,6 +110,8 @@ function stepLimit(onRefused: () => void): Extension {
 export function commentHost(visit: VisitState, view: EditorView): CommentHost {
   const { member, link, toast } = visit;
   const t = i18n.messages.visitorPage;
+  const announceStep = (done: string): void =>
+    toast.show(done, visit.canWrite ? { label: t.bar.undo, run: () => undoOnce(view) } : null);
   return {
     get ownName() {
       return i18n.messages.presence.visitor(link.welcome?.name ?? '');
@@ -116,6 +127,9 @@ export function commentHost(visit: VisitState, view: EditorView): CommentHost {
     },
     next: { label: t.nextComment, title: t.nextComment },
     openLink: openWebLink,
-    announce: (removal) => toast.show(t.removed[removal], { label: t.bar.undo, run: () => undoOnce(view) }),
+    mayDecide: visit.canWrite,
+    firstAuthorAt: () => Promise.resolve(null),
+    announce: (removal) => announceStep(t.removed[removal]),
+    announceStep,
   };
 }

@@ -58,6 +58,10 @@ export class VisitState {
     return this.link.welcome?.access === 'write';
   }
 
+  get canComment(): boolean {
+    return this.canWrite || this.link.welcome?.access === 'suggest';
+  }
+
   get hasList(): boolean {
     return this.link.welcome?.scope.type !== 'note';
   }

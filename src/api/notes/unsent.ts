@@ -15,6 +15,8 @@ const unsentComment = z.strictObject({
   thread: z.string(),
   /** The new comment or the reply. */
   text: z.string(),
+  /** Only for a new suggestion: the passage in whose place `text` is suggested. */
+  replaces: z.string().optional(),
   /** `source`: the mark of the comment that the person changes. */
   edit: z.strictObject({ source: z.string(), text: z.string() }).nullable(),
   /** The marks of the thread's comments. */

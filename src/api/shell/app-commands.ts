@@ -173,6 +173,36 @@ const declared = {
     needs: 'edited-note',
   },
   'next-comment': { name: { en: 'Next comment', 'zh-CN': '下一条评论' }, keys: ['F8'], needs: 'edited-note' },
+  suggest: {
+    name: { en: 'Suggest a change', 'zh-CN': '建议修改' },
+    keywords: 'review propose track 审阅 修订',
+    keys: ['Mod-Shift-s'],
+    needs: 'edited-note',
+  },
+  'next-suggestion': {
+    name: { en: 'Next suggestion', 'zh-CN': '下一条建议' },
+    keywords: 'review accept all reject 审阅 全部接受 拒绝',
+    keys: ['F7'],
+    needs: 'edited-note',
+  },
+  'previous-suggestion': {
+    name: { en: 'Previous suggestion', 'zh-CN': '上一条建议' },
+    keys: ['Shift-F7'],
+    needs: 'edited-note',
+    inPalette: false,
+  },
+  'accept-suggestion': {
+    name: { en: 'Accept the suggestion', 'zh-CN': '接受建议' },
+    keys: ['Mod-Shift-a'],
+    needs: 'edited-note',
+    inPalette: false,
+  },
+  'reject-suggestion': {
+    name: { en: 'Reject the suggestion', 'zh-CN': '拒绝建议' },
+    keys: ['Mod-Shift-d'],
+    needs: 'edited-note',
+    inPalette: false,
+  },
   rename: { name: { en: 'Rename', 'zh-CN': '重命名' }, keys: ['F2'], needs: 'edited-note' },
   insert: {
     name: { en: 'Insert image, table, file…', 'zh-CN': '插入图片、表格、文件…' },

@@ -30,6 +30,7 @@ export const methodsAcrossGroups = [
   'tasks.list',
   'tasks.tick',
   'doubts.list',
+  'doubts.versions',
   'notes.create',
   'notes.edit',
   'notes.delete',

@@ -32,6 +32,9 @@ export const visitorMarks = [' (visitor)', '（网页访客）'] as const;
 /** From this feature level on, the history keeps the names of visitors. Before, the name of the host stands in. */
 export const visitorNamesLevel = 4;
 
+/** Laptops with this feature level ask before they share notes, guard the bin, and refuse old invites. */
+export const protectionsLevel = 4;
+
 /** The member sends a batch at least this often, even an empty one. A longer silence means that the connection is dead. */
 export const visitHeartbeatMs = 2_000;
 

@@ -1,5 +1,6 @@
 /** Describes a member in plain words, for `raftpad status` and for the log of a member without a window. */
 import type { ClusterStatus, MemberStatus, Phase, RepairStep } from '../../api/contract.ts';
+import { protectionsLevel } from '../../api/visits/visitor.ts';
 import { counted } from '../shared/terminal.ts';
 
 /** A reason why a member does not do its job. */
@@ -121,6 +122,9 @@ export function warningsOf({ cluster, foundTexts }: MemberStatus): string[] {
   if (outdated.length > 0)
     warnings.push(
       `Newer features wait until Raftpad is updated on ${outdated.join(', ')}, or “raftpad remove” is used.`,
+    );
+  if (outdated.length > 0 && (cluster?.featureLevel.current ?? 0) < protectionsLevel)
+    warnings.push(
       'Until then, older laptops share notes with browsers unasked, guests can empty the bin with them, and old invites admit removed laptops.',
     );
   if (foundTexts > 0)

@@ -1,7 +1,7 @@
 import type { LevelRules } from '../feature-levels.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import { gluesAddedLine } from '../text/added-lines.ts';
-import { disturbs, takesLineOf, type Disturbance } from '../text/disturbance.ts';
+import { decidesSamePlace, disturbs, takesLineOf, type Disturbance } from '../text/disturbance.ts';
 import type { NotesEvent } from '../types.ts';
 import { routeOf, type Standing } from './route.ts';
 
@@ -23,6 +23,6 @@ export function mayRebase(
   // The log returns a guarded edit that has missed another laptop's return, so that this laptop can check it first.
   if (edits.some((edit) => log.needsMergeWith(edit))) return false;
   // A draft helps only if the log returns the edit in flight. Otherwise the log still glues it to another line.
-  if (rules.returnsEditsOfDeletedText && meets(takesLineOf)) return false;
+  if (rules.returnsEditsOfDeletedText && (meets(takesLineOf) || meets(decidesSamePlace))) return false;
   return !(rules.returnsEditsAtAddedLines && meets(gluesAddedLine));
 }

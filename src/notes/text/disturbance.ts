@@ -1,6 +1,8 @@
 import type { ChangeSet, Text } from '@codemirror/state';
+import { criticMarksIn, readComment } from './critic-marks.ts';
 import { deletedRanges, touchesAny } from './deleted-ranges.ts';
 import type { Edit } from './rebase.ts';
+import { readRewording } from './suggestions.ts';
 
 export type Disturbance = (other: ChangeSet, edits: Edit, text: Text) => boolean;
 
@@ -36,6 +38,23 @@ export function disturbs(merge: ChangeSet, edits: Edit, text: Text): boolean {
 export function takesLineOf(accepted: ChangeSet, edits: Edit, text: Text): boolean {
   const withBreaks = deletedRanges(accepted).filter(({ from, to }) => text.lineAt(from).to < to);
   return touchesAny(edits.changes, withBreaks);
+}
+
+/**
+ * Returns true if both decide a suggestion at one place. A waiting edit is joined with the next ones, so two people who accept may no
+ * longer make an equal replacement, and a rebase would insert the words twice.
+ */
+export function decidesSamePlace(accepted: ChangeSet, edits: Edit, text: Text): boolean {
+  return (
+    removesSuggestion(accepted, text) &&
+    removesSuggestion(edits.changes, text) &&
+    touchesAny(edits.changes, deletedRanges(accepted))
+  );
+}
+
+function removesSuggestion(changes: ChangeSet, text: Text): boolean {
+  const marks = deletedRanges(changes).flatMap(({ from, to }) => criticMarksIn(text.sliceString(from, to)));
+  return marks.some(({ source }) => readRewording(readComment(source)) !== null);
 }
 
 function wordLength(text: string, word: RegExp): number {

@@ -109,9 +109,11 @@ const byPosition = (a: Splice, b: Splice): number => a.from - b.from;
 /** A word, or one character of a script without spaces, or one sign. */
 const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}\p{N}])+|[^](?:\p{M}|\p{EMod}|\u200d[^])*/gu;
 
+export const wordsAndSigns = (text: string): string[] => text.match(token) ?? [];
+
 /** Returns the change of `before` in whole words: from `at nine sharp` to `at noon sharp`, it replaces `nine` with `noon`. */
 export function differingWords({ before, after }: Rewording): Splice {
-  const [old, wanted] = [before.match(token) ?? [], after.match(token) ?? []];
+  const [old, wanted] = [wordsAndSigns(before), wordsAndSigns(after)];
   const shorter = Math.min(old.length, wanted.length);
   let [start, end] = [0, 0];
   while (start < shorter && old[start] === wanted[start]) start += 1;
@@ -125,9 +127,9 @@ export function differingWords({ before, after }: Rewording): Splice {
 function replacedWords(rewording: Rewording): Splice {
   const { from, to, insert } = differingWords(rewording);
   if (from < to) return { from, to, insert };
-  const previous = rewording.before.slice(0, from).match(token)?.at(-1);
+  const previous = wordsAndSigns(rewording.before.slice(0, from)).at(-1);
   if (previous !== undefined) return { from: from - previous.length, to, insert: previous + insert };
-  const next = rewording.before.match(token)?.[0] ?? '';
+  const [next = ''] = wordsAndSigns(rewording.before);
   return { from, to: next.length, insert: insert + next };
 }
 

@@ -102,7 +102,7 @@ export async function expectAccessible(app: Pick<DesktopApp, 'page'>, name: stri
 /** Quiet buttons exceed their parent by their padding, so that their text is aligned. In pixels. */
 const alignment = 14;
 /** The rest of the editor has parts that CodeMirror keeps outside the window on purpose. */
-const controlsInEditor = '.cm-panels, .cm-version-choice, [data-testid=picture]';
+const controlsInEditor = '.cm-panels, .cm-put-back, [data-testid=picture]';
 
 /** Expects that no element is wider than its place, unless it scrolls or ends with an ellipsis. */
 export async function expectToFit(app: DesktopApp, name: string): Promise<void> {

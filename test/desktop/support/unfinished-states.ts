@@ -233,6 +233,10 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     ...field((scene) => selectWord(scene).then(() => scene.press('ControlOrMeta+Shift+m'))),
     finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '{==socks==}')),
   },
+  'a new suggestion': {
+    ...field((scene) => selectWord(scene).then(() => scene.press('ControlOrMeta+Shift+s'))),
+    finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '"socks" → "war"')),
+  },
   'a reply': field(click('next-comment', 'comment-field'), thread),
   'a changed comment': field(async (scene) => {
     await click('next-comment')(scene);
@@ -263,7 +267,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     begin: ({ app }) => app.page.getByRole('cell', { name: 'Tent' }).click(),
     finish: (scene) => scene.press('End', 's').then(() => untilNoteHas(scene, '| Tents |')),
   },
-  'the choice between two versions': focused(keys(), '[data-testid=keep-second]', twoVersions),
+  'the choice between two versions': focused(click('next-doubt'), '[data-testid=keep-second]', twoVersions),
   'selected notes': {
     begin: ({ app }) =>
       app

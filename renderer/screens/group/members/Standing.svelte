@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import { protectionsLevel } from '../../../../src/api/visits/visitor.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { absent } from './absent.ts';
   import { hindranceOf, loneVoter, observes, spareVoters } from '../../../client/quorum.ts';
@@ -56,7 +57,9 @@
 {/if}
 {#if outdated.length > 0}
   <p data-testid="awaits-update">{t.history.awaitsUpdate(i18n.list(outdated), cluster.featureLevel.current)}</p>
-  <p data-testid="protections-wait">{t.sharing.awaitsUpdate(outdated)}</p>
+  {#if cluster.featureLevel.current < protectionsLevel}
+    <p data-testid="protections-wait">{t.sharing.awaitsUpdate(outdated)}</p>
+  {/if}
 {/if}
 
 <style>

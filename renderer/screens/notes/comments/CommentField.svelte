@@ -1,6 +1,7 @@
 <!-- The field for a comment, which grows with its text, and its buttons. Enter sends, and Shift+Enter begins a new line. -->
 <script lang="ts">
   import { suggestMentions } from '../../../../src/notes/markdown/agenda/mentions.ts';
+  import { readRewording, writeRewording } from '../../../../src/notes/text/suggestions.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
   import PeopleSuggestions from './PeopleSuggestions.svelte';
@@ -8,6 +9,8 @@
   interface Props {
     text: string;
     label: string;
+    /** The passage, if `text` is suggested in its place. Otherwise empty. */
+    replaces: string;
     /** The name of the button that sends. Null: no buttons yet. */
     action: string | null;
     oninput: (text: string) => void;
@@ -15,12 +18,17 @@
     oncancel: () => void;
     onescape: () => void;
   }
-  let { text, label, action, oninput, onsend, oncancel, onescape }: Props = $props();
+  let { text, label, replaces, action, oninput, onsend, oncancel, onescape }: Props = $props();
   const host = useCommentHost();
   const id = $props.id();
   let field: HTMLTextAreaElement;
   let suggested = $state.raw<ReturnType<typeof suggestMentions>>(null);
   let chosen = $state(0);
+  const canSend = $derived(
+    replaces === ''
+      ? text.trim() !== ''
+      : readRewording({ text: writeRewording({ before: replaces, after: text }) }) !== null,
+  );
 
   function input(): void {
     suggested = suggestMentions(field.value.slice(0, field.selectionEnd), host.mentionable);
@@ -53,7 +61,7 @@
     if (event.isComposing || (!sends && event.key !== 'Escape')) return;
     event.preventDefault();
     if (!sends) onescape();
-    else if (text.trim() !== '') onsend();
+    else if (canSend) onsend();
   }
 </script>
 
@@ -62,9 +70,9 @@
     class="input"
     rows="1"
     dir="auto"
-    maxlength="10000"
+    maxlength={10_000 + replaces.length}
     aria-label={label}
-    placeholder={label}
+    placeholder={replaces === '' ? label : i18n.messages.comments.suggestions.empty}
     data-testid="comment-field"
     value={text}
     aria-controls={suggested === null ? undefined : id}
@@ -79,12 +87,8 @@
 {#if action !== null}
   <div class="actions">
     <button type="button" class="button quiet" onclick={oncancel}>{i18n.messages.app.cancel}</button>
-    <button
-      type="button"
-      class="button primary"
-      disabled={text.trim() === ''}
-      data-testid="send-comment"
-      onclick={onsend}>{action}</button
+    <button type="button" class="button primary" disabled={!canSend} data-testid="send-comment" onclick={onsend}
+      >{action}</button
     >
   </div>
 {/if}

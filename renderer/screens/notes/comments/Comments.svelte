@@ -1,19 +1,22 @@
 <!--
   The threads of the open note, and a button that leads from one to the next. With room in the margin, each thread is a card there.
-  Otherwise it is a bubble, and the opened one has its card in a sheet below the text. So a card never covers text. Doubts stand among
-  the threads in the same way.
+  Otherwise it is a bubble, and the opened one has its card in a sheet below the text. So a card never covers text. Open questions stand
+  among the threads in the same way.
 -->
 <script lang="ts">
   import { EditorView, type ViewUpdate } from '@codemirror/view';
   import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { on } from 'svelte/events';
   import { nextCard } from '../../../editor/comments/commands.ts';
-  import { doubtsField, type DoubtCard } from '../../../editor/comments/doubts.ts';
-  import { watchCards } from '../../../editor/comments/look.ts';
+  import { isOpenSuggestion, nextSuggestion } from '../../../editor/comments/decisions.ts';
+  import type { DoubtCard } from '../../../editor/comments/doubts.ts';
+  import { placesWithCard, watchCards } from '../../../editor/comments/look.ts';
+  import { questionAt, questionsOf } from '../../../editor/comments/questions.ts';
   import {
     activate,
     activeField,
     cardsOf,
+    isQuestion,
     marginCardsOf,
     mayHaveCards,
     type MarginCard,
@@ -26,6 +29,7 @@
   import { provideCommentHost, type CommentHost } from './comment-host.ts';
   import Thread from './Thread.svelte';
   import ThreadBubble from './ThreadBubble.svelte';
+  import VersionSides from './VersionSides.svelte';
 
   interface Props {
     view: EditorView;
@@ -48,7 +52,8 @@
 
   const t = $derived(i18n.messages.comments);
   let count = $state(0);
-  let doubtCount = $state(0);
+  let suggestionCount = $state(0);
+  let questionCount = $state(0);
   /** Only the cards near the screen exist. */
   let cards = $state.raw<readonly MarginCard[]>([]);
   let active = $state<string | null>(null);
@@ -96,8 +101,8 @@
    * has replaced the element of the passage.
    */
   function openClickedPassage({ target, button }: MouseEvent): void {
-    const isPassage = button === 0 && target instanceof Element && target.closest('.cm-passage, .cm-doubt') !== null;
-    if (isPassage && view.state.selection.main.empty) turnTo(view.state.field(activeField), false);
+    const isPassage = target instanceof Element && target.closest(placesWithCard) !== null && view.dom.contains(target);
+    if (button === 0 && isPassage && view.state.selection.main.empty) turnTo(view.state.field(activeField), false);
   }
 
   function turnTo(key: string | null, wantsFocus: boolean): void {
@@ -120,17 +125,19 @@
     const request = effects.find((effect) => effect.is(activate))?.value;
     const found = effects.find((effect) => effect.is(showFoundText))?.value;
     // “Show the place” also shows what each side had written.
-    const foundDoubt = found && state.field(doubtsField).find(({ from, to }) => from <= found.to && found.from <= to);
-    if (foundDoubt) return turnTo(foundDoubt.key, false);
+    const foundQuestion = found && questionAt(state, found);
+    if (foundQuestion) return turnTo(foundQuestion.key, false);
     // “For me” leads to the end of a passage. Its card may come later than the cursor, for example in a long note.
     if (found !== undefined) hasOpenedFound = false;
     const foundCard = hasOpenedFound ? undefined : all.find(({ to }) => to === foundPoint(state));
     hasOpenedFound ||= foundCard !== undefined;
     if (foundCard !== undefined) return turnTo(foundCard.key, false);
-    count = cardsOf(state).filter(
-      ({ status, draft, edit }) => status === 'open' || draft !== '' || edit !== null,
-    ).length;
-    doubtCount = state.field(doubtsField).length;
+    const threads = cardsOf(state).filter(
+      ({ status, draft, replaces, edit }) => status === 'open' || draft !== replaces || edit !== null,
+    );
+    suggestionCount = threads.filter(isOpenSuggestion).length;
+    count = threads.length - suggestionCount;
+    questionCount = questionsOf(state).length;
     active = state.field(activeField);
     opened = request !== undefined || opened === active ? active : null;
     mayMoveText ||= opened !== null;
@@ -142,11 +149,17 @@
 
   function reveal(wantsFocus: boolean): void {
     const card = hasMargin ? layer.querySelector('[data-active=true]') : sheet;
-    // The card of a doubt has no field, and takes the focus itself.
+    // The card of a question has no field, and takes the focus itself.
     const first = card?.querySelector('textarea') ?? card?.querySelector<HTMLElement>('[tabindex="-1"]');
     const field = wantsFocus ? first : null;
     field?.focus({ preventScroll: hasMargin });
-    if (field instanceof HTMLTextAreaElement) field.setSelectionRange(field.value.length, field.value.length);
+    if (field instanceof HTMLTextAreaElement) {
+      // Typing replaces the words of a new suggestion, as it would in the text.
+      const isUntouched = cards.some(
+        (each) => each.key === active && !isQuestion(each) && each.replaces === field.value,
+      );
+      field.setSelectionRange(isUntouched ? 0 : field.value.length, field.value.length);
+    }
     // The sheet may have taken the place of the passage.
     if (inSheet !== undefined) view.dispatch({ effects: EditorView.scrollIntoView(inSheet.to) });
     // A card in the margin has its place after the next measurement.
@@ -176,19 +189,36 @@
 </script>
 
 {#snippet wholeCard(card: MarginCard, isActive: boolean)}
-  {#if 'doubt' in card}{@render doubtCard?.(card, isActive)}{:else}<Thread {view} {card} {isReadOnly} {isActive} />{/if}
+  {#if 'doubt' in card}
+    {@render doubtCard?.(card, isActive)}
+  {:else if 'versions' in card}
+    <VersionSides {view} {card} {isActive} mayChoose={!isReadOnly && host.mayDecide} />
+  {:else}
+    <Thread {view} {card} {isReadOnly} {isActive} suggestions={suggestionCount} />
+  {/if}
 {/snippet}
 
-{#if doubtCount > 0}
-  {@const label = i18n.messages.doubts.count(doubtCount)}
+{#if questionCount > 0}
+  {@const label = i18n.messages.doubts.count(questionCount)}
   <button
     type="button"
     class="button quiet next doubts"
     aria-label={label}
     title={label}
     data-testid="next-doubt"
-    onclick={() => nextCard(view, view.state.field(doubtsField))}
-    ><Icon name="warning" />{width >= leastWidthForMargin ? label : i18n.number(doubtCount)}</button
+    onclick={() => nextCard(view, questionsOf(view.state))}
+    ><Icon name="warning" />{width >= leastWidthForMargin ? label : i18n.number(questionCount)}</button
+  >
+{/if}
+{#if suggestionCount > 0}
+  {@const { next } = t.suggestions}
+  <button
+    type="button"
+    class="button quiet next"
+    aria-label="{t.suggestions.count(suggestionCount)} {next}"
+    title={host.keys === undefined ? next : `${next} (${host.keys.next})`}
+    data-testid="next-suggestion"
+    onclick={() => nextSuggestion(view)}><Icon name="suggest" />{i18n.number(suggestionCount)}</button
   >
 {/if}
 {#if count > 0}
@@ -198,7 +228,11 @@
     aria-label="{t.count(count)} {host.next.label}"
     title={host.next.title}
     data-testid="next-comment"
-    onclick={() => nextCard(view, cardsOf(view.state))}><Icon name="comment" />{i18n.number(count)}</button
+    onclick={() =>
+      nextCard(
+        view,
+        cardsOf(view.state).filter((card) => !isOpenSuggestion(card)),
+      )}><Icon name="comment" />{i18n.number(count)}</button
   >
 {/if}
 
@@ -206,7 +240,7 @@
 <div hidden>
   <div class="cards" class:comment-margin={hasMargin} bind:this={layer}>
     {#each cards as card (card.key)}
-      {@const isOnlyBubble = !hasMargin && card.key !== opened && !('doubt' in card)}
+      {@const isOnlyBubble = !hasMargin && card.key !== opened && !isQuestion(card)}
       <div
         class="place"
         data-active={card.key === active}
@@ -218,8 +252,8 @@
         {:else}
           {@const isOpen = card.key === opened}
           {@const onclick = () => (isOpen ? closeSheet() : turnTo(card.key, true))}
-          {#if 'doubt' in card}
-            {@const { title } = i18n.messages.doubts}
+          {#if isQuestion(card)}
+            {@const title = 'doubt' in card ? i18n.messages.doubts.title : i18n.messages.versions.choice}
             <Bubble label={title} words={title} {isOpen} testId="doubt-bubble" {onclick}><Icon name="warning" /></Bubble
             >
           {:else}
@@ -249,7 +283,7 @@
     padding-inline: 8px;
   }
   .next.doubts {
-    color: var(--warn);
+    color: var(--candidate);
   }
   .cards,
   .sheet {

@@ -1,11 +1,20 @@
-<!-- One thread: its comments, a button that resolves it, and while it is active the field for a reply. -->
+<!-- One thread: its comments, the buttons that resolve or decide it, and while it is active the field for a reply. -->
 <script lang="ts">
   import type { TransactionSpec } from '@codemirror/state';
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
   import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
+  import { readRewording } from '../../../../src/notes/text/suggestions.ts';
   import { deleteComment, editDraft, resolveThread, saveEdit, sendDraft } from '../../../editor/comments/commands.ts';
-  import { activate, dropDraft, type CommentCard, type CommentEdit } from '../../../editor/comments/threads.ts';
+  import { suggestionWithKey } from '../../../editor/comments/decisions.ts';
+  import { wordsAt } from '../../../editor/comments/suggested-passages.ts';
+  import {
+    activate,
+    dropDraft,
+    editableWords,
+    type CommentCard,
+    type CommentEdit,
+  } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import type { IconName } from '../../../ui/icons.ts';
@@ -14,19 +23,28 @@
   import CommentAuthor from './CommentAuthor.svelte';
   import CommentField from './CommentField.svelte';
   import CommentText from './CommentText.svelte';
+  import SuggestedWords from './SuggestedWords.svelte';
+  import SuggestionButtons from './SuggestionButtons.svelte';
 
   interface Props {
     view: EditorView;
     card: CommentCard;
     isActive: boolean;
     isReadOnly: boolean;
+    /** The number of suggestions in the note. */
+    suggestions: number;
   }
-  let { view, card, isActive, isReadOnly }: Props = $props();
+  let { view, card, isActive, isReadOnly, suggestions }: Props = $props();
 
   const host = useCommentHost();
   const t = $derived(i18n.messages.comments);
   const hasField = $derived(isActive && !isReadOnly);
   const unsent = $derived(card.edit?.text ?? card.draft);
+  const firstText = $derived(card.comments[0]?.text ?? '');
+  const rewording = $derived(readRewording({ text: firstText }));
+  const isSuggesting = $derived(card.replaces !== '');
+  const isOutdated = $derived(rewording !== null && suggestionWithKey(view.state, card.key)?.changes.length === 0);
+  const hasButtons = $derived(!isReadOnly && card.status === 'open' && card.edit === null);
   /** A comment stays in its field if someone else changes or deletes it meanwhile. */
   const comments = $derived.by(() => {
     const edited = card.edit?.comment;
@@ -60,18 +78,18 @@
 
   /** Only the button discards written words. */
   function leave(): void {
-    if (card.draft === '') discard();
+    if (card.draft === card.replaces) discard();
     view.dispatch({ effects: activate.of({ key: null, wantsFocus: false }) });
     view.focus();
   }
 
   function beginEdit(comment: NoteComment): void {
     const focus = activate.of({ key: card.key, wantsFocus: true });
-    view.dispatch(editDraft(card, { edit: { comment, text: comment.text } }), { effects: focus });
+    view.dispatch(editDraft(card, { edit: { comment, text: editableWords(comment) } }), { effects: focus });
   }
 
   function save({ comment, text }: CommentEdit): void {
-    if (text.trim() === comment.text || written(saveEdit(view.state, card.key))) endEdit();
+    if ([text, text.trim()].includes(editableWords(comment)) || written(saveEdit(view.state, card.key))) endEdit();
   }
 
   function endEdit(): void {
@@ -89,7 +107,7 @@
   function left({ currentTarget, relatedTarget }: FocusEvent & { currentTarget: HTMLElement }): void {
     const staysInside = relatedTarget instanceof Node && currentTarget.contains(relatedTarget);
     const { key, status } = card;
-    if (status !== 'open' && unsent === '' && !staysInside && document.hasFocus())
+    if (status !== 'open' && unsent === card.replaces && !staysInside && document.hasFocus())
       queueMicrotask(() => view.dispatch({ effects: dropDraft.of(key) }));
   }
 </script>
@@ -104,7 +122,8 @@
   class="thread"
   class:active={isActive}
   role="group"
-  aria-label={t.thread}
+  class:suggestion={rewording !== null || isSuggesting}
+  aria-label={rewording !== null || isSuggesting ? t.suggestions.card : t.thread}
   data-testid="comment-thread"
   onfocusout={left}
   {@attach (element) => on(element, 'click', turnTo)}
@@ -125,7 +144,7 @@
             <time class="hint one-line" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
           {/if}
         {/if}
-        {#if !isReadOnly && card.status === 'open' && card.edit === null}
+        {#if hasButtons}
           <span class="buttons">
             {#if signature !== null && host.names.presentName(signature.name) === host.ownName}
               <span class="own">
@@ -135,7 +154,7 @@
                 )}
               </span>
             {/if}
-            {#if index === 0}
+            {#if index === 0 && rewording === null && host.mayDecide}
               {@render button('check', t.resolve, 'resolve-comment', () =>
                 remove(resolveThread(view.state, card.key), 'resolved'),
               )}
@@ -143,17 +162,24 @@
           </span>
         {/if}
       </header>
-      {#if edit === null}
+      {#if edit === null && index === 0 && rewording !== null}
+        <SuggestedWords {rewording} />
+        {#if isOutdated}<p class="hint" data-testid="outdated-suggestion">{t.suggestions.outdated}</p>{/if}
+        {#if hasButtons && host.mayDecide}
+          <SuggestionButtons {view} key={card.key} {isOutdated} offersAll={isActive && suggestions > 1} />
+        {/if}
+      {:else if edit === null}
         <CommentText text={comment.text} isShortened={!isActive} />
       {:else}
         <CommentField
           text={edit.text}
           label={t.edit}
+          replaces={readRewording(comment)?.before ?? ''}
           action={t.save}
           oninput={(text: string) => view.dispatch(editDraft(card, { edit: { comment, text } }))}
           onsend={() => save(edit)}
           oncancel={endEdit}
-          onescape={() => (edit.text === comment.text ? endEdit() : view.focus())}
+          onescape={() => (edit.text === editableWords(comment) ? endEdit() : view.focus())}
         />
       {/if}
     </div>
@@ -161,10 +187,17 @@
   {#if card.status === 'resolved'}<p class="hint" role="status">{t.resolvedMeanwhile}</p>{/if}
   {#if hasField && card.edit === null}
     {@const isNew = card.status === 'new'}
+    {@const words = isSuggesting ? t.suggestions : t}
+    {#if isSuggesting}
+      <p class="hint" role="status">
+        {wordsAt(view.state, card) === card.replaces ? t.suggestions.hint : t.suggestions.changedMeanwhile}
+      </p>
+    {/if}
     <CommentField
       text={card.draft}
-      label={isNew ? t.write : t.reply}
-      action={isNew ? t.send : card.draft === '' && card.status === 'open' ? null : t.reply}
+      replaces={card.replaces}
+      label={isNew ? words.write : t.reply}
+      action={isNew ? words.send : card.draft === '' && card.status === 'open' ? null : t.reply}
       oninput={(draft: string) => view.dispatch(editDraft(card, { draft }))}
       onsend={send}
       oncancel={discard}
@@ -192,9 +225,12 @@
   }
   .active {
     box-shadow:
-      0 0 0 1px var(--gold),
+      0 0 0 1px var(--ring, var(--gold)),
       var(--float);
     cursor: auto;
+  }
+  .suggestion {
+    --ring: var(--accent);
   }
   header {
     display: flex;

@@ -1,6 +1,6 @@
 <!-- The bubble of a thread, with its last comment or the unsent one. -->
 <script lang="ts">
-  import type { CommentCard } from '../../../editor/comments/threads.ts';
+  import { isSuggestion, type CommentCard } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Bubble from './Bubble.svelte';
@@ -15,7 +15,7 @@
 </script>
 
 <Bubble
-  label={isWriting ? words : `${t.open(card.comments.length)}: ${words}`}
+  label={isWriting ? words : `${isSuggestion(card) ? t.suggestions.card : t.open(card.comments.length)}: ${words}`}
   {words}
   {isOpen}
   testId="comment-bubble"
@@ -23,6 +23,8 @@
 >
   {#if isWriting}
     <Icon name="pen" />
+  {:else if isSuggestion(card)}
+    <Icon name="suggest" />
   {:else if last?.signature}
     <CommentAuthor name={last.signature.name} />
   {:else}

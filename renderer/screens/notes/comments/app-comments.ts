@@ -7,7 +7,7 @@ import { shortcutName } from '../../../ui/input/shortcuts.ts';
 import { command, keysOf } from '../../commands/commands.ts';
 import type { CommentHost } from './comment-host.ts';
 
-export function commentHost(app: AppState): CommentHost {
+export function commentHost(app: AppState, note: string): CommentHost {
   const { member } = app;
   return {
     get ownName() {
@@ -26,17 +26,30 @@ export function commentHost(app: AppState): CommentHost {
       const { label, shortcut } = command(app, 'next-comment');
       return { label, title: `${label} (${shortcut})` };
     },
+    mayDecide: true,
+    keys: {
+      next: command(app, 'next-suggestion').shortcut,
+      accept: command(app, 'accept-suggestion').shortcut,
+      reject: command(app, 'reject-suggestion').shortcut,
+    },
+    async firstAuthorAt(line) {
+      const { versions = [] } = (await app.connection.call('doubts.versions', { note }).catch(() => null)) ?? {};
+      // The member may be a few keys behind or ahead.
+      const [nearest] = [...versions].sort((a, b) => Math.abs(a.line - line) - Math.abs(b.line - line));
+      return nearest?.sides[0].name ?? null;
+    },
     openLink: (address) => void app.shell.openLink(address),
     announce: (removal) => app.toast.show(i18n.messages.comments[removal](shortcutName(editorKeys.undo))),
+    announceStep: (done) => app.toast.show(i18n.messages.comments.undoes(done, shortcutName(editorKeys.undo))),
   };
 }
 
-/** The command of the app that begins a comment, as a button of the bar at a selection. */
-export function commentButton(app: AppState): BarButton {
-  const comment = command(app, 'comment');
+/** A command of the app, as a button of the bar at a selection. */
+export function reviewButton(app: AppState, id: 'comment' | 'suggest'): BarButton {
+  const shown = command(app, id);
   const run = (): boolean => {
-    comment.run();
+    shown.run();
     return true;
   };
-  return { icon: 'comment', label: comment.label, key: keysOf('comment')[0], run };
+  return { icon: id, label: shown.label, key: keysOf(id)[0], run };
 }

@@ -12,9 +12,17 @@ export interface CommentHost {
   readonly names: GroupNames;
   /** The button that leads to the next thread. */
   readonly next: { readonly label: string; readonly title: string };
+  /** False for a reviewer, who resolves, accepts and rejects nothing. */
+  readonly mayDecide: boolean;
+  /** The names of the keys for suggestions. The page of a visitor has none. */
+  readonly keys?: Readonly<Record<'next' | 'accept' | 'reject', string | null>>;
+  /** Returns the author of the first version, by the line of the second one's heading. Null: not known. */
+  firstAuthorAt(line: number): Promise<string | null>;
   openLink(address: string): void;
   /** Tells the person how to undo this. */
   announce(removal: 'deleted' | 'resolved'): void;
+  /** Shows a sentence about the last step, with the way to undo it. */
+  announceStep(done: string): void;
 }
 
 export const [useCommentHost, provideCommentHost] = createContext<CommentHost>();

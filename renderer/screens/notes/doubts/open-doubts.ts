@@ -9,8 +9,9 @@ const retryMs = 250;
 
 /** Keeps the doubts of an open note in step with the member. */
 export class OpenDoubts {
-  /** Known before the text arrives, so that the note opens with room for the cards. */
   hasAny = false;
+  /** Resolves with the first answer. Until then, the note may still make room for the cards. */
+  readonly loaded: Promise<void>;
   readonly #connection: MemberConnection;
   readonly #note: string;
   readonly #stopListening: () => void;
@@ -23,7 +24,7 @@ export class OpenDoubts {
     const matters = (event: Events['notes']): boolean =>
       event.type === 'replaced' || event.notes.some((line) => line.note === note);
     this.#stopListening = connection.on('notes', (event) => void (matters(event) && this.#load()));
-    void this.#load();
+    this.loaded = this.#load();
   }
 
   /** Call this whenever the session has opened the note. */

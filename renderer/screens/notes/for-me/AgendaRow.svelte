@@ -1,13 +1,14 @@
-<!-- A task, a mention or a doubt, with who wrote it, when and where. A click leads to its line, also in another group. -->
+<!-- A task, a mention or an open question, with who wrote it, when and where. A click leads to its line, also in another group. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { DoubtLine, InboxMention, InboxTask, TaskLine } from '../../../../src/api/contract.ts';
+  import type { DoubtLine, InboxMention, InboxTask, TaskLine, TwoVersionsLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { InGroup } from '../../../state/notes/for-me-state.svelte.ts';
+  import { asksForBeside } from '../../../ui/input/shortcuts.ts';
 
   interface Props {
-    line: InGroup<TaskLine | InboxTask | InboxMention | DoubtLine>;
+    line: InGroup<TaskLine | InboxTask | InboxMention | DoubtLine | TwoVersionsLine>;
     text: string;
     author: string | null;
     testId: string;
@@ -26,12 +27,12 @@
   const group = $derived(app.groups.openOthers.length === 0 ? null : app.groups.nameOf(line.folder));
 
   /** The cursor goes behind the box of a task, where typing cannot damage it. The end of a passage opens its card. */
-  function open(): void {
+  function open(event: MouseEvent): void {
     const { note, folder, place } = line;
     const [from, to] = place;
-    const hasCard = 'doubt' in line || ('type' in line && line.type !== 'text');
+    const hasCard = 'sides' in line || ('type' in line && line.type !== 'text');
     const cursor = 'task' in line ? to + 1 : hasCard ? to : from;
-    if (folder === app.groups.shown) app.openNote(note, [cursor, cursor]);
+    if (folder === app.groups.shown) app.openNote(note, [cursor, cursor], { isBeside: asksForBeside(event) });
     else void app.closing.switchTo(folder, { type: 'note', note, place: [cursor, cursor] });
   }
 </script>

@@ -38,7 +38,7 @@
   function authorOf(line: FinishableLine): string | null {
     if (!('origin' in line) || line.origin.by === null) return null;
     const name = authorName({ name: line.origin.by, visitor: line.origin.visitor });
-    return 'type' in line && line.type !== 'text' ? t.forMe.wrote[line.type](name) : name;
+    return 'type' in line && line.type !== 'text' ? t.forMe.wrote[line.onMyText ?? line.type](name) : name;
   }
 
   /** The person's own change shows at once, although the pointer aims at the next row. */
@@ -84,7 +84,9 @@
       author={authorOf(line)}
       testId="mention"
     >
-      <span><Icon name={line.type === 'text' ? 'mention' : 'comment'} /></span>
+      <span
+        ><Icon name={line.type === 'text' ? 'mention' : line.onMyText === 'suggestion' ? 'suggest' : 'comment'} /></span
+      >
       {#snippet action()}
         <button
           type="button"
@@ -111,12 +113,14 @@
         <p class="lead">{t.forMe.empty} {t.forMe.emptyHint(app.member.status?.self.name ?? '')}</p>
       {/if}
       <AgendaList title={t.doubts.forMe} list={lists.doubts} testId="my-doubts" onmore={() => page.showMore('doubts')}>
-        {#each lists.doubts.lines as line (`${line.folder} ${line.note} ${line.doubt}`)}
-          {@const names = line.sides.map(({ by }) => by?.name ?? t.doubts.unknown)}
+        {#each lists.doubts.lines as line (`${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`)}
+          {@const names = line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.doubts.unknown)}
+          {@const text = 'doubt' in line ? line.text : line.sides[0].text || line.sides[1].text}
+          {@const authors = t.doubts.mergedFrom(names)}
           <AgendaRow
             {line}
-            text={plainPreview(line.text) || line.text}
-            author={t.doubts.mergedFrom(names)}
+            text={plainPreview(text) || text}
+            author={'doubt' in line ? authors : `${t.versions.choice} · ${authors}`}
             testId="my-doubt"
           >
             <span><Icon name="warning" /></span>

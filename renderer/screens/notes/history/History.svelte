@@ -7,9 +7,12 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { isFreeEscape } from '../../../ui/input/free-escape.ts';
-  import { isShortcut } from '../../../ui/input/shortcuts.ts';
+  import { editorKeys } from '../../../editor/marks/editor-keys.ts';
+  import { isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { Steady } from '../../../ui/steady.svelte.ts';
+  import type { Difference } from './changes-of-others.ts';
   import { HistoryState } from './history-state.svelte.ts';
+  import { changedSinceSeen } from './last-seen.svelte.ts';
   import { versionName } from './version-words.ts';
   import { restoreVersion } from './restore-version.ts';
   import VersionList from './VersionList.svelte';
@@ -27,6 +30,9 @@
   const lastChange = $derived(JSON.stringify([line?.version, line?.changedAtMs, line?.waiting, line?.draftHolders]));
   const waiting = new Steady(() => line?.waiting === true, 2_000);
   const restoring = new Action();
+  const lastSeen = $derived(changedSinceSeen.get(note));
+  const sinceSeen = $derived(lastSeen?.shown ?? null);
+  const id = $props.id();
   let heading: HTMLElement;
 
   $effect(() => {
@@ -35,14 +41,29 @@
   });
 
   $effect(() => {
-    void position;
+    if (position >= 0) lastSeen?.hide();
     restoring.clear();
   });
 
-  onMount(() => heading.focus());
+  onMount(() => {
+    heading.focus();
+    const own = note;
+    return () => changedSinceSeen.get(own)?.hide();
+  });
+
+  function showSinceSeen(): void {
+    history.select(null);
+    lastSeen?.show();
+  }
+
+  function putBack(difference: Difference): void {
+    if (lastSeen?.putBack(difference) === true)
+      app.toast.show(t.comments.undoes(t.history.isBack, shortcutName(editorKeys.undo)));
+  }
 
   function showNote(): void {
     history.select(null);
+    lastSeen?.hide();
     heading.focus();
   }
 
@@ -55,35 +76,42 @@
   }
 
   function keydown(event: KeyboardEvent): void {
+    if (app.notes.selected !== note) return;
     const isInside = event.target instanceof Element && event.target.closest('.history, .version') !== null;
     // The focus stays in the history after a version was brought back.
     if (isInside && shown === null && isShortcut(event, 'Mod-z')) {
       event.preventDefault();
       app.openNotes.sessionOf(note)?.undo();
+      if (sinceSeen !== null) lastSeen?.show();
     }
     if (!isFreeEscape(event)) return;
-    if (shown === null) app.notes.toggleHistory();
+    if (shown === null && sinceSeen === null) app.notes.toggleHistory();
     else showNote();
   }
 </script>
 
 <svelte:window onkeydown={keydown} />
 
-{#if shown !== null}
+{#if shown !== null || sinceSeen !== null}
+  {@const title = line === null || line.title === '' ? t.notes.untitled : line.title}
   <div class="screen version">
     <div class="bar">
-      <span>{versionName(shown.line, app.member.self)}</span>
+      <span>{shown === null ? t.history.sinceSeen : versionName(shown.line, app.member.self)}</span>
       <button type="button" class="button soft" data-testid="back-to-note" onclick={showNote}
         >{t.history.backToNote}</button
       >
     </div>
-    <VersionText title={line === null || line.title === '' ? t.notes.untitled : line.title} {shown} />
+    {#if shown !== null}
+      <VersionText {title} {shown} />
+    {:else if sinceSeen !== null}
+      <VersionText {title} shown={{ text: sinceSeen.present, other: sinceSeen.seen }} {putBack} />
+    {/if}
   </div>
 {/if}
 
-<section class="history" aria-labelledby="history-title" data-testid="history">
+<section class="history" aria-labelledby={id} data-testid="history">
   <header>
-    <h2 id="history-title" tabindex="-1" bind:this={heading}>{t.history.title}</h2>
+    <h2 {id} tabindex="-1" bind:this={heading}>{t.history.title}</h2>
     <button
       type="button"
       class="button quiet square"
@@ -93,6 +121,15 @@
   </header>
 
   <div class="list">
+    {#if lastSeen !== undefined}
+      <button
+        type="button"
+        class="row-button"
+        aria-current={sinceSeen === null ? undefined : 'true'}
+        data-testid="since-seen-row"
+        onclick={showSinceSeen}><Icon name="follow" />{t.history.sinceSeen}</button
+      >
+    {/if}
     {#if waiting.holds}<p class="message hint">{t.history.waiting}</p>{/if}
     {#if failure !== null}
       <div class="message">
@@ -193,6 +230,13 @@
     padding: 0 12px 8px;
     overflow-y: auto;
   }
+  .row-button {
+    outline-offset: -2px;
+    font-size: 13px;
+  }
+  .row-button[aria-current] {
+    background: var(--accent-soft);
+  }
   .message {
     display: grid;
     justify-items: start;
@@ -224,17 +268,15 @@
     margin-bottom: 4px;
     padding-block: 0;
   }
-  @media (max-width: 719px) {
-    .history {
-      grid-area: 2 / 1;
-      grid-template-rows: 44px minmax(0, 1fr) auto;
-      width: auto;
-      height: 50vh;
-      border-inline-start: 0;
-      border-top: 1px solid var(--line);
-    }
-    footer {
-      padding-bottom: 8px;
-    }
+  :global(.note-pane.narrow) .history {
+    grid-area: 2 / 1;
+    grid-template-rows: 44px minmax(0, 1fr) auto;
+    width: auto;
+    height: 50vh;
+    border-inline-start: 0;
+    border-top: 1px solid var(--line);
+  }
+  :global(.note-pane.narrow) footer {
+    padding-bottom: 8px;
   }
 </style>

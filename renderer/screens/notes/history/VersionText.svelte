@@ -9,10 +9,16 @@
   import { noteImages } from '../images/note-images.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import type { Difference } from './changes-of-others.ts';
   import { differences } from './differences.ts';
   import type { ShownVersion } from './history-state.svelte.ts';
 
-  let { title, shown }: { title: string; shown: ShownVersion } = $props();
+  interface Props {
+    title: string;
+    shown: Pick<ShownVersion, 'text' | 'other'>;
+    putBack?: (difference: Difference) => void;
+  }
+  let { title, shown, putBack }: Props = $props();
 
   // Edits of the note load the same texts again. The view must then keep its scroll position.
   const text = $derived(withSpelledOutComments(shown.text));
@@ -21,10 +27,17 @@
   let sheet: HTMLDivElement;
   let parent: HTMLDivElement;
   let scrollTop = 0;
+  /** The place of the passage that was put back last. The person goes on reading there. */
+  let lastPlace: number | null = null;
+
+  function putBackHere(difference: Difference): void {
+    lastPlace = difference.fromB;
+    putBack?.(difference);
+  }
 
   $effect(() => {
     const doc = Text.of(text.split('\n'));
-    const { marks, first } = differences(other, doc);
+    const { marks, first } = differences(other, doc, putBack && putBackHere);
     const view = new EditorView({
       parent,
       doc,
@@ -42,7 +55,9 @@
       ],
     });
     sheet.scrollTop = scrollTop;
-    if (first !== null) view.dispatch({ effects: EditorView.scrollIntoView(first, { yMargin: 160 }) });
+    const place = lastPlace === null ? first : Math.min(lastPlace, doc.length);
+    if (place !== null) view.dispatch({ effects: EditorView.scrollIntoView(place, { yMargin: 160 }) });
+    if (lastPlace !== null) view.contentDOM.focus({ preventScroll: true });
     return () => view.destroy();
   });
 </script>

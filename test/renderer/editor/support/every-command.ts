@@ -11,11 +11,11 @@ import { runTableCommand } from '../../../../renderer/editor/tables/table-comman
 import { formattingEn } from '../../../../renderer/i18n/en/formatting.ts';
 import type { VersionChoice } from '../../../../src/notes/text/second-version.ts';
 import { begin, edit, remove, resolve, say } from './commenting.ts';
+import { keepVersionAt } from '../../../../renderer/editor/comments/two-versions.ts';
 import {
   beginTag,
   formatCompletion,
   formatsOf,
-  keepVersionAt,
   keysOfPreview,
   linkCompletion,
   resetPictureSize,

@@ -3,7 +3,6 @@ import type { CompletionSource } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import type { Command, EditorView } from '@codemirror/view';
 import type { formattingEn } from '../../../../renderer/i18n/en/formatting.ts';
-import type { VersionChoice } from '../../../../src/notes/text/second-version.ts';
 
 interface Format {
   readonly id: string;
@@ -32,9 +31,6 @@ export const { beginTag, linkCompletion } = (await load('commands/note-completio
 export const { resetPictureSize } = (await load('preview/picture-size.ts')) as { resetPictureSize: Command };
 export const { toggleTask } = (await load('preview/list-items.ts')) as {
   toggleTask: (view: EditorView, position: number) => boolean;
-};
-export const { keepVersionAt } = (await load('preview/two-versions.ts')) as {
-  keepVersionAt: (view: EditorView, position: number, choice: VersionChoice) => void;
 };
 
 /** Returns the keys for pictures, files, links and the bar at a selection. They open nothing. */

@@ -1,0 +1,21 @@
+/** An open question is a place that a merge has left to people: a doubt, or two versions. */
+import type { EditorState } from '@codemirror/state';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { doubtsField, type DoubtCard } from './doubts.ts';
+import { versionsField, type VersionsCard } from './two-versions.ts';
+
+export type QuestionCard = DoubtCard | VersionsCard;
+
+export function questionsOf(state: EditorState): QuestionCard[] {
+  return [...state.field(doubtsField), ...state.field(versionsField)].sort((a, b) => a.from - b.from);
+}
+
+/** Returns the first question whose text touches a range. */
+export function questionAt(state: EditorState, { from, to }: SourceRange): QuestionCard | undefined {
+  const touches = (start: number, end: number): boolean => start <= to && from <= end;
+  return questionsOf(state).find((card) =>
+    'doubt' in card
+      ? touches(card.from, card.to)
+      : touches(card.versions.from, card.versions.firstTo) || touches(card.from, card.versions.to),
+  );
+}

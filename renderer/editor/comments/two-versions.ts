@@ -1,0 +1,47 @@
+/** The lines that two people changed while they were apart. Both versions are in the text, until someone chooses on their card. */
+import { isolateHistory } from '@codemirror/commands';
+import { StateField, type Text } from '@codemirror/state';
+import type { EditorView } from '@codemirror/view';
+import { openVersionsIn } from '../../../src/notes/markdown/open-versions.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { keepPropertyVersion, propertyVersionsAt } from '../../../src/notes/markdown/property-versions.ts';
+import { numbering } from '../../../src/notes/text/comment-threads.ts';
+import {
+  keepVersion,
+  versionsAt,
+  type TwoVersions,
+  type VersionChoice,
+} from '../../../src/notes/text/second-version.ts';
+
+/** The range is the heading of the second version. */
+export interface VersionsCard extends SourceRange {
+  /** Differs from the key of every other card. */
+  readonly key: string;
+  readonly versions: TwoVersions;
+  /** The text of the first version. */
+  readonly first: string;
+}
+
+export const versionsField = StateField.define<readonly VersionsCard[]>({
+  create: ({ doc }) => versionsCardsIn(doc),
+  update: (cards, transaction) => (transaction.docChanged ? versionsCardsIn(transaction.newDoc) : cards),
+});
+
+function versionsCardsIn(doc: Text): VersionsCard[] {
+  const numbered = numbering();
+  return openVersionsIn(doc).map((versions) => {
+    const { from, to, text } = versions.heading;
+    return { key: numbered(text), from, to, versions, first: doc.sliceString(versions.from, versions.firstTo) };
+  });
+}
+
+export function keepVersionAt(view: EditorView, position: number, choice: VersionChoice): void {
+  const { doc, readOnly } = view.state;
+  const ofProperty = propertyVersionsAt(doc, doc.lineAt(position));
+  const versions = ofProperty ?? versionsAt(doc, doc.lineAt(position));
+  if (versions === null || readOnly) return;
+  const changes = view.state.changes((ofProperty === null ? keepVersion : keepPropertyVersion)(versions, choice));
+  const selection = { anchor: changes.mapPos(versions.to, 1) };
+  view.dispatch({ changes, selection, annotations: isolateHistory.of('full') });
+  view.focus();
+}

@@ -1,0 +1,27 @@
+import { decide, nextSuggestion, suggestionWithKey, type Decision } from '../../editor/comments/decisions.ts';
+import { activeField } from '../../editor/comments/threads.ts';
+import { editorKeys } from '../../editor/marks/editor-keys.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { shortcutName } from '../../ui/input/shortcuts.ts';
+
+export function turnToSuggestion({ edited, toast }: AppState, step: 1 | -1): void {
+  const view = edited?.view ?? null;
+  if (view === null) return;
+  view.focus();
+  if (!nextSuggestion(view, step)) toast.show(i18n.messages.comments.suggestions.none);
+}
+
+/** Decides the active suggestion, and turns to the next one. Without an active one, it only turns, so that nobody decides blindly. */
+export function decideSuggestion(app: AppState, decision: Decision): void {
+  const view = app.edited?.view ?? null;
+  const suggestion = view && suggestionWithKey(view.state, view.state.field(activeField));
+  if (view === null || suggestion === null) return turnToSuggestion(app, 1);
+  const { suggestions: t, undoes } = i18n.messages.comments;
+  if (decision === 'accepted' && suggestion.changes.length === 0) return app.toast.show(t.outdated);
+  // A click on a card leaves the cursor elsewhere.
+  view.dispatch({ selection: { anchor: suggestion.thread.places[0].from } });
+  view.focus();
+  if (decide(view, suggestion.thread.key, decision) && !nextSuggestion(view))
+    app.toast.show(undoes(t[decision], shortcutName(editorKeys.undo)));
+}

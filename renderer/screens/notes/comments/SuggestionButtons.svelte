@@ -1,0 +1,66 @@
+<!-- Accepts or rejects the suggestion of a card. -->
+<script lang="ts">
+  import type { EditorView } from '@codemirror/view';
+  import { acceptAll, decide, type Decision } from '../../../editor/comments/decisions.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useCommentHost } from './comment-host.ts';
+
+  interface Props {
+    view: EditorView;
+    key: string;
+    isOutdated: boolean;
+    offersAll: boolean;
+  }
+  let { view, key, isOutdated, offersAll }: Props = $props();
+  const host = useCommentHost();
+  const t = $derived(i18n.messages.comments.suggestions);
+
+  function choose(decision: Decision): void {
+    if (decide(view, key, decision)) host.announceStep(t[decision]);
+    view.focus();
+  }
+
+  function chooseAll(): void {
+    const { accepted, remaining } = acceptAll(view);
+    if (accepted > 0) host.announceStep(t.acceptedAll(accepted, remaining));
+    view.focus();
+  }
+</script>
+
+<div>
+  {#if !isOutdated}
+    <button
+      type="button"
+      class="button soft"
+      title={host.keys?.accept}
+      data-testid="accept-suggestion"
+      onclick={() => choose('accepted')}>{t.accept}</button
+    >
+  {/if}
+  <button
+    type="button"
+    class="button"
+    title={host.keys?.reject}
+    data-testid="reject-suggestion"
+    onclick={() => choose('rejected')}>{t.reject}</button
+  >
+  {#if offersAll && !isOutdated}
+    <button type="button" class="button quiet" data-testid="accept-all" onclick={chooseAll}>{t.acceptAll}</button>
+  {/if}
+</div>
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px;
+    margin-top: 2px;
+  }
+  .button {
+    min-height: 32px;
+    padding-inline: 10px;
+  }
+  .quiet {
+    margin-inline: auto -6px;
+  }
+</style>

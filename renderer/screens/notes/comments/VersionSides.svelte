@@ -1,0 +1,56 @@
+<!-- The card of two versions, which keeps one of them or both. -->
+<script lang="ts">
+  import type { EditorView } from '@codemirror/view';
+  import { untrack } from 'svelte';
+  import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
+  import { versionAuthorOf, type VersionChoice } from '../../../../src/notes/text/second-version.ts';
+  import { keepVersionAt, type VersionsCard } from '../../../editor/comments/two-versions.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useCommentHost } from './comment-host.ts';
+  import Question from './Question.svelte';
+
+  interface Props {
+    view: EditorView;
+    card: VersionsCard;
+    isActive: boolean;
+    mayChoose: boolean;
+  }
+  let { view, card, isActive, mayChoose }: Props = $props();
+
+  const host = useCommentHost();
+  const t = $derived(i18n.messages.versions);
+  const first = $derived(excerptOf(card.first));
+  const second = $derived(excerptOf(card.versions.second.join('\n')));
+  const secondName = $derived(host.names.presentName(versionAuthorOf(card.versions.heading.text).name));
+  let firstName = $state<string | null>(null);
+  const sides = $derived([
+    { name: firstName ?? t.first, atMs: 0, text: first, answer: mayChoose ? answerFor('first') : null },
+    { name: secondName, atMs: 0, text: second, answer: mayChoose ? answerFor('second') : null },
+  ]);
+
+  // The quotes of one merge have equal headings, so this card becomes that of the next quote after a choice.
+  $effect(() => {
+    void second;
+    void host.firstAuthorAt(untrack(() => card.versions.heading.number)).then((name) => (firstName = name));
+  });
+
+  /** The note beside the card has the whole text. */
+  function excerptOf(source: string): string {
+    return withoutCriticMarks(source).replace(/^(.{2000}).+/su, '$1…');
+  }
+
+  function answerFor(choice: VersionChoice): { testId: string; choose: () => void } {
+    return { testId: `keep-${choice}`, choose: () => keepVersionAt(view, card.from, choice) };
+  }
+</script>
+
+<Question
+  {view}
+  key={card.key}
+  {isActive}
+  title={t.choice}
+  hints={[t.choiceText]}
+  {sides}
+  neither={mayChoose ? { ...answerFor('both'), label: t.both } : null}
+  testId="two-versions"
+/>

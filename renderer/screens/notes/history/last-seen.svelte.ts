@@ -1,0 +1,103 @@
+/** Compares an open note with its text at the end of the last visit, and remembers the text for the next one. */
+import type { Extension, Text } from '@codemirror/state';
+import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
+import { on } from 'svelte/events';
+import { SvelteMap } from 'svelte/reactivity';
+import type { AppState } from '../../../state/app-state.svelte.ts';
+import { keepSeenText, seenTextOf } from '../../../state/notes/seen-texts.ts';
+import { ChangesOfOthers, isByOthers, type Difference, type SeenAndPresent } from './changes-of-others.ts';
+
+/** The open notes that have something to show: changes that the person has missed, or any removal of words that they know. */
+export const changedSinceSeen = new SvelteMap<string, LastSeen>();
+
+export const lastSeenText = (app: AppState, note: string): Extension =>
+  ViewPlugin.define((view) => new LastSeen(app, note, view));
+
+const compareMs = 300;
+/** Only a crash needs the text before the visit ends, so it waits for a pause. */
+const saveMs = 5_000;
+/** Text that arrives this soon after the note has opened, or after the laptops have found each other, was written before. */
+const catchUpMs = 3_000;
+
+class LastSeen {
+  /** The comparison that covers the editor. It stands still while people type. */
+  shown = $state.raw<SeenAndPresent | null>(null);
+  readonly #app: AppState;
+  readonly #note: string;
+  readonly #view: EditorView;
+  readonly #changes: ChangesOfOthers;
+  readonly #openedAtMs = performance.now();
+  readonly #stops: readonly (() => void)[];
+  #hasMissed: boolean;
+  /** The last text that the person had before their eyes, if it is not saved yet. */
+  #unsaved: Text | null = null;
+  #comparing: ReturnType<typeof setTimeout> | undefined;
+  #saving: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(app: AppState, note: string, view: EditorView) {
+    [this.#app, this.#note, this.#view] = [app, note, view];
+    this.#changes = new ChangesOfOthers(view.state.doc, seenTextOf(note));
+    this.#hasMissed = !this.#changes.isEmpty;
+    // A window that closes does not destroy its editor.
+    this.#stops = [app.shell.onClosing(() => this.#save()), on(window, 'focus', () => this.#see())];
+    if (document.hasFocus()) this.#see();
+    if (this.#hasMissed) this.#compareSoon();
+  }
+
+  update({ docChanged, transactions }: ViewUpdate): void {
+    if (!docChanged) return;
+    for (const transaction of transactions) this.#changes.follow(transaction);
+    if (!transactions.some(isByOthers)) return this.#see();
+    const sinceMs = performance.now() - Math.max(this.#openedAtMs, this.#app.presence.reunitedAtMs);
+    if (document.hasFocus()) this.#see();
+    this.#hasMissed ||= !document.hasFocus() || sinceMs < catchUpMs;
+    this.#compareSoon();
+  }
+
+  destroy(): void {
+    this.#save();
+    clearTimeout(this.#comparing);
+    for (const stop of this.#stops) stop();
+    changedSinceSeen.delete(this.#note);
+  }
+
+  show(): void {
+    this.shown = this.#changes.texts;
+  }
+
+  hide(): void {
+    this.shown = null;
+  }
+
+  /** Returns false if the note has not changed. */
+  putBack(difference: Difference): boolean {
+    const { doc, readOnly } = this.#view.state;
+    const step = this.shown === null || readOnly ? null : this.#changes.putBack(this.shown, difference);
+    if (step !== null) this.#view.dispatch(step);
+    this.show();
+    return this.#view.state.doc !== doc;
+  }
+
+  #compareSoon(): void {
+    this.#comparing ??= setTimeout(() => {
+      this.#comparing = undefined;
+      if (changedSinceSeen.has(this.#note) || !(this.#hasMissed || this.#changes.hasRemovals)) return;
+      const { seen, present } = this.#changes.texts;
+      if (seen !== present) changedSinceSeen.set(this.#note, this);
+      this.#hasMissed = false;
+    }, compareMs);
+  }
+
+  #see(): void {
+    this.#unsaved = this.#view.state.doc;
+    clearTimeout(this.#saving);
+    this.#saving = setTimeout(() => this.#save(), saveMs);
+  }
+
+  #save(): void {
+    clearTimeout(this.#saving);
+    if (this.#unsaved !== null && this.#app.notes.find(this.#note) !== null)
+      keepSeenText(this.#note, this.#unsaved.toString());
+    this.#unsaved = null;
+  }
+}

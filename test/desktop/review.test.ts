@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { step, story } from '../story.ts';
+import { checkScreen } from './support/appearance.ts';
+import { editorView, lanAddress } from './support/phone.ts';
+import { setUpDesktop } from './support/set-up.ts';
+import { checkPhone, setUpPhones, share } from './support/visits.ts';
+
+describe('a review', { tags: ['browser', 'linux'] }, () => {
+  const desktop = setUpDesktop();
+  const startPhone = setUpPhones();
+
+  it('leads from the suggestions of a phone and a colleague to their author, who loses no words', story, async () => {
+    const bo = (await desktop.members.clusterOf([{ name: 'Bo', listen: `${lanAddress}:0` }]))[0]!;
+    const ana = await desktop.start('Ana', '--no-mdns', '--listen', `${lanAddress}:0`);
+    await ana.join(bo, 'Ana');
+    await ana.createNote('Report');
+    await ana.insert('Paper is dear. We sold 950 copies.');
+    await ana.untilCommitted('Paper is dear.');
+    const { note } = (await bo.call('notes.list', { named: 'Report', linearizable: true })).notes[0]!;
+    await ana.get('nav-for-me').click();
+
+    await step('a reviewer cannot type, but suggests', async () => {
+      const mia = await startPhone();
+      await mia.scan((await share(bo, { scope: { type: 'note', note }, access: 'suggest' })).url, 'Mia');
+      await mia.tapBehind('We sold');
+      await mia.type('x');
+      await mia.page.evaluate(`${editorView}.dispatch({ selection: { anchor: 23, head: 26 } })`);
+      await mia.get('bar-suggest').tap();
+      await mia.page.locator('textarea:focus').waitFor();
+      await mia.type('905');
+      await mia.get('send-comment').tap();
+      await mia.get('suggested-words').waitFor();
+      expect(await mia.get('accept-suggestion').count()).toBe(0);
+      await checkPhone(mia, 'review');
+    });
+
+    await step('“For me” leads to the card, and keys decide one suggestion after the other', async () => {
+      await bo.call('notes.edit', { note, splices: [{ from: 0, to: 15, insert: '' }] });
+      await bo.call('suggestions.add', { note, from: 0, to: 2, insert: 'They' });
+      await ana.get('open-line').filter({ hasText: '905' }).waitFor();
+      await ana.get('open-line').filter({ hasText: 'They' }).click();
+      await ana.get('accept-all').waitFor();
+      expect(await ana.get('editor').locator('del, ins').allInnerTexts()).toEqual(['We', 'They', '950', '905']);
+      await checkScreen(ana, 'suggestions');
+      for (const key of ['d', 'a']) await ana.page.keyboard.press(`ControlOrMeta+Shift+${key}`);
+      await ana.untilText('We sold 905 copies.');
+    });
+
+    await step('the sentence that Bo has cut comes back', async () => {
+      await ana.get('since-seen').click();
+      await ana.get('put-back').waitFor();
+      await checkScreen(ana, 'since-last-seen');
+      await ana.get('put-back').press('Enter');
+      await ana.untilText('Paper is dear. We sold 905 copies.');
+    });
+  });
+});

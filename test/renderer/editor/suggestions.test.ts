@@ -1,0 +1,95 @@
+import { EditorState } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { beginSuggestion, isReviewer } from '../../../renderer/editor/comments/commands.ts';
+import { acceptAll, decide, nextSuggestion } from '../../../renderer/editor/comments/decisions.ts';
+import { keptDrafts, unsentComments } from '../../../renderer/editor/comments/kept-drafts.ts';
+import { activeField, cardsOf } from '../../../renderer/editor/comments/threads.ts';
+import { differsOnlyInComments } from '../../../src/notes/markdown/only-comments.ts';
+import { cardTexts, edit, say, send, write } from './support/commenting.ts';
+import { Keyboard, stopTheClock } from './support/keyboard.ts';
+
+stopTheClock();
+
+const textOf = (keys: Keyboard): string => keys.state.doc.toString();
+
+function begin(keys: Keyboard, words?: string): string {
+  const anchor = textOf(keys).indexOf(words ?? '');
+  if (words !== undefined) keys.dispatch({ selection: { anchor, head: anchor + words.length } });
+  expect(beginSuggestion(keys.view)).toBe(true);
+  return keys.state.field(activeField)!;
+}
+
+function hostTakes(before: string, after: string): boolean {
+  const steps = differsOnlyInComments(before, after, ['Ana']);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+}
+
+it.each([
+  ['at ni‸ne sharp', 'nine', 'ten', 'at ten sharp'],
+  ['at ‸nine‸ sharp', 'nine', '', 'at sharp'],
+  ['at ‸nine‸.', 'nine', '', 'at.'],
+  ['at **‸nine‸** sharp', 'nine', 'ten ', 'at **ten** sharp'],
+  ['at **‸nine‸** sharp', 'nine', '', 'at sharp'],
+  ['at **‸nine‸ sharp**', 'nine', '', 'at **sharp**'],
+  ['at **nine ‸sharp‸** today', 'sharp', '', 'at **nine** today'],
+  ['at **nine ‸sharp** today‸', '**nine sharp** today', 'noon', 'at noon'],
+  ['see [‸the map‸](https://example.org)', 'the map', 'this', 'see [this](https://example.org)'],
+  ['run `ma‸ke‸`', '`make`', '`npm`', 'run `npm`'],
+  ['‸- [ ] tents‸', 'tents', 'boats', '- [ ] boats'],
+  ['# ‸Big‸ plan', 'Big', '', '# plan'],
+  ['| a |\n| - |\n| ‸b‸ |', 'b', 'c|d\ne', '| a |\n| - |\n| c\\|d<br>e |'],
+  ['周‸五‸出发', '五', '六早上', '周六早上出发'],
+  ['‸one\n\ntwo‸', 'one\n\ntwo', 'one, two', 'one, two'],
+])('in %j, the field has %j, and %j gives %j', (marked, field, typed, accepted) => {
+  const keys = Keyboard.at(marked);
+  const [before, key] = [textOf(keys), begin(keys)];
+  expect(cardsOf(keys.state)[0]!.draft).toBe(field);
+  say(keys, key, typed);
+  expect(hostTakes(before, textOf(keys))).toBe(true);
+  decide(keys.view, key, 'accepted');
+  expect(textOf(keys)).toBe(accepted);
+  decide(keys.press('Mod-z').view, key, 'rejected');
+  expect(textOf(keys)).toBe(before);
+});
+
+it('keys lead through the suggestions, and Accept all is one step that leaves an outdated one', () => {
+  const keys = new Keyboard('one two three');
+  const all = ['one', 'two', 'three'].map((word) => {
+    const key = begin(keys, word);
+    say(keys, key, word.toUpperCase());
+    return key;
+  });
+  const visited = ([1, 1, -1, -1] as const).map(
+    (step) => nextSuggestion(keys.view, step) && keys.state.field(activeField),
+  );
+  expect(visited).toEqual([all[0], all[1], all[0], all[2]]);
+  edit(keys, all[0]!, '"one" → "ONE"', '1');
+  keys.dispatch({ selection: { anchor: textOf(keys).indexOf('two') + 1 } });
+  const before = textOf(keys.press('"-"'));
+  expect(decide(keys.view, all[1]!, 'accepted')).toBe(false);
+  expect(acceptAll(keys.view)).toEqual({ accepted: 2, remaining: 1 });
+  expect(textOf(keys)).toMatch(/^1 \{==t-wo==\}.+ THREE$/);
+  expect(textOf(keys.press('Mod-z'))).toBe(before);
+});
+
+it('an unsent deletion outlives its editor, and unchanged words are not kept', () => {
+  const keys = new Keyboard('We meet at nine sharp');
+  const key = begin(keys, 'sharp');
+  expect(unsentComments(keys.state)).toEqual([]);
+  write(keys, key, '');
+  const next = new Keyboard(
+    'Hi. We meet at nine sharp',
+    0,
+    0,
+    keptDrafts({ read: () => unsentComments(keys.state), write: () => undefined }),
+  );
+  send(next, key);
+  expect(cardTexts(next)).toEqual([[' sharp', '" sharp" → ""']]);
+});
+
+it('a reviewer suggests, but decides nothing', () => {
+  const keys = new Keyboard('nine', 0, 4, [EditorState.readOnly.of(true), isReviewer.of(true)]);
+  const key = begin(keys);
+  say(keys, key, 'ten');
+  expect([decide(keys.view, key, 'accepted'), acceptAll(keys.view)]).toEqual([false, { accepted: 0, remaining: 1 }]);
+});
