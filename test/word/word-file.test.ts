@@ -168,6 +168,13 @@ describe('the pictures of a Word file', () => {
     expect(picturesIn(parts)).toEqual([content]);
   });
 
+  it('have their description as a caption, unless it is the name of a file', async () => {
+    const { name, content } = png();
+    const pictures = new Map([[name, pictureOf(content, 4, 3)]]);
+    const { lines } = await exported(`![Map](attachments/${name})\n\n![map.png](attachments/${name})`, { pictures });
+    expect(lines).toEqual(['\nMap', '']);
+  });
+
   it('stand upright, and do not tell where they were taken', async () => {
     const { name, content, markdown } = png(40, 30);
     const { body, parts } = await exported(markdown, {

@@ -3,6 +3,7 @@ import type { SyntaxNode } from '@lezer/common';
 import { FootnoteReferenceRun, Paragraph } from 'docx';
 import { attachmentAt, imageAt, savedFileName } from '../../api/attachments/attachments.ts';
 import { shownTypeOf } from '../../api/attachments/file-kinds.ts';
+import { isFileName } from '../../notes/markdown/captions.ts';
 import { directionControls, directionOf, type Direction } from '../../notes/markdown/direction.ts';
 import { isGeneratedId } from '../../notes/markdown/exported-parts.ts';
 import { elementOfTag } from '../../notes/markdown/grammar/html-tags.ts';
@@ -31,7 +32,7 @@ interface InlineSpan {
   /** The text is left out, or something else stands for it. */
   readonly isReplaced?: true;
   /** The text is the name of a file. */
-  readonly isFileName?: true;
+  readonly namesFile?: true;
   readonly end?: (() => void) | undefined;
 }
 
@@ -113,10 +114,10 @@ export class InlineWriter {
 
   #writeUncut(to: number): void {
     if (to <= this.#written) return;
-    const { format = {}, isReplaced, isFileName } = this.#open.at(-1) ?? plain;
+    const { format = {}, isReplaced, namesFile } = this.#open.at(-1) ?? plain;
     const text = this.#shown.textOf({ from: this.#written, to });
     this.#written = to;
-    if (!isReplaced) this.#content.addText(isFileName ? text.replace(directionControls, '') : text, format);
+    if (!isReplaced) this.#content.addText(namesFile ? text.replace(directionControls, '') : text, format);
   }
 
   #criticMark({ name, from }: SyntaxNode): false {
@@ -272,6 +273,8 @@ export class InlineWriter {
       lose(picture);
       this.#content.addText('[🖼]', small);
     } else this.#content.addObject(picture, note.textOf(node));
+    // The name of a missing picture still tells the reader which one it is.
+    if (typeof picture !== 'string' && isFileName(description)) return replaced;
     return description.trim() === '' ? plain : this.#ownLine({ format: small });
   }
 
@@ -279,7 +282,7 @@ export class InlineWriter {
   #file(node: SyntaxNode, name: string): InlineSpan {
     this.#scope.lose('files');
     const type = shownTypeOf(savedFileName(name, this.#shown.textOf(node)));
-    return { isFileName: true, end: () => this.#content.addText(` ${type}`, small) };
+    return { namesFile: true, end: () => this.#content.addText(` ${type}`, small) };
   }
 
   /** Word allows no link in a link. */

@@ -10,7 +10,7 @@ import { ShownText } from '../../notes/markdown/shown-text.ts';
 import type { CommentThread } from '../../notes/text/comment-threads.ts';
 import { acceptableAmong, acceptSuggestions, type Suggestion } from '../../notes/text/suggestions.ts';
 
-export interface SuggestedBlock {
+interface SuggestedBlock {
   /** In the order of their changes. */
   readonly suggestions: readonly Suggestion[];
   /** The block in the suggested note. Null: all its words are deleted. */
