@@ -32,9 +32,4 @@ export function foundPoint(state: EditorState): number | null {
   return found !== null && found.from === found.to ? found.to : null;
 }
 
-export const foundText: Extension = [
-  foundField,
-  EditorView.theme({
-    '.cm-found-text': { borderRadius: '3px', background: 'color-mix(in srgb, var(--gold) 34%, transparent)' },
-  }),
-];
+export const foundText: Extension = foundField;

@@ -177,6 +177,11 @@ export const theme = EditorView.theme({
     color: 'var(--ink)',
     fontSize: '13px',
   },
-  '.cm-searchMatch': { background: 'var(--warn-soft)' },
-  '.cm-searchMatch-selected': { background: 'var(--selection)' },
+  // A hit must differ from a comment, which is gold.
+  '.cm-searchMatch, .cm-found-text': {
+    borderRadius: '3px',
+    background: 'color-mix(in srgb, var(--follower) 14%, transparent)',
+    boxShadow: '0 0 0 1px var(--follower)',
+  },
+  '.cm-searchMatch-selected': { boxShadow: '0 0 0 2px var(--follower)' },
 });

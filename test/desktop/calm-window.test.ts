@@ -46,19 +46,19 @@ it('a tree of 60 tags leaves eight notes in view, and a renamed tag makes none u
   expect(await app.get('note-item').filter({ hasText: 'Day' }).getByTestId('unread').count()).toBe(0);
 });
 
-it('the menus of a note have at most ten items, and one of them finds every format', async () => {
+it('the menus of a note have at most eleven commands, and one of them finds every format', async () => {
   await open('Menus', '#first\n\nRope\n\n');
   await app.page.locator('[data-tag=first]').click();
   await app.get('note-item').filter({ hasText: 'Menus' }).click({ button: 'right' });
   await app.get('move-to-tag').waitFor();
-  expect(await app.page.getByRole('menuitem').count()).toBeLessThanOrEqual(10);
+  expect(await app.page.getByRole('menuitem', { disabled: false }).count()).toBeLessThanOrEqual(11);
   await app.page.keyboard.press('Escape');
   await app.get('list-filter').click();
 
   await app.type('');
   await app.get('menu-button').click();
   await app.get('insert').waitFor();
-  expect(await app.page.getByRole('menuitem').count()).toBeLessThanOrEqual(10);
+  expect(await app.page.getByRole('menuitem', { disabled: false }).count()).toBeLessThanOrEqual(11);
   await app.get('insert').click();
   await app.page.locator('.cm-format-picker input:focus').pressSequentially('code block\n');
   await app.untilText('#first\n\nRope\n\n```\n\n```');

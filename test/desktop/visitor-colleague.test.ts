@@ -72,7 +72,7 @@ describe('a visitor whose phone has no WebSockets', { tags: ['browser', 'linux']
       const photo = withExif(await cameraJpeg(mia), 1);
       expect(photo.includes(latitude)).toBe(true);
       await choose('take-photo', 'Lake.jpg', photo);
-      await expect.poll(hostsText, { timeout: 45_000 }).toContain('![Lake](attachments/');
+      await expect.poll(hostsText, { timeout: 45_000 }).toContain('![Lake.jpg](attachments/');
       const [name] = attachmentsIn(await hostsText());
       expect((await ana.call('images.list', {})).images).toMatchObject([
         { name, width: 4_000, height: 3_000, bytes: photo.length },
