@@ -42,7 +42,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await ana.get('accept-all').waitFor();
       expect(await ana.get('editor').locator('del, ins').allInnerTexts()).toEqual(['We', 'They', '950', '905']);
       await checkScreen(ana, 'suggestions');
-      for (const key of ['d', 'a']) await ana.page.keyboard.press(`ControlOrMeta+Shift+${key}`);
+      for (const key of ['d', 'l']) await ana.page.keyboard.press(`ControlOrMeta+Shift+${key}`);
       await ana.untilText('We sold 905 copies.');
     });
 

@@ -1,7 +1,8 @@
 /** The colour of passages and open questions, and the updates that their cards follow. */
-import type { EditorState, Extension, Range } from '@codemirror/state';
+import { Prec, type EditorState, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type ViewUpdate } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import { suggestionOf } from '../../../src/notes/text/suggestions.ts';
 import { inlineTexts } from '../marks/inline-text.ts';
 import { linesBetween } from '../marks/line-marks.ts';
@@ -10,7 +11,7 @@ import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { doubtsField } from './doubts.ts';
 import { questionsOf } from './questions.ts';
 import { suggestedChanges } from './suggestion-look.ts';
-import { activeField, draftsField, threadsField } from './threads.ts';
+import { activeField, draftsField, isSuggestion, threadsField, threadsIn } from './threads.ts';
 import { versionsField } from './two-versions.ts';
 
 const highlight = Decoration.mark({ class: 'cm-highlight' });
@@ -28,27 +29,46 @@ function looksOf(name: string): Readonly<Record<'resting' | 'active', Decoration
 }
 
 /** A mark around the bars of a table would break its grid, so each line and cell gets its own. */
-const passages = EditorView.decorations.of(({ state, viewport }) => {
-  const { threads = [], highlights = [] } = state.field(threadsField) ?? {};
-  const decorations: Range<Decoration>[] = [];
-  const textsOf = (ranges: readonly SourceRange[]): SourceRange[] =>
-    within(viewport, ranges).flatMap((range) => inlineTexts(state, range));
-  const mark = (look: Decoration, texts: readonly SourceRange[]): void =>
-    void decorations.push(...texts.map(({ from, to }) => look.range(from, to)));
-  const lookOf = (key: string, isSuggested: boolean): Decoration =>
-    (isSuggested ? suggested : passage)[key === state.field(activeField) ? 'active' : 'resting'];
+function visibleTexts({ state, viewport }: EditorView, ranges: readonly SourceRange[]): SourceRange[] {
+  return within(viewport, ranges).flatMap((range) => inlineTexts(state, range));
+}
 
-  mark(highlight, textsOf(highlights));
-  for (const thread of threads) {
-    const texts = textsOf(thread.places);
-    if (texts.length === 0) continue;
-    const suggestion = suggestionOf(thread, parsedNoteOf(state));
-    mark(lookOf(thread.key, suggestion !== null), texts);
-    if (suggestion !== null) decorations.push(...suggestedChanges(suggestion, texts));
-  }
-  for (const draft of state.field(draftsField))
-    if (threads.every(({ key }) => key !== draft.key)) mark(lookOf(draft.key, draft.replaces !== ''), textsOf([draft]));
-  return Decoration.set(decorations, true);
+const markAll = (look: Decoration, texts: readonly SourceRange[]): Range<Decoration>[] =>
+  texts.map(({ from, to }) => look.range(from, to));
+
+const activityOf = (state: EditorState, key: string): 'active' | 'resting' =>
+  key === state.field(activeField) ? 'active' : 'resting';
+
+function visibleThreads({ state, viewport }: EditorView): CommentThread[] {
+  return threadsIn(state).filter(({ places }) =>
+    places.some(({ from, to }) => from < viewport.to && viewport.from < to),
+  );
+}
+
+const passages = EditorView.decorations.of((view) => {
+  const { state } = view;
+  const { threads = [], highlights = [] } = state.field(threadsField) ?? {};
+  const commented = visibleThreads(view).filter((thread) => !isSuggestion(thread));
+  const drafts = state.field(draftsField).filter((draft) => threads.every(({ key }) => key !== draft.key));
+  const marks = [
+    markAll(highlight, visibleTexts(view, highlights)),
+    ...commented.map(({ key, places }) => markAll(passage[activityOf(state, key)], visibleTexts(view, places))),
+    ...drafts.map((draft) => {
+      const looks = draft.replaces === '' ? passage : suggested;
+      return markAll(looks[activityOf(state, draft.key)], visibleTexts(view, [draft]));
+    }),
+  ];
+  return Decoration.set(marks.flat(), true);
+});
+
+const suggestions = EditorView.decorations.of((view) => {
+  const marks = visibleThreads(view).flatMap((thread) => {
+    const suggestion = suggestionOf(thread, parsedNoteOf(view.state));
+    if (suggestion === null) return [];
+    const texts = visibleTexts(view, thread.places);
+    return [...markAll(suggested[activityOf(view.state, thread.key)], texts), ...suggestedChanges(suggestion, texts)];
+  });
+  return Decoration.set(marks, true);
 });
 
 const twoVersions = EditorView.decorations.of(({ state, viewport }) => {
@@ -58,9 +78,9 @@ const twoVersions = EditorView.decorations.of(({ state, viewport }) => {
     );
   const lines = state
     .field(versionsField)
-    .flatMap(({ versions: { from, firstTo, heading, second } }) => [
+    .flatMap(({ from, to, versions: { firstTo, heading } }) => [
       ...marked(firstVersion, from, firstTo),
-      ...marked(secondVersion, heading.from, state.doc.line(heading.number + second.length).to),
+      ...marked(secondVersion, heading.from, to),
     ]);
   return Decoration.set(lines, true);
 });
@@ -132,4 +152,5 @@ const style = EditorView.theme({
 export const placesWithCard =
   '.cm-passage, .cm-suggested, .cm-new-words, .cm-doubt, .cm-first-version, .cm-second-version';
 
-export const commentLook: Extension = [passages, doubts, twoVersions, cardUpdates, style];
+/** Marks with a higher precedence lie inside of the others, so new words in bold text are bold. */
+export const commentLook: Extension = [passages, Prec.highest(suggestions), doubts, twoVersions, cardUpdates, style];

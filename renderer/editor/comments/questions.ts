@@ -16,6 +16,6 @@ export function questionAt(state: EditorState, { from, to }: SourceRange): Quest
   return questionsOf(state).find((card) =>
     'doubt' in card
       ? touches(card.from, card.to)
-      : touches(card.versions.from, card.versions.firstTo) || touches(card.from, card.versions.to),
+      : touches(card.from, card.versions.firstTo) || touches(card.versions.heading.from, card.to),
   );
 }

@@ -13,7 +13,8 @@ export const wordsAt = (state: EditorState, { from, to }: SourceRange): string =
 /** Like `passageIn`, but with both marks of a pair or none. In `**a b** c`, the passage of `a` is `a`, and that of `b c` is all. */
 export function suggestedPassageIn(state: EditorState, range: SourceRange): SourceRange | null {
   const whole = passageIn(state, range);
-  return whole && pairsAt(state, whole).reduce(fitToPair, whole);
+  const passage = whole && pairsAt(state, whole).reduce(fitToPair, whole);
+  return passage === null || wordsAt(state, passage).trim() === '' ? null : passage;
 }
 
 function fitToPair(passage: SourceRange, pair: Pair): SourceRange {

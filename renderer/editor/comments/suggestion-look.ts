@@ -3,7 +3,7 @@ import type { Range } from '@codemirror/state';
 import { Decoration, WidgetType } from '@codemirror/view';
 import { ParsedNote, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { differingWords, type Rewording, type Suggestion } from '../../../src/notes/text/suggestions.ts';
+import { differingWords, type SuggestedWording, type Suggestion } from '../../../src/notes/text/suggestions.ts';
 import { within } from '../marks/nodes.ts';
 
 const struck = Decoration.mark({ tagName: 'del', class: 'cm-struck' });
@@ -23,9 +23,9 @@ export function suggestedChanges(suggestion: Suggestion, texts: readonly SourceR
 }
 
 class NewWords extends WidgetType {
-  readonly #rewording: Rewording;
+  readonly #rewording: SuggestedWording;
 
-  constructor(rewording: Rewording) {
+  constructor(rewording: SuggestedWording) {
     super();
     this.#rewording = rewording;
   }

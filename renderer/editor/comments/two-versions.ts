@@ -13,7 +13,7 @@ import {
   type VersionChoice,
 } from '../../../src/notes/text/second-version.ts';
 
-/** The range is the heading of the second version. */
+/** The range has both versions. */
 export interface VersionsCard extends SourceRange {
   /** Differs from the key of every other card. */
   readonly key: string;
@@ -30,8 +30,9 @@ export const versionsField = StateField.define<readonly VersionsCard[]>({
 function versionsCardsIn(doc: Text): VersionsCard[] {
   const numbered = numbering();
   return openVersionsIn(doc).map((versions) => {
-    const { from, to, text } = versions.heading;
-    return { key: numbered(text), from, to, versions, first: doc.sliceString(versions.from, versions.firstTo) };
+    const { from, firstTo, heading, second } = versions;
+    const { to } = doc.line(heading.number + second.length);
+    return { key: numbered(heading.text), from, to, versions, first: doc.sliceString(from, firstTo) };
   });
 }
 

@@ -45,6 +45,7 @@ export const sharingEn = {
 
   qr: 'QR code of the link',
   scan: 'Scan the code with a phone on the same Wi-Fi.',
+  scanTo: (access: VisitAccess): string => `Scan the code on the same Wi-Fi to ${verbs[access]} the text.`,
   link: 'Link for a browser',
   details: 'More about this link',
   enlarge: 'Enlarge for a projector',

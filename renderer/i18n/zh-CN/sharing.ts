@@ -37,6 +37,7 @@ export const sharingZhCN: typeof sharingEn = {
 
   qr: '链接的二维码',
   scan: '请用连着同一 Wi-Fi 的手机扫码。',
+  scanTo: (access) => `连上同一 Wi-Fi 后扫码，即可${verbs[access]}。`,
   link: '供浏览器打开的链接',
   details: '此链接的详情',
   enlarge: '放大以便投影',

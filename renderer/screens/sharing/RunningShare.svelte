@@ -36,7 +36,7 @@
 {:else}
   <div class="code">
     <QrCode text={url} label={t.sharing.qr} />
-    <p>{t.sharing.scan}</p>
+    <p>{link.scope.type === 'lab' ? t.sharing.scan : t.sharing.scanTo(link.access)}</p>
     <CopyButton text={url} label={t.invite.copy} isPrimary />
   </div>
   {#if isProjected}<ProjectedCode {link} {url} onclose={() => (isProjected = false)} />{/if}

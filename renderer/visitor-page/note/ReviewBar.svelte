@@ -45,4 +45,8 @@
     border-top: 1px solid var(--line);
     background: var(--paper-2);
   }
+  /* A card needs the room, and has its own buttons. */
+  :global(main:has(.sheet.open)) .review-bar {
+    display: none;
+  }
 </style>

@@ -65,7 +65,7 @@ export interface DoubtLine {
 }
 
 export interface TwoVersionsLine extends Pick<DoubtLine, 'note' | 'title' | 'line' | 'mine'> {
-  /** The heading of the second version in the local text. */
+  /** The quote with the second version in the local text. */
   readonly place: MatchRange;
   /** `name` null: not known. `text`: Markdown without comments, up to 2,000 characters. */
   readonly sides: readonly [TwoVersionsSide, TwoVersionsSide];

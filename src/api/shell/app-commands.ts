@@ -193,7 +193,8 @@ const declared = {
   },
   'accept-suggestion': {
     name: { en: 'Accept the suggestion', 'zh-CN': '接受建议' },
-    keys: ['Mod-Shift-a'],
+    // With Caps Lock, the editor would take Mod-Shift-a for “select all”.
+    keys: ['Mod-Shift-l'],
     needs: 'edited-note',
     inPalette: false,
   },

@@ -11,12 +11,12 @@ import { mayHaveCriticMarks, type NoteComment } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
 
 /** Both texts are Markdown without comments. An insertion quotes a neighbouring word, and a deletion has no `after`. */
-export interface Rewording {
+export interface SuggestedWording {
   readonly before: string;
   readonly after: string;
 }
 
-export interface Suggestion extends Rewording {
+export interface Suggestion extends SuggestedWording {
   readonly thread: CommentThread;
   /**
    * The words that differ, with their range in the note, which may contain marks of other threads. Each version of a line has its own.
@@ -35,12 +35,12 @@ const separator = '" → "';
 export const mayHaveSuggestions = (note: string): boolean => note.includes('→') && note.includes('{>>');
 
 /** Returns the text of the comment. An arrow within the words is doubled, so that only one separator exists. */
-export function writeRewording({ before, after }: Rewording): string {
+export function writeRewording({ before, after }: SuggestedWording): string {
   return `"${[before, after].map((words) => words.replaceAll('→', '→→')).join(separator)}"`;
 }
 
 /** Returns null for an ordinary comment. New words have no marks, which could break a thread or forge a comment. */
-export function readRewording(comment: Pick<NoteComment, 'text'> | undefined): Rewording | null {
+export function readRewording(comment: Pick<NoteComment, 'text'> | undefined): SuggestedWording | null {
   const text = comment?.text ?? '';
   if (!text.startsWith('"') || !text.endsWith('"')) return null;
   const quoted = text.slice(1, -1).split(separator);
@@ -112,7 +112,7 @@ const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}\p{N}
 export const wordsAndSigns = (text: string): string[] => text.match(token) ?? [];
 
 /** Returns the change of `before` in whole words: from `at nine sharp` to `at noon sharp`, it replaces `nine` with `noon`. */
-export function differingWords({ before, after }: Rewording): Splice {
+export function differingWords({ before, after }: SuggestedWording): Splice {
   const [old, wanted] = [wordsAndSigns(before), wordsAndSigns(after)];
   const shorter = Math.min(old.length, wanted.length);
   let [start, end] = [0, 0];
@@ -124,7 +124,7 @@ export function differingWords({ before, after }: Rewording): Splice {
 }
 
 /** Like `differingWords`, but an insertion replaces its neighbour, because two equal insertions would both count. */
-function replacedWords(rewording: Rewording): Splice {
+function replacedWords(rewording: SuggestedWording): Splice {
   const { from, to, insert } = differingWords(rewording);
   if (from < to) return { from, to, insert };
   const previous = wordsAndSigns(rewording.before.slice(0, from)).at(-1);
@@ -142,7 +142,7 @@ function placesOf(thread: CommentThread): ThreadPlace[] {
   return whole.filter(({ from }, i) => from > (whole[i - 1]?.to ?? -1));
 }
 
-function changeAt(place: ThreadPlace, rewording: Rewording, note: SlicedText): Splice | null {
+function changeAt(place: ThreadPlace, rewording: SuggestedWording, note: SlicedText): Splice | null {
   const passage = new BareText(note.slice(place.from, place.to));
   if (passage.text !== rewording.before) return null;
   const { from, to, insert } = replacedWords(rewording);

@@ -6,6 +6,7 @@ import { NoteSession } from '../../../src/notes/session/note-session.ts';
 import { stepsBack } from '../../../src/notes/revisions/versions.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
+import { byVisitor, joinedAuthors } from '../../../src/notes/text/edit-authors.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { limits } from '../../../src/notes/types.ts';
 import { type Machine, machineWithNote, note, raiseLevel } from '../support/commands.ts';
@@ -261,6 +262,15 @@ describe('words that another person deletes', () => {
     raiseLevel(writing.machine);
     writing.edit('bob', figure);
     expect(writing.versions[0]).toBe(`${report}!`);
+  });
+
+  it('reach the log, although a host joins the keys of its visitors', () => {
+    const typed = (visitor: string, changes: ChangeSet) => ({ changes, ...byVisitor(visitor, changes) });
+    const words = typed('Mia', ChangeSet.of({ from: 0, insert: 'Tents' }, 0));
+    const areJoined = ['Mia', 'Leo'].map(
+      (name) => joinedAuthors(words, typed(name, ChangeSet.of({ from: 4, to: 5 }, 5))) !== null,
+    );
+    expect(areJoined).toEqual([true, false]);
   });
 
   it('are not the typos that each person corrects', () => {

@@ -1,8 +1,8 @@
 <!-- The old and the new words of a suggestion. They are shown as Markdown, so that nobody accepts a hidden address. -->
 <script lang="ts">
-  import { differingWords, type Rewording } from '../../../../src/notes/text/suggestions.ts';
+  import { differingWords, type SuggestedWording } from '../../../../src/notes/text/suggestions.ts';
 
-  let { rewording }: { rewording: Rewording } = $props();
+  let { rewording }: { rewording: SuggestedWording } = $props();
   const { before } = $derived(rewording);
   const { from, to, insert } = $derived(differingWords(rewording));
   const start = $derived(before.slice(0, from).replace(/^.+(.{24})$/su, '…$1'));

@@ -40,7 +40,7 @@
   }
 
   function answerFor(choice: VersionChoice): { testId: string; choose: () => void } {
-    return { testId: `keep-${choice}`, choose: () => keepVersionAt(view, card.from, choice) };
+    return { testId: `keep-${choice}`, choose: () => keepVersionAt(view, card.versions.heading.from, choice) };
   }
 </script>
 

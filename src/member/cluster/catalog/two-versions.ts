@@ -50,7 +50,8 @@ function* linesOf(
         { name: reader.group.presentName(versionAuthorOf(heading.text).name), text: excerptOf(second.join('\n')) },
       ] as const;
       const mine = sides.some(({ name }) => name === reader.name);
-      lines.push({ note, title, place: [heading.from, heading.to], line: heading.number, sides, mine });
+      const { to } = text.line(heading.number + second.length);
+      lines.push({ note, title, place: [heading.from, to], line: heading.number, sides, mine });
     }
     yield;
   }
