@@ -17,13 +17,6 @@
 </script>
 
 <ContextMenu {label} {...place}>
-  {#if isOne}
-    {#if notes[0] === app.notes.selected}<CommandItem id="beside" />{:else}<CommandItem
-        id="open-beside"
-        {notes}
-        data-testid="open-beside"
-      />{/if}
-  {/if}
   {#if isOne}<CommandItem id="rename" {notes} />{/if}
   <CommandItem id="pin" isHeld {notes} />
   <button type="button" role="menuitem" onclick={() => (app.tags.question = { type: 'add', notes })}
@@ -45,6 +38,11 @@
     onclick={() => (app.tags.question = { type: 'remove', notes })}><Icon name="close" />{t.tags.take}</button
   >
   <hr />
+  {#if isOne && notes[0] === app.notes.selected}
+    <CommandItem id="beside" />
+  {:else if isOne}
+    <CommandItem id="open-beside" {notes} data-testid="open-beside" />
+  {/if}
   {#if isOne}<CommandItem id="duplicate" {notes} data-testid="duplicate-note" />{/if}
   <CommandItem id="export" {notes} />
   {#if isOne}<CommandItem id="share" {notes} />{:else}<CommandItem id="print" {notes} />{/if}
