@@ -3,7 +3,7 @@ import { history } from '@codemirror/commands';
 import { highlightSelectionMatches } from '@codemirror/search';
 import { Compartment, EditorState, Prec, Text, Transaction } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
-import { EditorView, placeholder } from '@codemirror/view';
+import { EditorView, placeholder, type EditorViewConfig } from '@codemirror/view';
 import type { FailureCode } from '../client/rpc.ts';
 import { androidInput } from './android-input.ts';
 import { comments } from './comments/comments.ts';
@@ -64,6 +64,8 @@ export interface EditorVisit {
   /** Absent: all formats. */
   readonly formats?: readonly Format[];
   onLocalChange(): void;
+  /** Gets the state with a typed letter before the editor draws it, so that the others need not wait for this window's layout. */
+  onTyping?(state: EditorState): void;
   /** A change was refused because the note would be too long. */
   onTooLong(): void;
   /** Shows a message after the editor has closed. */
@@ -106,7 +108,20 @@ export function makeEditor(options: EditorOptions): EditorView {
       currentVisit.of(extensionsOf(options)),
     ],
   });
-  return new EditorView({ parent: options.parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
+  return viewOf(options, state, scrollTo);
+}
+
+function viewOf(visit: EditorVisit, state: EditorState, scrollTo: EditorViewConfig['scrollTo']): EditorView {
+  return new EditorView({
+    parent: visit.parent,
+    state,
+    ...(scrollTo === undefined ? {} : { scrollTo }),
+    dispatchTransactions(transactions, view) {
+      const [first] = transactions;
+      if (first?.startState === view.state && first.isUserEvent('input.type')) visit.onTyping?.(first.state);
+      view.update(transactions);
+    },
+  });
 }
 
 /** CodeMirror copies the list of steps at each change, so the list needs a limit. */
@@ -184,7 +199,7 @@ export function closeEditor(view: EditorView): void {
 export function resumeEditor(visit: EditorVisit, before: EditorState): EditorView {
   const { scrollTo } = rememberedPlace(visit.note, before.doc);
   const { state } = before.update({ effects: currentVisit.reconfigure(extensionsOf(visit)) });
-  return new EditorView({ parent: visit.parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
+  return viewOf(visit, state, scrollTo);
 }
 
 /** Read-only text can still be selected and copied. */

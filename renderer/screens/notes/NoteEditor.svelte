@@ -113,6 +113,7 @@
       targets: linkTargets(app, note),
       review: { comment: reviewButton(app, 'comment'), suggest: reviewButton(app, 'suggest') },
       drafts: app.unsent.commentsOf(note),
+      onTyping: (state) => opened.send(state),
       onLocalChange() {
         isTooLong = false;
         opened.send();

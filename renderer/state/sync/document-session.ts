@@ -217,11 +217,11 @@ export class DocumentSession {
     this.send();
   }
 
-  /** To be called after each local change of the editor. */
-  send(): void {
-    const [editor, phase, step] = [this.#editor, this.#phase, this.#askedStep];
-    if (editor === null || phase.type !== 'open' || phase.batch.exists) return;
-    const { version, unconfirmed } = progressOf(editor.state);
+  /** To be called after each local change of the editor, or with the `state` that the editor takes next. */
+  send(state = this.#editor?.state): void {
+    const [phase, step] = [this.#phase, this.#askedStep];
+    if (state === undefined || phase.type !== 'open' || phase.batch.exists) return;
+    const { version, unconfirmed } = progressOf(state);
     const edits = nextBatch(unconfirmed);
     if (edits.length === 0) return;
     this.#wasEdited = true;
