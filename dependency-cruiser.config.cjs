@@ -66,7 +66,7 @@ const sharedFiles = 'types|errors|feature-levels|timing|app\\.css|synchronizatio
 const smallCluster = 'raft/small-cluster\\.ts$';
 
 /**
- * The allowed imports. docs/architecture.md explains the modules.
+ * The allowed imports. docs/development/architecture.md explains the modules.
  *
  * @type {import('dependency-cruiser').IConfiguration}
  */

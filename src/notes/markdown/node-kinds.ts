@@ -1,4 +1,4 @@
-/** The one table of what each node of the grammar means. All readers ask it. docs/contributing.md lists the steps for a new node. */
+/** The one table of what each node of the grammar means. All readers ask it. docs/development/contributing.md lists the steps for a new node. */
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 
 /**

@@ -54,10 +54,24 @@ const minutes = `The grant report is due next week, with all figures. #meetings
 export const labels = shortNote(1, 'How we label samples', 300, 'Site, date and depth, in pencil');
 export const meeting = shortNote(2, 'Weekly meeting', 3, minutes);
 
+const findings = `Salinity rose a lot between May and September. The north marsh changed most.
+
+We took 26 samples at three sites. Next year, we will return in the spring.`;
+
+export const report = shortNote(5, 'Results of the year', 6, findings);
+export const lodging = shortNote(
+  6,
+  'Where we stay',
+  50,
+  'We arrive on Friday.\n\nThe hut costs 80 a night.\n\n#trips/dunes',
+);
+
 const notes: readonly PastNote[] = [
   labels,
   shortNote(3, 'Dune survey', 120, 'Forty plots along the south fence, each one square metre. #trips/dunes'),
   shortNote(4, 'Packing list', 26, 'Waders, sample jars and the blue cool box. #trips/estuary'),
+  lodging,
+  report,
   meeting,
   trip,
 ];

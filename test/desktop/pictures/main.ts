@@ -1,15 +1,12 @@
 /** `npm run pictures`: takes the pictures in `docs/pictures/` in Ana's window. Bo and Chen are members without a window. */
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { projectDirectory } from '../../../build/project.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
+import { writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { fill } from '../../member/support/filled-log.ts';
 import { everyoneVotes, joinAt, type MemberProcess } from '../../member/support/harness.ts';
 import { appendText, readText } from '../../member/support/notes.ts';
 import { Desktop, type DesktopApp } from '../support/desktop.ts';
-import { readPng } from '../support/png.ts';
-import { labels, meeting, pastWriting, trip } from './field-notes.ts';
-import { palettePng } from './palette-png.ts';
+import { takeGuidePictures, takePicture } from './camera.ts';
+import { labels, lodging, meeting, pastWriting, report, trip } from './field-notes.ts';
 
 interface Team {
   readonly ana: DesktopApp;
@@ -17,14 +14,24 @@ interface Team {
   readonly chen: MemberProcess;
 }
 
-const desktop = new Desktop({ ...process.env, TZ: zoneOfTheAfternoon() });
+const dialog = 'dialog[open]';
+
+process.env['TZ'] = zoneOfTheAfternoon();
+const desktop = new Desktop();
 try {
   const team = await gather();
   await showNote(team);
   await showHistory(team);
+  await showTwoNotes(team);
+  await showTags(team);
+  await showSuggestions(team);
   await showInbox(team);
   await showCrashOfLeader(team);
   await showLesson(team);
+  await showInvite(team);
+  await showExport(team);
+  await showSharing(team);
+  await showMerge(team);
   await showClosing(team);
 } catch (error) {
   await desktop.saveFailure();
@@ -45,10 +52,12 @@ async function gather(): Promise<Team> {
   await founder.end('SIGTERM');
   await fill(founder, pastWriting());
   const [ana, bo, chen] = await Promise.all([
-    desktop.start('Ana', '--no-mdns'),
+    // The first screen should look for groups, but only on Linux has this script a network of its own.
+    desktop.start('Ana', ...(process.platform === 'linux' ? [] : ['--no-mdns'])),
     desktop.members.restart(founder),
     desktop.members.start({ name: 'Chen' }),
   ]);
+  await showFirstScreen(ana);
   await ana.resize(1280, 800);
   // Ana comes last, so that no message about a newcomer covers her window.
   await joinAt(bo, chen);
@@ -56,6 +65,14 @@ async function gather(): Promise<Team> {
   await everyoneVotes([bo, chen], 3);
   await bo.call('notes.pin', { note: labels.note, pinned: true });
   return { ana, bo, chen };
+}
+
+async function showFirstScreen(ana: DesktopApp): Promise<void> {
+  await ana.resize(900, 640);
+  await ana.get('create-laptop-name').fill('Ana');
+  await ana.unfold('start-group');
+  await ana.get('create-cluster-name').fill('Field team');
+  await takeGuidePictures(ana, 'start', 570);
 }
 
 async function showNote({ ana, bo, chen }: Team): Promise<void> {
@@ -74,22 +91,59 @@ async function showNote({ ana, bo, chen }: Team): Promise<void> {
   await putCursorBehind(bo, 'nature reserve');
   await ana.get('person-cursor').waitFor();
   await ana.untilSaved();
-  await takePicture(ana, 'notes');
+  await takeGuidePictures(ana, 'notes');
 }
 
 async function showHistory({ ana }: Team): Promise<void> {
   await ana.get('history-button').click();
   await ana.get('version').filter({ hasText: 'Sites' }).last().click();
   await ana.get('version-text').locator('ins').filter({ hasText: 'lighthouse' }).waitFor();
-  await takePicture(ana, 'history');
+  await takeGuidePictures(ana, 'history');
   await ana.get('back-to-note').click();
   await ana.get('history-button').click();
+}
+
+async function showTwoNotes({ ana }: Team): Promise<void> {
+  await ana.openNote(report.title);
+  await ana
+    .get('note-item')
+    .filter({ hasText: 'Dune survey' })
+    .click({ modifiers: ['Alt'] });
+  await ana.get('editor').getByText('Forty plots').waitFor();
+  await takeGuidePictures(ana, 'two-notes', 330);
+  await ana.get('close-pane').click();
+}
+
+async function showTags({ ana }: Team): Promise<void> {
+  const switchColumns = async (): Promise<void> => {
+    await ana.get('list-menu').click();
+    await ana.get('tag-column').click();
+  };
+  await switchColumns();
+  await ana.get('tag-item').filter({ hasText: 'trips' }).click();
+  await ana.openNote('Waders');
+  await ana.get('editor').getByText('Waders').waitFor();
+  await takeGuidePictures(ana, 'tags', 370);
+  await ana.get('tag-item').first().click();
+  await switchColumns();
+}
+
+async function showSuggestions({ ana, bo, chen }: Team): Promise<void> {
+  const suggest = (member: MemberProcess, name: string, before: string, after: string, thread: string): Promise<void> =>
+    replace(member, report.note, before, `{==${before}==}${comment(name, writeRewording({ before, after }), thread)}`);
+  // The later place comes first, so that its edit moves no position of the other one.
+  await suggest(bo, 'Bo', 'in the spring', 'in April', 'r8s2t5');
+  await suggest(chen, 'Chen', 'a lot', 'by a fifth', 'm4p7q1');
+  await ana.openNote(report.title);
+  await ana.get('next-suggestion').click();
+  await ana.get('accept-all').first().waitFor();
+  await takeGuidePictures(ana, 'suggestions', 430);
 }
 
 async function showInbox({ ana }: Team): Promise<void> {
   await ana.showOtherTasks();
   await ana.get('task').filter({ hasText: 'Order more filters' }).waitFor();
-  await takePicture(ana, 'for-me');
+  await takeGuidePictures(ana, 'for-me');
 }
 
 async function showCrashOfLeader({ ana, bo, chen }: Team): Promise<void> {
@@ -106,6 +160,7 @@ async function showCrashOfLeader({ ana, bo, chen }: Team): Promise<void> {
   await ana.untilHere(3, 3);
   await ana.get('lab-sentence').filter({ hasText: 'Everyone is up to date.' }).waitFor();
   await takePicture(ana, 'live');
+  await takeGuidePictures(ana, 'laptops', 250);
 }
 
 async function showLesson({ ana }: Team): Promise<void> {
@@ -123,16 +178,68 @@ async function showLesson({ ana }: Team): Promise<void> {
   await ana.get('view-cluster').click();
 }
 
+async function showInvite({ ana }: Team): Promise<void> {
+  await ana.get('invite-button').click();
+  await ana.get('invite-for-room').check();
+  await takeGuidePictures(ana, 'class', dialog);
+  await ana.get('close-button').click();
+  await ana.get('invite-button').click();
+  await ana.get('make-invite').click();
+  await ana.get('qr-code').waitFor();
+  await takeGuidePictures(ana, 'invite', dialog);
+  await ana.get('close-button').click();
+}
+
+async function showExport({ ana }: Team): Promise<void> {
+  await ana.openNote(report.title);
+  for (const control of ['menu-button', 'export-note', 'format-docx']) await ana.get(control).click();
+  await takeGuidePictures(ana, 'export', dialog);
+  await ana.page.keyboard.press('Escape');
+}
+
+async function showSharing({ ana }: Team): Promise<void> {
+  for (const control of ['menu-button', 'share-note', 'share-access-suggest']) await ana.get(control).click();
+  await takeGuidePictures(ana, 'share', dialog);
+  await ana.page.keyboard.press('Escape');
+}
+
+async function showMerge({ ana, chen }: Team): Promise<void> {
+  await chen.call('unplug', {});
+  await ana.untilHere(2, 3);
+  const anasMember = await ana.connectToMember();
+  await replace(anasMember, lodging.note, 'Friday', 'Thursday');
+  await replace(anasMember, lodging.note, 'hut', 'inn');
+  anasMember.close();
+  await replace(chen, lodging.note, 'Friday', 'Saturday');
+  await replace(chen, lodging.note, '80', '95');
+  await ana.openNote(lodging.title);
+  await ana.get('editor').getByText('Saturday').waitFor();
+  // The notice about the merge would cover the note.
+  await ana.reload();
+  await ana.get('two-versions').waitFor();
+  await takeGuidePictures(ana, 'apart', 700);
+}
+
 async function showClosing({ ana }: Team): Promise<void> {
   await ana.openNote(trip.title);
   await ana.closeWindow();
   await ana.get('background-question').waitFor();
-  await takePicture(ana, 'background');
+  await takeGuidePictures(ana, 'background', dialog);
 }
 
-function comment(name: string, text: string): string {
+function comment(name: string, text: string, thread = 'k3f9x2'): string {
   const time = new Date().toISOString().replace(/\.\d+/, '');
-  return writeComment({ name, time, thread: 'k3f9x2' }, text);
+  return writeComment({ name, time, thread }, text);
+}
+
+async function replace(
+  member: Pick<MemberProcess, 'call'>,
+  note: string,
+  words: string,
+  insert: string,
+): Promise<void> {
+  const from = (await member.call('notes.read', { note, local: true })).text.indexOf(words);
+  await member.call('notes.edit', { note, splices: [{ from, to: from + words.length, insert }] });
 }
 
 async function insertBehind(member: MemberProcess, words: string, insert: string): Promise<void> {
@@ -148,14 +255,4 @@ async function putCursorBehind(member: MemberProcess, words: string): Promise<vo
 
 async function positionBehind(member: MemberProcess, words: string): Promise<number> {
   return (await readText(member, trip.note)).indexOf(words) + words.length;
-}
-
-/** The pointer and the focus would highlight whatever was clicked last. */
-async function takePicture({ page }: DesktopApp, name: string): Promise<void> {
-  await page.mouse.move(0, 0);
-  await page.evaluate('document.activeElement?.blur()');
-  const screenshot = await page.screenshot({ animations: 'disabled' });
-  const file = join('docs', 'pictures', `${name}.png`);
-  await writeFile(join(projectDirectory, file), palettePng(readPng(screenshot)));
-  console.log(file);
 }
