@@ -15,7 +15,7 @@ export const appBundles: readonly Bundle[] = ['start', 'main', 'preload', 'membe
 export const servedPages: readonly Bundle[] = ['visitor-page', 'lab'];
 const allBundles = [...appBundles, ...servedPages];
 
-const guides = ['docs/guide.md', 'docs/guide.zh-CN.md'];
+const guides = ['docs/guide.md', 'docs/guide.zh-CN.md', 'docs/pictures/guide'];
 const inputs = [...guides, 'src', 'electron', 'renderer', 'build', 'package.json', 'package-lock.json'];
 
 export async function buildBundles(names: readonly Bundle[] = allBundles): Promise<void> {

@@ -3,6 +3,13 @@ import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
+/** Lists the pictures without pixels or a description, and the links without a target. */
+const faultsInGuide = `[...document.querySelectorAll('[data-testid=guide] :is(img, a[href])')]
+  .filter((each) => each.localName === 'img'
+    ? each.naturalWidth === 0 || each.alt === ''
+    : document.querySelector(each.getAttribute('href')) === null)
+  .map((each) => each.outerHTML)`;
+
 describe('the commands and the help', () => {
   const desktop = setUpDesktop();
   const text = 'Check the settings of the stove';
@@ -32,10 +39,18 @@ describe('the commands and the help', () => {
     await app.untilText(`${text}!`);
   });
 
-  it('show the guide from the menu, with the keys of this system at its end', async () => {
+  it('show the guide from the menu, with its pictures, its links and the keys of this system', async () => {
     await app.electron.evaluate(({ Menu }) => void Menu.getApplicationMenu()!.getMenuItemById('guide')!.click());
     await app.get('guide').waitFor();
     expect(await app.get('guide').locator('> :last-child').textContent()).toMatch(/shortcuts/i);
+    for (const language of ['zh-CN', 'en']) {
+      await app.page.evaluate(`window.raftpad.setSettings(${JSON.stringify({ language })})`);
+      await app.page.locator(`html[lang="${language}"]`).waitFor();
+      await app.get('guide').locator('img').first().waitFor();
+      await expect.poll(() => app.page.evaluate(faultsInGuide)).toEqual([]);
+    }
+    await app.get('guide').getByRole('link', { name: 'Work apart' }).press('Enter');
+    expect(await app.page.locator(':focus').textContent()).toBe('Work apart');
     await checkScreen(app, 'guide');
   });
 

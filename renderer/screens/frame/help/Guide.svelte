@@ -1,21 +1,28 @@
 <!-- The guide of `docs/`. The keys of this system replace the list in its last section. -->
 <script lang="ts">
-  import english from '../../../../docs/guide.md?raw';
-  import chinese from '../../../../docs/guide.zh-CN.md?raw';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { markdownToHtml } from '../../files/export/note-markdown.ts';
+  import { guideHtml } from './guide-html.ts';
   import Shortcuts from './Shortcuts.svelte';
 
-  const html = $derived.by(() => {
-    const text = { en: english, 'zh-CN': chinese }[i18n.language];
-    const afterLastHeading = text.indexOf('\n', text.lastIndexOf('\n## ') + 1);
-    // Unlike a note, the guide has line breaks within its sentences.
-    return markdownToHtml(text.slice(text.indexOf('\n'), afterLastHeading)).replaceAll('<br>', '');
-  });
+  /** Goes to a section without changing the address of the window. */
+  function followLink(event: MouseEvent): void {
+    const { target } = event;
+    if (!(target instanceof HTMLAnchorElement)) return;
+    event.preventDefault();
+    const heading = document.getElementById(decodeURIComponent(target.hash.slice(1)));
+    if (heading === null) return;
+    heading.tabIndex = -1;
+    heading.focus();
+    heading.scrollIntoView();
+  }
 </script>
 
-<!-- eslint-disable-next-line svelte/no-at-html-tags -- the guide is part of the app, and its renderer escapes HTML -->
-<article data-testid="guide">{@html html}</article>
+<!-- Enter on a link sends a click too. -->
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
+<article data-testid="guide" onclick={followLink}>
+  <!-- eslint-disable-next-line svelte/no-at-html-tags -- the guide is part of the app, and its renderer escapes HTML -->
+  {@html guideHtml(i18n.language)}
+</article>
 <Shortcuts />
 
 <style>
@@ -30,6 +37,8 @@
     }
     h2 {
       font-size: 17px;
+      outline: none;
+      scroll-margin-top: 14px;
     }
     h2:not(:first-child) {
       margin-top: 28px;
@@ -37,6 +46,20 @@
     :is(ul, ol) {
       padding-inline-start: 22px;
       list-style: revert;
+    }
+    a {
+      color: inherit;
+      text-decoration: underline;
+    }
+    img {
+      display: block;
+      max-width: 100%;
+      margin-inline: auto;
+      border: 1px solid var(--hair);
+      border-radius: 8px;
+    }
+    .caption {
+      display: none;
     }
     table {
       width: 100%;
