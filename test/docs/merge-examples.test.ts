@@ -1,0 +1,68 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import { describe, expect, it } from 'vitest';
+import { tagChanges, tagSteps, type TagEdit } from '../../src/notes/markdown/tags/tag-edits.ts';
+import { changeByWord } from '../../src/notes/merging/common-text.ts';
+import { mergeNotes } from '../../src/notes/merging/merge-notes.ts';
+import { nextStamp } from '../../src/notes/stamps/clock.ts';
+import { mechanicalSequence, type EditName } from '../../src/notes/stamps/lines.ts';
+import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { applyStep } from '../../src/notes/stamps/steps.ts';
+import { finished } from '../../src/notes/state/state-digest.ts';
+import { isVersionHeading } from '../../src/notes/text/second-version.ts';
+import { boHeading, committed, log, sign } from '../notes/merging/apart.ts';
+import { examplesInBlocks, examplesInTables } from './support/merge-page.ts';
+
+describe.each([
+  ['tables', examplesInTables],
+  ['blocks', examplesInBlocks],
+])('the merges in the %s of the page end as shown', (_, examples) => {
+  it.each(examples)('$ana and $bo', ({ before, ana, bo, results, mark }) => {
+    const start = committed(`${before}\n`);
+    // Ana is with the majority, or alone too.
+    for (const writer of [log, 'Ana']) {
+      const { note, isMended } = mergeNotes(changed(start, ana, 'Ana', writer), changed(start, bo, 'Bo', 'Bo'), {
+        nextStamp: () => ({ writer: 'merger', step: 1 }),
+        sign,
+        wasDeleted: () => false,
+        arrived: [],
+      });
+      expect({ text: note.text.toString().trimEnd(), mark: markOf(note), isMended }).toEqual({
+        text: results.join(`\n${boHeading}\n> `),
+        mark,
+        isMended: false,
+      });
+    }
+  });
+});
+
+function changed(note: StampedNote, textOrDeed: string, editor: string, writer: string): StampedNote {
+  const tagEdit = tagEditIn(textOrDeed);
+  if (tagEdit !== null) return retagged(note, tagEdit, editor, writer);
+  const changes = changeByWord(note.text, Text.of(`${textOrDeed}\n`.split('\n')));
+  return applyStep(note, changes, nextStamp(note.clock, writer), editBy(editor));
+}
+
+/** Bo writes a minute after Ana. */
+function editBy(editor: string): EditName {
+  return { editor, sequence: 1, atMs: editor === 'Bo' ? 120_000 : 60_000 };
+}
+
+function tagEditIn(deed: string): TagEdit | null {
+  const [, tag, to] = /^\((?:renames|removes) #(\w+)(?: to #(\w+))?\)$/.exec(deed) ?? [];
+  if (tag === undefined) return null;
+  return to === undefined ? { type: 'remove', tag } : { type: 'rename', tag, to };
+}
+
+function retagged(note: StampedNote, tagEdit: TagEdit, editor: string, writer: string): StampedNote {
+  const edit = { ...editBy(editor), sequence: mechanicalSequence };
+  const steps = finished(tagSteps(note.text, tagEdit, finished(tagChanges(note.text, tagEdit))!));
+  return steps.reduce(
+    (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
+    note,
+  );
+}
+
+function markOf({ text, doubts }: StampedNote): string {
+  if (text.toJSON().some(isVersionHeading)) return 'two versions';
+  return doubts.length > 0 ? 'doubt' : 'none';
+}

@@ -1,0 +1,39 @@
+/** Finds the examples in docs/reference/merge-rules.md: rows of tables, and blocks with four columns. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { projectDirectory } from '../../../build/project.ts';
+
+export interface MergeExample {
+  readonly before: string;
+  /** A text, or a deed such as `(removes #work)`. */
+  readonly ana: string;
+  readonly bo: string;
+  /** The merged text, or its two versions. */
+  readonly results: readonly string[];
+  readonly mark: string;
+}
+
+const page = readFileSync(path.join(projectDirectory, 'docs/reference/merge-rules.md'), 'utf8');
+
+export const examplesInTables = page
+  .split('\n\n')
+  .filter((paragraph) => paragraph.startsWith('| before'))
+  .flatMap((table) => table.split('\n').slice(2))
+  .map(readRow);
+
+export const examplesInBlocks = [...page.matchAll(/^```text\n([^`]*)```/gm)].map(([, block = '']) => readBlock(block));
+
+function readRow(row: string): MergeExample {
+  const cells = row.split(/(?<!\\)\|/).map((cell) => cell.trim().replace(/^`|`$/g, '').replaceAll('\\|', '|'));
+  const [, before = '', ana = '', bo = '', result = '', mark = ''] = cells;
+  return { before, ana, bo, results: result.split('` or `'), mark };
+}
+
+/** Each column begins where its part of the ruler does. */
+function readBlock(block: string): MergeExample {
+  const [head = '', ruler = '', ...lines] = block.split('\n');
+  const starts = [...ruler.matchAll(/─+/g)].map(({ index }) => index);
+  const columns = starts.map((start, column) => lines.map((line) => line.slice(start, starts[column + 1]).trimEnd()));
+  const [before = '', ana = '', bo = '', result = ''] = columns.map((column) => column.join('\n').trimEnd());
+  return { before, ana, bo, results: [result], mark: /\(mark: (.*)\)/.exec(head)?.[1] ?? '' };
+}
