@@ -119,7 +119,8 @@ describe('the history', () => {
     });
 
     await step('shows any version and compares any two, by keyboard', async () => {
-      for (const key of ['Tab', 'Tab', 'ArrowDown', 'ArrowDown']) await press(key);
+      await ana.get('version').first().focus();
+      for (const key of ['ArrowDown', 'ArrowDown']) await press(key);
       await marked('ins').toContain('Dinner by the water');
       await checkScreen(ana, 'history');
       for (const key of ['Tab', 'ArrowLeft']) await press(key);
