@@ -18,7 +18,7 @@
   <button
     type="button"
     class="button soft"
-    aria-label="{words}. {sharedLabel(links)}"
+    aria-label="{words}{visitors > 0 ? ` · ${visitors}` : ''}. {sharedLabel(links)}"
     title={sharedLabel(links)}
     data-testid="shared-mark"
     onclick={() => shares.show(links)}
