@@ -49,9 +49,9 @@ describe('the commands and the help', () => {
       await app.get('guide').locator('img').first().waitFor();
       await expect.poll(() => app.page.evaluate(faultsInGuide)).toEqual([]);
     }
+    await checkScreen(app, 'guide');
     await app.get('guide').getByRole('link', { name: 'Work apart' }).press('Enter');
     expect(await app.page.locator(':focus').textContent()).toBe('Work apart');
-    await checkScreen(app, 'guide');
   });
 
   it('open the settings with their key, and close the help', async () => {
