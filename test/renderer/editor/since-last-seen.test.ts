@@ -60,6 +60,14 @@ it('own writing is no change, until a colleague deletes it', () => {
   expect(changes.putBack(texts, removal!)).toBeNull();
 });
 
+it.each(['before', 'during'])('accepting a suggestion that came %s the visit is no change of others', (when) => {
+  const [seen, suggested] = ['Hello. We sold 950.', 'We sold {==950==}{>>"950" → "905"<<}.'];
+  const { changes, apply } = visit(seen, when === 'before' ? suggested : seen);
+  if (when === 'during') apply({ changes: { from: 0, to: seen.length, insert: suggested }, annotations });
+  apply({ changes: { from: 8, to: suggested.length - 1, insert: '905' } });
+  expect(changes.texts).toEqual({ seen: 'Hello. We sold 905.', present: 'We sold 905.' });
+});
+
 it('the window keeps the last fifty texts that fit, and none of a note that is gone', () => {
   const stored = new Map<string, string>();
   vi.stubGlobal('localStorage', {

@@ -1,10 +1,10 @@
 /** The changes that others have made to an open note, and the way to put their deletions back. */
 import { isolateHistory } from '@codemirror/commands';
-import { ChangeSet, Text, Transaction, type TransactionSpec } from '@codemirror/state';
+import { ChangeSet, Text, Transaction, type ChangeSpec, type TransactionSpec } from '@codemirror/state';
 import { diffArrays } from 'diff';
 import { criticMarksIn, withoutCriticMarks, type CriticMark } from '../../../../src/notes/text/critic-marks.ts';
 import { wordsAndSigns } from '../../../../src/notes/text/suggestions.ts';
-import { diffText, matchLines } from '../../../../src/notes/text/text-diff.ts';
+import { matchLines } from '../../../../src/notes/text/text-diff.ts';
 
 /** A range of the earlier text, and the range of the later text that stands in its place. */
 export type Difference = Readonly<Record<'fromA' | 'toA' | 'fromB' | 'toB', number>>;
@@ -29,7 +29,8 @@ export class ChangesOfOthers {
   /** `seen` null: the person opens the note for the first time. */
   constructor(doc: Text, seen: string | null) {
     this.#doc = doc;
-    this.#back = seen === null || seen === doc.toString() ? ChangeSet.empty(doc.length) : diffText(doc, textOf(seen));
+    const present = seen === null ? '' : doc.toString();
+    this.#back = seen === null || seen === present ? ChangeSet.empty(doc.length) : changeOfWords(present, seen);
   }
 
   get isEmpty(): boolean {
@@ -57,7 +58,7 @@ export class ChangesOfOthers {
     if (changes.empty) return;
     // The seen text already has the words that are put back.
     const leavesSeenText = isByOthers(transaction) || transaction.isUserEvent(putBackEvent);
-    this.#back = leavesSeenText ? changes.invert(this.#doc).compose(this.#back) : this.#back.map(changes);
+    this.#back = leavesSeenText ? wayBackFrom(transaction).compose(this.#back) : this.#back.map(changes);
     this.#doc = transaction.newDoc;
   }
 
@@ -79,6 +80,34 @@ export class ChangesOfOthers {
       : { from, insert: removed + gapBetween(removed, added) };
     return { changes, userEvent: putBackEvent, annotations: isolateHistory.of('full') };
   }
+}
+
+/** A merge also replaces words that stay the same. If the person then changed one of them, the seen text would have it twice. */
+function wayBackFrom({ changes, startState }: Transaction): ChangeSet {
+  const splices: ChangeSpec[] = [];
+  changes.iterChanges((fromA, toA, start, end, inserted) => {
+    const old = startState.sliceDoc(fromA, toA);
+    if (old === '' || start === end) splices.push({ from: start, to: end, insert: old });
+    else
+      changeOfWords(inserted.toString(), old).iterChanges((from, to, _from, _to, insert) =>
+        splices.push({ from: start + from, to: start + to, insert }),
+      );
+  });
+  return ChangeSet.of(splices, changes.newLength);
+}
+
+/** Leads from one text to the other, and leaves their common words in place, also between the marks of comments. */
+function changeOfWords(present: string, seen: string): ChangeSet {
+  const removalOfMarks = (text: string): ChangeSet => ChangeSet.of(criticMarksIn(text), text.length);
+  const bare = { seen: withoutCriticMarks(seen), present: withoutCriticMarks(present) };
+  const words = wordDifferences(bare).map(({ fromA, toA, fromB, toB }) => ({
+    from: fromB,
+    to: toB,
+    insert: bare.seen.slice(fromA, toA),
+  }));
+  return removalOfMarks(present)
+    .compose(ChangeSet.of(words, bare.present.length))
+    .compose(removalOfMarks(seen).invert(textOf(seen)));
 }
 
 /** Finds a position of the text without marks: behind the passages that end there, and before those that start. */
