@@ -6,6 +6,7 @@ import type { SyntaxNodeRef } from '@lezer/common';
 import { BareText } from '../text/bare-text.ts';
 import { marksOfPlace, threadsOf, type CommentThread } from '../text/comment-threads.ts';
 import { writeComment, type CriticMark, type NoteComment } from '../text/critic-marks.ts';
+import { hiddenMarksOf } from './hidden-marks.ts';
 import { kindOf, permits } from './node-kinds.ts';
 import { criticMarksOf, isCriticMark } from './note-comments.ts';
 import { ParsedNote } from './parsed-note.ts';
@@ -64,7 +65,7 @@ function keepsFirstComments(old: CommentedNote, changed: CommentedNote, isOwn: C
   return old.threads.filter(isBegunByOther).every(({ key }) => kept.has(key));
 }
 
-/** Describes all other nodes, with their places in the text without marks. */
+/** Describes all other nodes and their hidden parts, with their places in the text without marks. */
 function* structureOf({ parsed, bare }: CommentedNote): Generator<void, string> {
   const nodes: unknown[] = [];
   for (const cursor = parsed.tree.cursor(); cursor.next();) {
@@ -72,6 +73,7 @@ function* structureOf({ parsed, bare }: CommentedNote): Generator<void, string> 
     if (isCriticMark(name)) continue;
     const source = takesNoMarks(cursor) ? parsed.textOf(cursor) : null;
     nodes.push(name, bare.positionOf(from), bare.positionOf(to), source, parsed.destinationOf(cursor.node) !== null);
+    nodes.push(hiddenMarksOf(cursor, parsed).map((mark) => [bare.positionOf(mark.from), bare.positionOf(mark.to)]));
     yield;
   }
   return JSON.stringify(nodes);

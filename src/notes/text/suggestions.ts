@@ -7,7 +7,7 @@
  */
 import { BareText } from './bare-text.ts';
 import { marksOfPlace, wholePlacesOf, type CommentThread, type ThreadPlace } from './comment-threads.ts';
-import { mayHaveCriticMarks, type NoteComment } from './critic-marks.ts';
+import { mayHaveCriticMarks, withoutCriticMarks, type NoteComment } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
 
 /** Both texts are Markdown without comments. An insertion quotes a neighbouring word, and a deletion has no `after`. */
@@ -144,9 +144,24 @@ function placesOf(thread: CommentThread): ThreadPlace[] {
 
 function changeAt(place: ThreadPlace, rewording: SuggestedWording, note: SlicedText): Splice | null {
   const passage = new BareText(note.slice(place.from, place.to));
-  if (passage.text !== rewording.before) return null;
+  if (passage.text !== rewording.before || isInserted(place, rewording, note)) return null;
   const { from, to, insert } = replacedWords(rewording);
   return { from: place.from + passage.sourceOf(from), to: place.from + passage.sourceOf(to - 1) + 1, insert };
+}
+
+/** The marks of other threads may stand between a passage and its neighbours. */
+const roomForMarks = 500;
+
+/** Returns true if `sharp` already follows the passage of `"nine" → "nine sharp"`. A merge can bring an accepted thread back. */
+function isInserted({ from, to }: ThreadPlace, { before, after }: SuggestedWording, note: SlicedText): boolean {
+  if (!after.startsWith(before) && !after.endsWith(before)) return false;
+  const [wanted, reach] = [wordsAndSigns(after), after.length + roomForMarks];
+  const bareText = (start: number, end: number): string => withoutCriticMarks(note.slice(Math.max(0, start), end));
+  // One further character shows whether the outer word goes on.
+  const found = after.startsWith(before)
+    ? wordsAndSigns(bareText(from, to + reach).slice(0, after.length + 1)).slice(0, wanted.length)
+    : wordsAndSigns(bareText(from - reach, to).slice(-after.length - 1)).slice(-wanted.length);
+  return found.join('') === after;
 }
 
 /**

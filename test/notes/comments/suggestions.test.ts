@@ -54,6 +54,12 @@ it('a suggestion whose passage has changed stays as it is', () => {
   expect(accepted(text)).toBe(text);
 });
 
+it('an insertion whose words are there already does not apply again', () => {
+  for (const text of [`${suggested('nine', 'nine sharp')} sharp.`, `about ${suggested('nine', 'about nine')}`])
+    expect(accepted(text)).toBe(text);
+  expect(accepted(`${suggested('is', 'is an')} answer`)).toBe('is an answer');
+});
+
 it('a comment within the passage keeps its words', () => {
   const inner = (words: string): string => `{==${words}==}${comment('b', 'Why?')}`;
   expect(accepted(suggested('at nine', 'by nine', `at ${inner('nine')}`))).toBe(`by ${inner('nine')}`);

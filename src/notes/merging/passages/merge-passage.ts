@@ -60,6 +60,9 @@ function latestBase(base: string, { host, places }: Passage, texts: Both<string>
   const { unanswered, typedOnBy } = host.baseDoubts;
   if (unanswered !== null && places.length === 1) {
     const typed = withoutCriticMarks(unanswered.text);
+    // A side that has accepted a suggestion has received it.
+    const accepted = withoutCriticMarks(withAcceptedByBoth(unanswered.text, texts));
+    if (accepted !== typed && typed === base) return accepted;
     if (hasAllChanges(base, typed, texts[otherSide(unanswered.side)], effort)) return typed;
   }
   return typedOnBy === null ? base : withTypedBeginnings(base, texts[typedOnBy], texts[otherSide(typedOnBy)], effort);
