@@ -116,13 +116,10 @@ describe('a suggestion', () => {
   const layout =
     '# _ _ _\n\n_ _ **_ _ _** _ _. _ _ _ _.\n\n- [ ] _ _ _ _\n- _ _ _ _\n\n| a | b |\n| --- | --- |\n| _ _ _ | _ _ |\n\n周五_出发，_带上_帐篷。';
 
-  /**
-   * In the named seeds, two accepts meet or an answer is lost. The seeds are fixed because of a known limit: in a few of a thousand, such
-   * as 2045, a merge repeats the words of a single accept.
-   */
   const firstSeeds = Array.from({ length: Number(process.env['RAFTPAD_RUNS'] ?? 8) }, (_, i) => i + 1);
 
-  it.each([...new Set([...firstSeeds, 12, 17, 30, 2014, 2117])])(
+  // In the named seeds, two accepts meet or an answer is lost.
+  it.each([...new Set([...firstSeeds, 12, 17, 30, 78, 2014, 2045, 2117])])(
     'applies once, and only if someone accepts it, among three people in changing rooms (seed %i)',
     async (seed) => {
       const random = new Random(seed);

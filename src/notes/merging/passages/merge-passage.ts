@@ -1,6 +1,6 @@
 /** Chooses the base of a passage, and merges its two texts. */
 import { sameEdit, type StampedLine } from '../../stamps/lines.ts';
-import { mayHaveCriticMarks, withoutCriticMarks } from '../../text/critic-marks.ts';
+import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks } from '../../text/critic-marks.ts';
 import { isVersionHeading } from '../../text/second-version.ts';
 import type { Effort } from '../words/effort.ts';
 import { hasAllChanges, withTypedBeginnings } from '../words/later-base.ts';
@@ -26,7 +26,7 @@ export function mergePassage(passage: Passage, isTableHead: boolean, effort: Eff
   let merged = unmerged(bare);
   if (base !== null)
     merged = passage.areParagraphs === true ? mergeWrapped(base, bare, mergeTexts, effort) : mergeTexts(base, bare);
-  return texts.some(mayHaveCriticMarks) ? withComments(merged, passage.base, texts, effort) : merged;
+  return texts.some(mayHaveCriticMarks) ? withComments(merged, baseOfComments(passage, texts), texts, effort) : merged;
 }
 
 export function textOf(lines: readonly StampedLine[]): string {
@@ -66,6 +66,18 @@ function latestBase(base: string, { host, places }: Passage, texts: Both<string>
     if (hasAllChanges(base, typed, texts[otherSide(unanswered.side)], effort)) return typed;
   }
   return typedOnBy === null ? base : withTypedBeginnings(base, texts[typedOnBy], texts[otherSide(typedOnBy)], effort);
+}
+
+/** A comment that the other side has got before the connection broke is old. Otherwise it would return after its author has removed it. */
+function baseOfComments({ base, host, places }: Passage, texts: Both<string>): string | null {
+  const { unanswered } = host.baseDoubts;
+  if (base === null || unanswered === null || places.length > 1) return base;
+  const added = criticMarksIn(unanswered.text).filter(
+    ({ type, source }) => type === 'comment' && !base.includes(source),
+  );
+  const hasArrived =
+    added.length > 0 && added.every(({ source }) => texts[otherSide(unanswered.side)].includes(source));
+  return hasArrived ? unanswered.text : base;
 }
 
 /** With the wrong one of two possible bases, words that a side has put into another line would count as deleted. */
