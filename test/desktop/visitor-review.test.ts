@@ -53,5 +53,12 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await ana.get('put-back').press('Enter');
       await ana.untilText('Paper is dear. We sold 905 copies.');
     });
+
+    await step('Back in the note, the next key writes', async () => {
+      await ana.get('back-to-note').click();
+      await ana.get('history').waitFor({ state: 'detached' });
+      await ana.page.keyboard.type('Q');
+      await expect.poll(() => ana.text()).toContain('Q');
+    });
   });
 });

@@ -113,7 +113,7 @@ export function sendDraft(state: EditorState, key: string, author: Omit<CommentS
   const thread = threadsIn(state).find((each) => each.key === key);
   return commentStep(
     state,
-    thread ? replySplices(thread, comment) : newThread(state, draft, [...sourcesOf(draft.earlier), comment]),
+    thread ? replySplices(thread, comment) : newThread(state, draft, [...sourcesOf(stillOpen(state, draft)), comment]),
   );
 }
 
@@ -159,6 +159,12 @@ export function resolveThread(state: EditorState, key: string): TransactionSpec 
   const places = threadsIn(state).find((thread) => thread.key === key)?.places ?? [];
   const marks = places.flatMap(marksOfPlace).map(({ from, to }) => ({ from, to }));
   return commentStep(state, marks);
+}
+
+/** A late reply opens its thread again, but without a suggestion that someone has accepted meanwhile. */
+function stillOpen(state: EditorState, draft: CommentDraft): readonly NoteComment[] {
+  const rewording = readRewording(draft.earlier[0]);
+  return rewording === null || rewording.before === wordsAt(state, draft) ? draft.earlier : draft.earlier.slice(1);
 }
 
 /** Quotes the passage as it is now. The card has said so if someone has changed it meanwhile. */

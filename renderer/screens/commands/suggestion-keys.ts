@@ -23,5 +23,5 @@ export function decideSuggestion(app: AppState, decision: Decision): void {
   view.dispatch({ selection: { anchor: suggestion.thread.places[0].from } });
   view.focus();
   if (decide(view, suggestion.thread.key, decision) && !nextSuggestion(view))
-    app.toast.show(undoes(t[decision], shortcutName(editorKeys.undo)));
+    app.toast.showStep(undoes(t[decision], shortcutName(editorKeys.undo)));
 }

@@ -117,6 +117,7 @@
       onLocalChange() {
         isTooLong = false;
         opened.send();
+        app.toast.stepIsOver();
       },
       onTooLong: () => (isTooLong = true),
       notify: (message) => app.toast.show(message),
@@ -175,6 +176,7 @@
       doubts.stop();
       if (view !== null) closeEditor(view);
       app.openNotes.leave(note);
+      app.toast.stepIsOver();
     };
   });
 

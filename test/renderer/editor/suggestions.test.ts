@@ -72,6 +72,21 @@ it('keys lead through the suggestions, and Accept all is one step that leaves an
   expect(textOf(keys.press('Mod-z'))).toBe(before);
 });
 
+it.each([
+  ['accepted', 'ten', false],
+  ['accepted', 'nine sharp', false],
+  ['rejected', 'ten', true],
+] as const)('a late reply to the %s suggestion %j brings it back: %s', (decision, words, returns) => {
+  const keys = new Keyboard('at nine today');
+  const key = begin(keys, 'nine');
+  say(keys, key, words);
+  write(keys, key, 'Why?');
+  decide(keys.view, key, decision);
+  send(keys, key);
+  expect(textOf(keys)).toContain('Why?');
+  expect(textOf(keys).includes('→')).toBe(returns);
+});
+
 it('an unsent deletion outlives its editor, and unchanged words are not kept', () => {
   const keys = new Keyboard('We meet at nine sharp');
   const key = begin(keys, 'sharp');

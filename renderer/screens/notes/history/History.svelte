@@ -58,12 +58,13 @@
 
   function putBack(difference: Difference): void {
     if (lastSeen?.putBack(difference) === true)
-      app.toast.show(t.comments.undoes(t.history.isBack, shortcutName(editorKeys.undo)));
+      app.toast.showStep(t.comments.undoes(t.history.isBack, shortcutName(editorKeys.undo)));
   }
 
   function showNote(): void {
+    // The link in the bar of the note has opened the history only for these changes.
+    if (sinceSeen !== null) return app.notes.toggleHistory(false);
     history.select(null);
-    lastSeen?.hide();
     heading.focus();
   }
 
@@ -82,6 +83,7 @@
     if (isInside && shown === null && isShortcut(event, 'Mod-z')) {
       event.preventDefault();
       app.openNotes.sessionOf(note)?.undo();
+      app.toast.stepIsOver();
       if (sinceSeen !== null) lastSeen?.show();
     }
     if (!isFreeEscape(event)) return;
