@@ -121,7 +121,6 @@ afterEach(() => laptops.close());
 /** The log keeps many entries. So no member needs a snapshot, which would correct its notes. */
 const policy = { snapshotEntries: 30, trailingEntries: 1_000, digestCommands: 10 };
 /** The tests start many processes, on a machine that may be busy. */
-const timeoutMs = 60_000;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 async function writeRegisters(member: MemberProcess, count: number): Promise<void> {
@@ -217,7 +216,7 @@ const untilAgreed = (member: MemberProcess, who: MemberProcess): Promise<unknown
 describe('with real members', () => {
   it(
     'a member with wrong notes serves none of them, even after a restart, until it has the right ones',
-    { tags: 'linux', timeout: timeoutMs },
+    { tags: 'linux' },
     async () => {
       const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen']);
       const [ana] = members as [MemberProcess, MemberProcess, MemberProcess];
@@ -255,71 +254,59 @@ describe('with real members', () => {
     },
   );
 
-  it(
-    'a comparison finds wrong notes on a running member, which loads the right ones, and all people are informed',
-    async () => {
-      const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen']);
-      const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
-      await stopAfterSnapshot(bo);
-      await falsifySnapshot(bo, note);
-      const back = await restart(bo);
-      await writeRegisters(ana, 30);
-      expect(await noticeOf(ana, 'notes-differ')).toMatchObject({ memberName: 'Bo', member: idOf(bo) });
-      await Promise.all([noticeOf(chen, 'notes-differ'), noticeOf(back, 'own-notes-differ')]);
-      await noticeOf(back, 'own-notes-reloaded');
-      expect(await back.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Camp' });
-      await Promise.all([ana, back, chen].map((member) => untilAgreed(member, bo)));
-      expect([...ana.notices, ...chen.notices].filter(({ type }) => type === 'own-notes-differ')).toEqual([]);
-    },
-    timeoutMs,
-  );
+  it('a comparison finds wrong notes on a running member, which loads the right ones, and all people are informed', async () => {
+    const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen']);
+    const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
+    await stopAfterSnapshot(bo);
+    await falsifySnapshot(bo, note);
+    const back = await restart(bo);
+    await writeRegisters(ana, 30);
+    expect(await noticeOf(ana, 'notes-differ')).toMatchObject({ memberName: 'Bo', member: idOf(bo) });
+    await Promise.all([noticeOf(chen, 'notes-differ'), noticeOf(back, 'own-notes-differ')]);
+    await noticeOf(back, 'own-notes-reloaded');
+    expect(await back.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Camp' });
+    await Promise.all([ana, back, chen].map((member) => untilAgreed(member, bo)));
+    expect([...ana.notices, ...chen.notices].filter(({ type }) => type === 'own-notes-differ')).toEqual([]);
+  });
 
-  it(
-    'a leader with wrong notes gives up leadership, and no newcomer gets these notes',
-    async () => {
-      const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen'], { trailingEntries: 5 });
-      const leader = await leaderOf(members);
-      const others = members.filter((member) => member !== leader);
-      await leader.end('SIGTERM');
-      await falsifySnapshot(leader, note);
-      const back = await restart(leader);
-      await back.until(
-        'it follows, or its fault is found',
-        ({ cluster }) => cluster?.role === 'follower' || cluster?.agreement.state === 'reloading',
-      );
-      await back.call('handOver', { to: idOf(leader) }).catch(() => undefined); // the fault may be found earlier
-      await writeRegisters(others[0]!, 30);
-      await noticeOf(others[0]!, 'notes-differ');
-      await noticeOf(back, 'own-notes-reloaded');
-      await untilAgreed(back, back);
-      const newcomer = await laptops.start({ name: 'Dana', ...policy });
-      await joinAt(back, newcomer);
-      await newcomer.until('it has a snapshot', ({ cluster }) => (cluster?.snapshotIndex ?? 0) > 0);
-      expect(await newcomer.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Camp' });
-      expect(await back.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Camp' });
-    },
-    timeoutMs,
-  );
+  it('a leader with wrong notes gives up leadership, and no newcomer gets these notes', async () => {
+    const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen'], { trailingEntries: 5 });
+    const leader = await leaderOf(members);
+    const others = members.filter((member) => member !== leader);
+    await leader.end('SIGTERM');
+    await falsifySnapshot(leader, note);
+    const back = await restart(leader);
+    await back.until(
+      'it follows, or its fault is found',
+      ({ cluster }) => cluster?.role === 'follower' || cluster?.agreement.state === 'reloading',
+    );
+    await back.call('handOver', { to: idOf(leader) }).catch(() => undefined); // the fault may be found earlier
+    await writeRegisters(others[0]!, 30);
+    await noticeOf(others[0]!, 'notes-differ');
+    await noticeOf(back, 'own-notes-reloaded');
+    await untilAgreed(back, back);
+    const newcomer = await laptops.start({ name: 'Dana', ...policy });
+    await joinAt(back, newcomer);
+    await newcomer.until('it has a snapshot', ({ cluster }) => (cluster?.snapshotIndex ?? 0) > 0);
+    expect(await newcomer.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Camp' });
+    expect(await back.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Camp' });
+  });
 
-  it(
-    'if no notes have a majority, all members show a dispute, blame no member, and continue',
-    async () => {
-      const { members, note } = await clusterOf(['Ana', 'Bo']);
-      const [ana, bo] = members as [MemberProcess, MemberProcess];
-      await stopAfterSnapshot(bo);
-      await falsifySnapshot(bo, note);
-      const back = await restart(bo);
-      // Bo gave up its vote when it stopped. Until Bo votes again, Ana alone is the majority.
-      await everyoneVotes([ana, back]);
-      await writeRegisters(ana, 30);
-      await Promise.all([ana, back].map((member) => noticeOf(member, 'notes-disputed')));
-      for (const member of [ana, back]) {
-        await member.until('disputed', ({ cluster }) => cluster?.agreement.state === 'disputed');
-        expect(member.status.cluster?.members.filter(({ differs }) => differs)).toEqual([]);
-      }
-      expect(await ana.call('notes.read', { note })).toMatchObject({ title: 'Camp' });
-      expect(await back.call('notes.read', { note })).toMatchObject({ title: 'Wrong' });
-    },
-    timeoutMs,
-  );
+  it('if no notes have a majority, all members show a dispute, blame no member, and continue', async () => {
+    const { members, note } = await clusterOf(['Ana', 'Bo']);
+    const [ana, bo] = members as [MemberProcess, MemberProcess];
+    await stopAfterSnapshot(bo);
+    await falsifySnapshot(bo, note);
+    const back = await restart(bo);
+    // Bo gave up its vote when it stopped. Until Bo votes again, Ana alone is the majority.
+    await everyoneVotes([ana, back]);
+    await writeRegisters(ana, 30);
+    await Promise.all([ana, back].map((member) => noticeOf(member, 'notes-disputed')));
+    for (const member of [ana, back]) {
+      await member.until('disputed', ({ cluster }) => cluster?.agreement.state === 'disputed');
+      expect(member.status.cluster?.members.filter(({ differs }) => differs)).toEqual([]);
+    }
+    expect(await ana.call('notes.read', { note })).toMatchObject({ title: 'Camp' });
+    expect(await back.call('notes.read', { note })).toMatchObject({ title: 'Wrong' });
+  });
 });
