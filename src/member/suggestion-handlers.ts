@@ -150,5 +150,5 @@ const invalidSuggestionError = (): ApiError =>
 const noPassageError = (): ApiError =>
   new ApiError(
     'refused',
-    'No comment can stand at this range. Nothing was changed. Begin and end it in text, outside of code, formulas, properties, tags and addresses.',
+    'No comment can stand at this range, or the new words are there already. Nothing was changed. Begin and end it in text, outside of code, formulas, properties, tags and addresses.',
   );

@@ -70,11 +70,13 @@ const rows: Partial<Record<Method, Row>> = {
     const { note } = await call('notes.create', { title: 'Pay' });
     await call('notes.rename', { note, title: 'Pay #work' });
   }),
-  'suggestions.add': waits('Pay #work', suggestTag),
-  'suggestions.reply': waits('Pay #work', async (scene) =>
+  'suggestions.add': waits('Pay now #work', suggestTag),
+  'suggestions.reply': waits('Pay now #work', async (scene) =>
     scene.call('suggestions.reply', { ...(await suggestTag(scene)), text: '#work' }),
   ),
-  'suggestions.reject': waits('Pay #work', async (scene) => scene.call('suggestions.reject', await suggestTag(scene))),
+  'suggestions.reject': waits('Pay now #work', async (scene) =>
+    scene.call('suggestions.reject', await suggestTag(scene)),
+  ),
   'suggestions.accept': waits('Pay', async (scene) => scene.call('suggestions.accept', await suggestTag(scene))),
   'suggestions.acceptAll': waits('Pay', async (scene) => {
     await suggestTag(scene);
