@@ -49,7 +49,7 @@ it('two of five write a list with an image, and one of them brings it to two oth
     clipboardData.items.add(new File([new Uint8Array([${map.content.join()}])], 'map.png', { type: 'image/png' }));
     document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }`);
-  const text = `${list}${attachmentMarkdown(map.name, 'map')}\n`;
+  const text = `${list}${attachmentMarkdown(map.name, 'map.png')}\n`;
   await bo.untilText(text);
   const widthShown = `document.querySelector('[data-testid=picture] img')?.naturalWidth`;
   await expect.poll(() => bo.page.evaluate(widthShown), patience).toBe(320);
