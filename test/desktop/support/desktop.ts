@@ -253,7 +253,7 @@ export class DesktopApp {
     return ControlClient.connect(join(this.dataFolder, 'member'));
   }
 
-  /** Of two panes, only the focused one counts. */
+  /** Only the focused one of two panes counts. */
   get(testId: string): Locator {
     return this.page.locator(`[data-testid="${testId}"]:not(.note-pane:not(.focused) *)`);
   }
