@@ -18,9 +18,8 @@ interface Check {
 
 /** Sorted by duration, longest first, so that both cores are busy until the end. */
 const checks: readonly Check[] = [
-  { title: 'Rules', kind: 'lint', run: 'slow', command: 'eslint .' },
+  { title: 'Rules of the interface', kind: 'lint', run: 'slow', command: 'eslint renderer' },
   { title: 'Formatting', kind: 'lint', run: 'quick', command: 'prettier --check .' },
-  { title: 'Types', kind: 'typecheck', run: 'quick', command: 'tsc -p .' },
   {
     title: 'Types of the interface',
     kind: 'typecheck',
@@ -33,6 +32,9 @@ const checks: readonly Check[] = [
     run: 'quick',
     command: 'depcruise --config dependency-cruiser.config.cjs src electron renderer build test',
   },
+  { title: 'Rules', kind: 'lint', run: 'quick', command: 'oxlint --config oxlint.config.js' },
+  // TypeScript 7 is five times as fast as 6, which the tools of Svelte still need. Both call their command `tsc`.
+  { title: 'Types', kind: 'typecheck', run: 'quick', command: 'node node_modules/@typescript/native/bin/tsc -p .' },
   { title: 'Cycles of folders', kind: 'lint', run: 'quick', command: 'node build/checks/check-folders.ts' },
   { title: 'Dead code', kind: 'lint', run: 'slow', command: 'knip' },
   { title: 'Names', kind: 'lint', run: 'slow', command: 'node build/checks/check-names.ts' },

@@ -1,11 +1,11 @@
 const forbidden = /^\*[\s*]*(What|Whatever|Who|Whoever|Whose|Whom|Whether|Which|Where|How|Of|That|Those|So|As)\b/;
 
 /**
- * An ESLint rule: a doc comment starts with a noun or a verb.
+ * A rule for both linters: a doc comment starts with a noun or a verb.
  *
  * @type {import('eslint').Rule.RuleModule}
  */
-export const docCommentStart = {
+const docCommentStart = {
   create: (context) => ({
     Program() {
       for (const { type, value, loc } of context.sourceCode.getAllComments()) {
@@ -15,3 +15,5 @@ export const docCommentStart = {
     },
   }),
 };
+
+export default { meta: { name: 'raftpad' }, rules: { 'doc-comment-start': docCommentStart } };

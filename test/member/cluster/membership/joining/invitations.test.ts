@@ -25,6 +25,7 @@ class FakeCluster {
   notes = new NotesState();
   readonly admitted: MemberId[] = [];
   readonly voters: MemberId[];
+  readonly self: MemberId;
   readonly learners: MemberId[] = [];
   /** Runs before the next command, like a faster command of another member. */
   before: (() => Promise<void>) | null = null;
@@ -32,7 +33,8 @@ class FakeCluster {
   readonly #members: Invitations[] = [];
   #index = 0;
 
-  constructor(readonly self: MemberId) {
+  constructor(self: MemberId) {
+    this.self = self;
     this.voters = [self];
   }
 

@@ -1,0 +1,23 @@
+/** The rules for all code with types. Oxlint applies them to scripts. ESLint, which takes ten times as long, applies them to Svelte. */
+import js from '@eslint/js';
+import ts from 'typescript-eslint';
+
+const presets = [js.configs.recommended, ...ts.configs.strictTypeChecked];
+
+export const commonRules = {
+  ...Object.assign({}, ...presets.map(({ rules }) => rules)),
+  '@typescript-eslint/switch-exhaustiveness-check': 'error',
+  '@typescript-eslint/consistent-type-imports': ['error', { disallowTypeAnnotations: false }],
+  '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
+  '@typescript-eslint/no-confusing-void-expression': 'off',
+  '@typescript-eslint/no-meaningless-void-operator': 'off',
+  '@typescript-eslint/no-unnecessary-condition': ['error', { allowConstantLoopConditions: true }],
+  eqeqeq: 'error',
+  'raftpad/doc-comment-start': 'error',
+  // Prettier decides where lines break.
+  'no-unexpected-multiline': 'off',
+  // The type check rejects octal numbers and enums.
+  'no-octal': 'off',
+  '@typescript-eslint/no-unsafe-enum-assignment': 'off',
+  '@typescript-eslint/no-unsafe-enum-comparison': 'off',
+};
