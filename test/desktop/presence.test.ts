@@ -54,6 +54,14 @@ describe('two people in one note', () => {
     for (let i = 0; i < position; i += 1) await app.page.keyboard.press('ArrowRight');
   };
 
+  /** Text that was shown only for a moment still counts as new. */
+  const untilBoHasSeenAll = async (): Promise<void> => {
+    const note = await bo.page.evaluate<string>('JSON.parse(localStorage.note)');
+    const member = await bo.connectToMember();
+    const { version } = await member.call('notes.read', { note }).finally(() => member.close());
+    await expect.poll(() => bo.page.evaluate(`Number(localStorage['raftpad.seen.${note}'])`)).toBe(version);
+  };
+
   it('each sees the cursor of the other with the name', async () => {
     await putCursorBehind(ana, 'tents');
     await untilCursorBehind(bo, 'Ana', 'tents');
@@ -108,7 +116,7 @@ describe('two people in one note', () => {
   });
 
   it('text that others wrote since the last visit is marked', async () => {
-    await ana.untilSaved();
+    await untilBoHasSeenAll();
     await bo.createNote('Elsewhere');
     await ana.type(' And cake.');
     await ana.untilPersisted(' And cake.');
@@ -120,7 +128,7 @@ describe('two people in one note', () => {
   });
 
   it('text that arrives only after the note was opened is marked too', async () => {
-    await ana.untilSaved();
+    await untilBoHasSeenAll();
     await bo.close();
     await ana.type(' And forks.');
     await ana.untilSaved();
