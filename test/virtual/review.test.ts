@@ -129,8 +129,6 @@ describe('a suggestion', () => {
       const { office, note, call, read } = await reviewOf(start, { seed });
       const written = new Set(start.match(anyWord));
       const removed = new Set<string>();
-      /** A merge can repeat a typed word whose answer was lost, if a colleague replaces its neighbour. That needs no suggestion. */
-      const typed = new Set<string>();
 
       /** Reads and edits at one moment, and does not wait for the disk, so that several people can act at once. */
       async function act(laptop: Laptop): Promise<void> {
@@ -145,7 +143,7 @@ describe('a suggestion', () => {
           const words = [...bare.text.matchAll(random.chance(0.3) ? /w\d+z w\d+z/g : anyWord)];
           const { 0: old, index } = random.pick(random.chance(0.4) ? words.slice(0, 4) : words);
           const [from, to, word] = [bare.sourceOf(index), bare.sourceOf(index + old.length - 1) + 1, newWord()];
-          if (action === 'type') for (const set of [written, typed]) set.add(word);
+          if (action === 'type') written.add(word);
           const insert = random.pick([word, `${old} ${word}`, `${word} ${old}`, old.replace(/\S+ ?/, '')]);
           await (action === 'type'
             ? laptop.call('notes.edit', { note, splices: [{ from: to, to, insert: ` ${word}` }] })
@@ -179,10 +177,7 @@ describe('a suggestion', () => {
         result,
       ).toEqual([]);
       for (const line of text.split('\n').filter((each) => !isVersionHeading(each)))
-        expect(
-          line.match(anyWord)?.filter((word, i, all) => !typed.has(word) && all.indexOf(word) < i) ?? [],
-          result,
-        ).toEqual([]);
+        expect(line.match(anyWord)?.filter((word, i, all) => all.indexOf(word) < i) ?? [], result).toEqual([]);
       const { suggestions } = await call(office.laptops[0]!, 'suggestions.list', { note });
       for (const { place, before, after } of suggestions.filter(({ isOutdated }) => !isOutdated)) {
         const line = text.split('\n')[result.slice(0, place[0]).split('\n').length - 1]!;

@@ -10,13 +10,25 @@ import { applied, smallestChanges, type WordChange } from './word-changes.ts';
 /** A shorter beginning, such as the “a” of “apples”, can be a word of another person by chance. */
 const shortestTellingText = 4;
 
-/** Returns true if `other` has each change from `base` to `typed`, possibly with further words behind it. */
+/** Returns true if `other` has each change from `base` to `typed`, possibly within a larger change. */
 export function hasAllChanges(base: string, typed: string, other: string, effort: Effort): boolean {
   const [own, others] = [changesOf(base, typed, effort), changesOf(base, other, effort)];
-  const contains = (whole: WordChange, { insert }: WordChange): boolean =>
-    insert.every((token, i) => token === whole.insert[i]) &&
-    (whole.insert.length === insert.length || insert.join('').length >= shortestTellingText);
-  return own.every((change) => others.some((each) => isAtSamePlace(each, change) && contains(each, change)));
+  return own.every((change) => others.some((each) => contains(each, change)));
+}
+
+/** `tea` → `coffee and milk` contains `tea` → `tea and milk`. */
+function contains(whole: WordChange, part: WordChange): boolean {
+  const text = part.insert.join('');
+  if (isAtSamePlace(whole, part) && whole.insert.join('') === text) return true;
+  // A comparison can put the space of an inserted word on either side of it.
+  const isAround = whole.from <= part.from + 1 && part.to - 1 <= whole.to;
+  const isTelling = text.length >= shortestTellingText && text.trim() !== '';
+  return isAround && isTelling && wordsOf(whole).includes(wordsOf(part));
+}
+
+/** Puts a space around each token, so that `milk` is not found in `milkshake`. */
+function wordsOf({ insert }: WordChange): string {
+  return ` ${insert.filter((token) => token.trim() !== '').join(' ')} `;
 }
 
 /** For `Bring tea`, `Bring tea and milk` and `Bring green tea and mi`, returns `Bring tea and mi`. */
