@@ -6,7 +6,8 @@ import { ensureSystemPackages, isKnownToApt } from './system-packages.ts';
 /** Returns the executable, or null if this machine has none. On Debian, a missing one counts as a missing package. */
 export async function findBrowser(): Promise<string | null> {
   // Ubuntu has no such package, only a snap.
-  if (installedBrowser() === null && (await isKnownToApt('chromium'))) await ensureSystemPackages(null, 'browser');
+  if (installedBrowser() === null && (await isKnownToApt('chromium-headless-shell')))
+    await ensureSystemPackages(null, 'browser');
   return installedBrowser();
 }
 
@@ -19,7 +20,10 @@ export async function installOtherBrowsers(): Promise<void> {
 function installedBrowser(): string | null {
   const { PATH = '', ProgramFiles = '', 'ProgramFiles(x86)': programFiles32 = '' } = process.env;
   const places: Partial<Record<NodeJS.Platform, readonly string[]>> = {
-    linux: ['chromium', 'google-chrome'].flatMap((name) => PATH.split(':').map((folder) => path.join(folder, name))),
+    // The shell has no address bar, which costs more processor time than most pages of the tests.
+    linux: ['chromium-headless-shell', 'chromium', 'google-chrome'].flatMap((name) =>
+      PATH.split(':').map((folder) => path.join(folder, name)),
+    ),
     darwin: ['Google Chrome', 'Chromium', 'Microsoft Edge'].map(
       (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
     ),

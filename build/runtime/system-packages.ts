@@ -68,7 +68,7 @@ const testPrograms = ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare', 'nsenter', '
 const programsFor: Readonly<Record<Need, readonly string[]>> = {
   window: [],
   tests: testPrograms,
-  browser: ['chromium'],
+  browser: ['chromium-headless-shell'],
   'other-browsers': ['firefox', 'WebKitWebDriver'],
   lan: ['ip', 'unshare', 'nsenter', 'nft'],
   release: [...testPrograms, 'debootstrap', 'rpmbuild', 'wineboot'],

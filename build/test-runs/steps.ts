@@ -49,7 +49,7 @@ function quickPlan(): Plan {
       { title: 'LAN test of joining', script: 'test:lan', args: quickLanFiles, obstacle: lanObstacle },
       { title: 'Desktop tests of the editor', script: 'test:desktop', args: quickDesktopFiles },
     ],
-    beside: { title: 'Types, format and imports', script: 'typecheck', args: ['quick', '--low-priority'] },
+    beside: { title: 'Types, rules, format and imports', script: 'typecheck', args: ['quick', '--low-priority'] },
   };
 }
 
@@ -74,7 +74,11 @@ function slowPlan(): Plan {
       { title: 'Package', script: 'package' },
       { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
     ],
-    beside: { title: 'ESLint, dead code and the other checks', script: 'lint', args: ['slow', '--low-priority'] },
+    beside: {
+      title: 'Rules of the interface, dead code and the other checks',
+      script: 'lint',
+      args: ['slow', '--low-priority'],
+    },
   };
 }
 

@@ -13,6 +13,8 @@ export interface NetworkHost extends Host {
 }
 
 const checkEveryMs = 100;
+/** While all lids stay closed, rarer checks let weeks pass quickly. */
+const night = { beginsAfterMs: 600_000, checkEveryMs: 2_000 };
 /** The chance that two laptops find each other at one check. */
 const connectChance = 0.4;
 /** A real link closes after five keep-alive intervals without a frame. */
@@ -32,6 +34,7 @@ export class MemoryNetwork {
   protected readonly hosts = new Map<MemberId, NetworkHost>();
   /** The names of the laptops in each room. Null: all are in one room. */
   #rooms: readonly ReadonlySet<string>[] | null = null;
+  #lastAwakeMs = 0;
 
   constructor(time: VirtualTime, random: Random, trace: Trace) {
     this.#time = time;
@@ -96,7 +99,9 @@ export class MemoryNetwork {
   }
 
   #checkSoon(): void {
-    this.#time.after(checkEveryMs, () => {
+    if ([...this.hosts.values()].some(({ clock }) => clock.isAwake)) this.#lastAwakeMs = this.#time.nowMs;
+    const isNight = this.#time.nowMs - this.#lastAwakeMs > night.beginsAfterMs;
+    this.#time.after(isNight ? night.checkEveryMs : checkEveryMs, () => {
       this.#checkSoon();
       this.checkStreams();
     });
