@@ -19,6 +19,6 @@ export interface MergeContext {
 
 export function mergeNotes(theirs: StampedNote, own: StampedNote, context: MergeContext): CheckedMerge {
   const { nextStamp, sign, wasDeleted, arrived } = context;
-  const merger = positionMerger(theirs, own, arrived) ?? fineMerger(sign, wasDeleted);
+  const merger = positionMerger(theirs, own, arrived) ?? fineMerger(sign, wasDeleted, arrived);
   return mergeChecked(theirs, own, nextStamp, sign, merger);
 }

@@ -5,11 +5,15 @@ import { splitMarker } from '../words/line-syntax.ts';
 const character = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{Extended_Pictographic}]/u.source;
 const word = new RegExp(String.raw`${character}|(?:[a-z\d]|(?!${character})[\p{L}\p{N}])+`, 'gu');
 const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
+/** The new words of a suggestion count from the moment it is accepted. In the base, they would make a rejection look like their deletion. */
+const suggestedWords = /→ "[^→{}]*"<<\}/g;
 
 /** Leaves out the parts that a merge writes itself: the heading of a version, the marker of a line, and the label of a footnote. */
 export function countedWords(line: string): string[] {
   if (isVersionHeading(line)) return [];
-  return splitMarker(line).body.replace(footnoteLabel, ' ').toLowerCase().match(word) ?? [];
+  return (
+    splitMarker(line).body.replace(footnoteLabel, ' ').replace(suggestedWords, ' ').toLowerCase().match(word) ?? []
+  );
 }
 
 export class WordCounts extends Map<string, number> {

@@ -7,6 +7,8 @@ import {
   suggestionsAmong,
   type Suggestion,
 } from '../../text/suggestions.ts';
+import type { Effort } from '../words/effort.ts';
+import { hasWordsInPlace } from '../words/later-base.ts';
 import type { Both } from '../words/sides.ts';
 
 /** Each suggestion is looked up in the whole passage. */
@@ -19,15 +21,21 @@ const mostThreads = 200;
  *     side 0    at nine sharp today
  *     side 1    at nine o'clock sharp
  */
-export function withAcceptedByBoth(base: string, texts: Both<string>): string {
+export function withAcceptedByBoth(base: string, texts: Both<string>, effort: Effort): string {
   if (!mayHaveSuggestions(base)) return base;
   const [old = '', ...changed] = [base, ...texts].map(withoutCriticMarks);
   const isAccepted = (suggestion: Suggestion): boolean => {
     const words = differingWords(suggestion).insert.trim();
     const isDecided = texts.every((text) => !text.includes(suggestion.thread.comments[0]?.source ?? ''));
-    return isDecided && words !== '' && changed.every((text) => text.split(words).length > old.split(words).length);
+    if (!isDecided || words === '' || !effort.spend(base.length)) return false;
+    const accepted = withoutCriticMarks(accepting([suggestion], base));
+    return changed.every((text) => hasWordsInPlace(old, accepted, text, effort));
   };
   const threads = threadsOf(criticMarksIn(base)).threads.slice(0, mostThreads);
-  const splices = acceptSuggestions(suggestionsAmong(threads, base).filter(isAccepted), base);
+  return accepting(suggestionsAmong(threads, base).filter(isAccepted), base);
+}
+
+function accepting(suggestions: readonly Suggestion[], base: string): string {
+  const splices = acceptSuggestions(suggestions, base);
   return splices.reduceRight((text, { from, to, insert }) => text.slice(0, from) + insert + text.slice(to), base);
 }

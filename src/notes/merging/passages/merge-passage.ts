@@ -3,7 +3,7 @@ import { sameEdit, type StampedLine } from '../../stamps/lines.ts';
 import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks } from '../../text/critic-marks.ts';
 import { isVersionHeading } from '../../text/second-version.ts';
 import type { Effort } from '../words/effort.ts';
-import { hasAllChanges, withTypedBeginnings } from '../words/later-base.ts';
+import { hasAllChanges, hasWordsInPlace, withTypedBeginnings } from '../words/later-base.ts';
 import { saysSomething } from '../words/line-syntax.ts';
 import { mergeLine } from '../words/merge-line.ts';
 import { agreed, unmerged, type MergedText } from '../words/merged-text.ts';
@@ -20,7 +20,7 @@ export function mergePassage(passage: Passage, isTableHead: boolean, effort: Eff
   // Two laptops in different time zones give one second version different headings.
   if (texts.every(isVersionHeading)) return agreed(texts[0] < texts[1] ? texts[0] : texts[1]);
   const bare = forBoth((side) => withoutCriticMarks(texts[side]));
-  const base = passage.base === null ? null : withoutCriticMarks(withAcceptedByBoth(passage.base, texts));
+  const base = passage.base === null ? null : withoutCriticMarks(withAcceptedByBoth(passage.base, texts, effort));
   const mergeTexts = (old: string, both: Both<string>): MergedText =>
     mergeFromBase(passage, old, both, isTableHead, effort) ?? unmerged(both);
   let merged = unmerged(bare);
@@ -61,9 +61,11 @@ function latestBase(base: string, { host, places }: Passage, texts: Both<string>
   if (unanswered !== null && places.length === 1) {
     const typed = withoutCriticMarks(unanswered.text);
     // A side that has accepted a suggestion has received it.
-    const accepted = withoutCriticMarks(withAcceptedByBoth(unanswered.text, texts));
+    const accepted = withoutCriticMarks(withAcceptedByBoth(unanswered.text, texts, effort));
     if (accepted !== typed && typed === base) return accepted;
-    if (hasAllChanges(base, typed, texts[otherSide(unanswered.side)], effort)) return typed;
+    const other = texts[otherSide(unanswered.side)];
+    if (hasAllChanges(base, typed, other, effort)) return typed;
+    if (unanswered.isInLog && hasWordsInPlace(base, typed, other, effort)) return typed;
   }
   return typedOnBy === null ? base : withTypedBeginnings(base, texts[typedOnBy], texts[otherSide(typedOnBy)], effort);
 }

@@ -2,7 +2,7 @@
 import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
 import { orderOf } from '../../stamps/draft-versions.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
-import { sameEdit, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import { sameEdit, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../stamps/merge.ts';
 import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
@@ -14,10 +14,15 @@ import { repeatedMerges } from './repeated-merges.ts';
 type Lines = LinePlace['lines'];
 type Base = Pick<LinePlace, 'base' | 'baseDoubts' | 'linkUpdate'>;
 
-/** `wasDeleted` knows the past of the committed note. */
-export function align(notes: Both<StampedNote>, stamp: Stamp, wasDeleted: DeletionTest): AlignedLines {
+/** `wasDeleted` knows the past of the committed note. `arrived`: see `commonText`. */
+export function align(
+  notes: Both<StampedNote>,
+  stamp: Stamp,
+  wasDeleted: DeletionTest,
+  arrived: readonly EditName[] = [],
+): AlignedLines {
   const linesById = forBoth((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
-  const histories = new LineHistories(notes);
+  const histories = new LineHistories(notes, arrived);
   const repeated = repeatedMerges(notes, linesById, histories);
   const places = new Map<LineId, LinePlace>();
   for (const aligned of alignLines(notes[0], notes[1], stamp)) {
@@ -158,7 +163,11 @@ function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
     baseDoubts: {
       isOutdated: stepAfter !== undefined,
       typedOnBy: sides.find((side) => continuesTyping(lines[side], stepAfter)) ?? null,
-      unanswered: unanswered && { side: unanswered.side, text: unanswered.line.text },
+      unanswered: unanswered && {
+        side: unanswered.side,
+        text: unanswered.line.text,
+        isInLog: histories.hasReachedLog(unanswered.line.edit),
+      },
       rivals: histories.rivalsOf(base),
     },
     linkUpdate: sides.find((side) => isLinkUpdate(base, lines[side])) ?? null,

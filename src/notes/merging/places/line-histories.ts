@@ -13,11 +13,14 @@ import { isCreatedBy, isPasted } from './origins.ts';
 
 export class LineHistories {
   readonly #notes: Both<StampedNote>;
+  readonly #arrived: readonly EditName[];
   readonly #earlier: Both<ReadonlyMap<LineId, readonly EarlierLine[]>>;
   /** The results of `hasTraceOf`, which reads a whole note. */
   readonly #traces = new Map<string, boolean>();
 
-  constructor(notes: Both<StampedNote>) {
+  /** @param arrived see `commonText` */
+  constructor(notes: Both<StampedNote>, arrived: readonly EditName[] = []) {
+    this.#arrived = arrived;
     this.#notes = notes;
     this.#earlier = forBoth((side) => groupBy(notes[side].earlier, ({ id }) => id));
   }
@@ -67,6 +70,11 @@ export class LineHistories {
         ? isPasted(text)
         : texts.some(({ stamp, until }) => sameStamp(stamp, base.stamp) && sameStamp(until, text.stamp));
     return [...texts, line].find((text) => isRepeated(repeated, text) && isFirstChange(text));
+  }
+
+  /** Returns true if the log is known to have an unanswered edit, even if later edits have left no trace of it. */
+  hasReachedLog(edit: EditName | null): boolean {
+    return this.#arrived.some((each) => sameEdit(each, edit));
   }
 
   /** Returns true if any line of `side`, or any earlier text, was written or created by `edit`. */

@@ -46,8 +46,8 @@ export interface BaseDoubts {
   readonly isOutdated: boolean;
   /** The side between whose keystrokes that later text was. It has typed on. */
   readonly typedOnBy: Side | null;
-  /** The text after an edit that a side sent and made again. The edit may have reached the other side. */
-  readonly unanswered: { readonly side: Side; readonly text: string } | null;
+  /** The text after an edit that a side sent and made again. The edit may have reached the other side, and has if `isInLog`. */
+  readonly unanswered: { readonly side: Side; readonly text: string; readonly isInLog: boolean } | null;
   /** Other texts that could be the base just as well. */
   readonly rivals: readonly string[];
 }

@@ -10,23 +10,30 @@ import { applied, smallestChanges, type WordChange } from './word-changes.ts';
 /** A shorter beginning, such as the “a” of “apples”, can be a word of another person by chance. */
 const shortestTellingText = 4;
 
-/** Returns true if `other` has each change from `base` to `typed`, possibly within a larger change. */
+/** Returns true if `other` has each change from `base` to `typed`, possibly with further words behind it. */
 export function hasAllChanges(base: string, typed: string, other: string, effort: Effort): boolean {
   const [own, others] = [changesOf(base, typed, effort), changesOf(base, other, effort)];
-  return own.every((change) => others.some((each) => contains(each, change)));
+  const contains = (whole: WordChange, { insert }: WordChange): boolean =>
+    insert.every((token, i) => token === whole.insert[i]) &&
+    (whole.insert.length === insert.length || insert.join('').length >= shortestTellingText);
+  return own.every((change) => others.some((each) => isAtSamePlace(each, change) && contains(each, change)));
 }
 
-/** `tea` → `coffee and milk` contains `tea` → `tea and milk`. */
-function contains(whole: WordChange, part: WordChange): boolean {
-  const text = part.insert.join('');
-  if (isAtSamePlace(whole, part) && whole.insert.join('') === text) return true;
+/**
+ * Like `hasAllChanges`, but also within a larger change: `tea` → `coffee and milk` has the words of `tea` → `tea and milk`. That can be
+ * chance, so the caller must know that the other side has seen these words.
+ */
+export function hasWordsInPlace(base: string, typed: string, other: string, effort: Effort): boolean {
+  const [own, others] = [changesOf(base, typed, effort), changesOf(base, other, effort)];
   // A comparison can put the space of an inserted word on either side of it.
-  const isAround = whole.from <= part.from + 1 && part.to - 1 <= whole.to;
-  const isTelling = text.length >= shortestTellingText && text.trim() !== '';
-  return isAround && isTelling && wordsOf(whole).includes(wordsOf(part));
+  const isAround = (whole: WordChange, { from, to }: WordChange): boolean =>
+    whole.from <= from + 1 && to - 1 <= whole.to;
+  return own.every((change) =>
+    others.some((each) => isAround(each, change) && wordsOf(each).includes(wordsOf(change))),
+  );
 }
 
-/** Puts a space around each token, so that `milk` is not found in `milkshake`. */
+/** Puts a space around each token, so that `not` is not found in `note`. */
 function wordsOf({ insert }: WordChange): string {
   return ` ${insert.filter((token) => token.trim() !== '').join(' ')} `;
 }

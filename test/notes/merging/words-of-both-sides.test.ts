@@ -1,0 +1,56 @@
+/** Words that have reached both sides in different ways stand once. The same words by chance stand twice. */
+import { describe, expect, it } from 'vitest';
+import { mergeChecked } from '../../../src/notes/merging/gate/gate.ts';
+import { mergeNotes } from '../../../src/notes/merging/merge-notes.ts';
+import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
+import { ChangeSet } from '@codemirror/state';
+import { changesOf, committed, editBy, log, merge, sign, type Change } from './apart.ts';
+import { brokenMerger } from './broken-merger.ts';
+import { shown, typed } from './typing.ts';
+
+const stampOfMerge = () => ({ writer: 'merger', step: 1 });
+
+describe('an edit of Bo without an answer', () => {
+  function returnOfBo(text: string, sent: Change, ofAna: Change, hasArrived: boolean): string {
+    const base = committed(text);
+    const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
+    const inLog = hasArrived ? applyStep(base, changes, nextStamp(base.clock, log), edit) : base;
+    const bo = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
+    const context = { nextStamp: stampOfMerge, sign, wasDeleted: () => false, arrived: hasArrived ? [edit] : [] };
+    return shown(mergeNotes(typed(inLog, 'Ana', [ofAna], log), bo, context).note);
+  }
+
+  it.each([
+    ['Bring tea.', 'tea{> and milk}', '{tea>coffee}', 'Bring coffee and milk.'],
+    ['Bring tea now.', '{>green }tea', '{tea>beans}', 'Bring green beans now.'],
+    ['We all meet at ten.', 'all{> must}', '{We all>You}', 'You must meet at ten.'],
+  ])('stands once in %j if it has arrived, and Ana replaces its neighbour', (text, sent, ofAna, result) => {
+    expect(returnOfBo(text, sent, ofAna, true)).toBe(result);
+  });
+
+  it('stays if it was lost, and Ana writes the same word nearby', () => {
+    const result = returnOfBo('It is safe today.', 'is{> not}', '{safe>cheap but not fast}', false);
+    expect(result).toContain('is not');
+  });
+});
+
+describe('a suggestion that Ana accepts and Bo rejects', () => {
+  const base = committed('It {==is==}{>>Chen · 2026-03-14T09:30:00Z · k3f9x2: "is" → "is not"<<} safe. Call me.');
+  const rewritten = (editor: string, insert: string) => {
+    const changes = ChangeSet.of({ from: 3, to: base.text.length - 1, insert }, base.text.length);
+    return applyStep(base, changes, nextStamp(base.clock, editor), editBy(editor));
+  };
+  const ana = rewritten('Ana', 'is not safe. Call me');
+
+  it.each([', or leave a note', ', not Bo'])('applies, although Bo adds %j', (words) => {
+    const { note } = merge(ana, rewritten('Bo', `is safe. Call me${words}`));
+    expect(shown(note)).toBe(`It is not safe. Call me${words}.`);
+  });
+
+  it('is kept by the gate if a rule drops it', () => {
+    const merger = brokenMerger((lines) => lines.map((line) => ({ ...line, text: line.text.replace(' not', '') })));
+    const { note } = mergeChecked(ana, rewritten('Bo', 'is safe. Call Bo'), stampOfMerge, sign, merger);
+    expect(shown(note)).toContain('is not safe');
+  });
+});
