@@ -104,6 +104,17 @@ describe.each(['suggest', 'write'] as const)('with the right to %s', (access) =>
   });
 });
 
+it('two suggestions form no protected tag when a third one is taken back', async () => {
+  const { suggest, push } = await review();
+  const refusals = [await suggest(' by 2026', 'x by 2026', 'kkkkkk'), await suggest('nts', 'late', 'nnnnnn')];
+  refusals.push(await push((text) => threadSplices(text.indexOf('pri'), 'pri', 'mmmmmm', comment('"pri" → "#temp"'))));
+  const third = `{== by 2026==}${comment('" by 2026" → "x by 2026"', 'kkkkkk')}`;
+  refusals.push(
+    await push((text) => ({ from: text.indexOf(third), to: text.indexOf(third) + third.length, insert: ' by 2026' })),
+  );
+  expect(refusals).toEqual([null, null, null, 'tags-protected']);
+});
+
 it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 3)))(
   'random edits of a reviewer change only own comments (seed %i)',
   async (seed) => {

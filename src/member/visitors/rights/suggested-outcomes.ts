@@ -24,11 +24,16 @@ export function* suggestedOutcomes(before: Text, after: Text): Generator<void, I
   const known = new Set((yield* suggestionsIn(before.toString())).values());
   const present = yield* suggestionsIn(source);
   const added = [...present].flatMap(([suggestion, name]) => (known.has(name) ? [] : suggestion));
-  return added.length > visitLimits.updates ? null : outcomesOf(added, [...present.keys()], after);
+  if (added.length > visitLimits.updates) return null;
+  const all = [...present.keys()];
+  // A suggestion that is gone may have kept two others from forming a tag.
+  const hasLostOne = all.length - added.length < known.size;
+  return outcomesOf(added, hasLostOne ? [...added, ...all.filter(isByVisitor)] : added, all, after);
 }
 
 function* outcomesOf(
   added: readonly Suggestion[],
+  suspects: readonly Suggestion[],
   all: readonly Suggestion[],
   note: Text,
 ): Generator<SuggestedOutcome> {
@@ -42,8 +47,12 @@ function* outcomesOf(
     else yield { rejected: note, accepted: accepting([suggestion]) };
   }
   // Two harmless suggestions can form a tag together.
-  if (added.length > 0)
-    yield { rejected: accepting(all.filter((each) => !added.includes(each))), accepted: accepting(all) };
+  if (suspects.length > 0)
+    yield { rejected: accepting(all.filter((each) => !suspects.includes(each))), accepted: accepting(all) };
+}
+
+function isByVisitor({ thread }: Suggestion): boolean {
+  return visitorMarks.some((mark) => thread.comments[0]?.signature?.name.endsWith(mark) ?? true);
 }
 
 const markedLines = (text: Text): string => text.toJSON().filter(mayHaveCriticMarks).join('\n');
@@ -63,7 +72,7 @@ function* suggestionsIn(source: string): Generator<void, Map<Suggestion, string>
     const { thread, changes } = suggestion;
     const [first] = thread.comments;
     // A member may suggest a shared tag, and that must not keep a visitor from typing beside it.
-    const places = visitorMarks.some((mark) => first?.signature?.name.endsWith(mark) ?? true) ? changes : [];
+    const places = isByVisitor(suggestion) ? changes : [];
     named.set(suggestion, JSON.stringify([first?.source, places.map(({ from }) => around(from))]));
   }
   return named;
