@@ -24,6 +24,10 @@ it.each([
     'We must raise the price. The board meets soon.',
   ],
   ['It sold 950 copies.', 'It sold 905 copies.', 'It sold 950 905 copies.'],
+  ['It costs 3.50 now.', 'It costs 3.75 now.', 'It costs 3.50 3.75 now.'],
+  ['See http://a.org/old.', 'See http://a.org/new.', 'See http://a.org/old http://a.org/new.'],
+  ['![](attachments/a1.png)', '![](attachments/b2.png)', '![](attachments/a1.png) ![](attachments/b2.png)'],
+  ['See [[Plan]]', 'See [[Route]]', 'See [[Plan]] [[Route]]'],
   ['two boats', 'two boat', 'two boats'],
   ['我们周五早上八点出发。', '我们周五出发。', '我们周五早上八点出发。'],
   ['- tents\n- rope\n- soup', '- tents\n- soup', '- tents\n- rope\n- soup'],
@@ -34,7 +38,7 @@ it.each([
   [
     '- tents\n- Ana buys rope\n- soup',
     '- tents\n- call the mayor\n- soup',
-    '- tents\n- Ana buys rope call the mayor\n- soup',
+    '- tents\n- Ana buys rope\n- call the mayor\n- soup',
   ],
 ])('%j has become %j, and putting all back gives %j', (seen, present, expected) => {
   const { changes, apply, removals } = visit(seen, present);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { plainExcerpt } from '../../../renderer/screens/notes/history/plain-excerpt.ts';
 import { plainPreview, previewBelowTitle } from '../../../renderer/screens/notes/plain-preview.ts';
 
 it.each([
@@ -31,4 +32,8 @@ it.each([
   ['# Camp\n%%only a remark%%', 'Camp'],
 ])('below the title Camp, %j reads %j', (preview, expected) => {
   expect(previewBelowTitle({ title: 'Camp', preview })).toBe(expected);
+});
+
+it('the history keeps the cells and rows of a table apart', () => {
+  expect(plainExcerpt('| Ana | tents |\n| Bo | pegs |')).toBe('Ana · tents, Bo · pegs');
 });

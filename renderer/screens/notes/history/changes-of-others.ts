@@ -77,7 +77,7 @@ export class ChangesOfOthers {
       added !== '' && removed.includes(added.trim()) && this.#doc.sliceString(from, from + added.length) === added;
     const changes = isRest
       ? { from, to: from + added.length, insert: removed }
-      : { from, insert: removed + gapBetween(removed, added) };
+      : { from, insert: removed + gapBetween(removed, added, this.#doc.lineAt(from).text) };
     return { changes, userEvent: putBackEvent, annotations: isolateHistory.of('full') };
   }
 }
@@ -116,13 +116,22 @@ function outsideOfPassages(source: string, position: number): number {
   return criticMarksIn(source).reduce((at, mark) => (isPassed(mark, at) ? at + mark.source.length : at), position);
 }
 
-/** The words of others stay, so `950` comes back as `950 905`. */
-function gapBetween(removed: string, added: string): string {
+/** The words of others stay, so `950` comes back as `950 905`. A replaced item of a list comes back as an item of its own. */
+function gapBetween(removed: string, added: string, line: string): string {
+  const [marker] = /^\s*(?:[-*+]|\d+[.)]) (?:\[.\] )?/.exec(line) ?? [];
+  if (marker !== undefined && added !== '' && line === marker + added) return `\n${marker}`;
   const meeting = removed.slice(-1) + added.slice(0, 1);
   return added !== '' && !/[\s\p{sc=Han}。，]/u.test(meeting) ? ' ' : '';
 }
 
 const textOf = (text: string): Text => Text.of(text.split('\n'));
+
+/** Links, pictures, addresses and numbers such as `3.50` would break if a part of the old one returned into the new one. */
+const indivisible = /(!?\[\[[^[\]\n]*\]\]|!?\[[^[\]\n]*\]\([^()\n]*\)|https?:\/\/[!-~]*[\w/]|\b\d+(?:[.,:/-]\d+)+)/;
+
+function piecesOf(text: string): string[] {
+  return text.split(indivisible).flatMap((part, i) => (i % 2 === 1 ? part : wordsAndSigns(part)));
+}
 
 /** Beyond this number of changed words and signs, the lines count as replaced. */
 const mostChangedWords = 500;
@@ -132,7 +141,7 @@ export function wordDifferences({ seen, present }: SeenAndPresent): Difference[]
   const differences: Difference[] = [];
   for (const lines of changedLines(textOf(seen), textOf(present))) {
     const [old, changed] = [seen.slice(lines.fromA, lines.toA), present.slice(lines.fromB, lines.toB)];
-    const parts = diffArrays(wordsAndSigns(old), wordsAndSigns(changed), { maxEditLength: mostChangedWords });
+    const parts = diffArrays(piecesOf(old), piecesOf(changed), { maxEditLength: mostChangedWords });
     if (parts === undefined) differences.push(lines);
     let { fromA, fromB } = lines;
     for (const { value, added, removed } of parts ?? []) {

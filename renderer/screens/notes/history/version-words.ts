@@ -1,9 +1,7 @@
 import type { AuthorLine, ChangedText, VersionLine } from '../../../../src/api/contract.ts';
-import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
-import { withoutCutComment } from '../../../../src/notes/text/critic-marks.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { authorName, markedLine } from '../author-name.ts';
-import { plainPreview } from '../plain-preview.ts';
+import { plainExcerpt } from './plain-excerpt.ts';
 
 /** `self`: the member of this laptop. */
 export function authorNames({ authors }: VersionLine, self: string | null): string {
@@ -23,23 +21,5 @@ export function versionName(version: VersionLine, self: string | null): string {
 
 /** Quotes a short text, and counts the lines of a long one. */
 export function changedWords({ start, lines }: ChangedText): string {
-  return lines > 2
-    ? i18n.messages.history.lines(lines)
-    : plainPreview(withCellsApart(withSpelledOutComments(withCommentClosed(start)))) || start;
-}
-
-const withCommentClosed = (excerpt: string): string =>
-  withoutCutComment(excerpt) === excerpt ? excerpt : `${excerpt}…<<}`;
-
-/** Joins the rows of a table into one cell, which reads `Ana · tents, Bo · pegs`. */
-function withCellsApart(excerpt: string): string {
-  return excerpt.replace(/^\|.*(?:\n\|.*)*/gm, (table) => {
-    const rows = table.split('\n').map((row) => filledCells(row).join(' · '));
-    return `| ${rows.filter((row) => row !== '').join(', ')}`;
-  });
-}
-
-function filledCells(row: string): string[] {
-  const cells = row.split(/(?<!\\)\|/).map((cell) => cell.trim());
-  return cells.filter((cell) => /[^:-]/.test(cell));
+  return lines > 2 ? i18n.messages.history.lines(lines) : plainExcerpt(start);
 }

@@ -1,0 +1,24 @@
+import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
+import { withoutCutComment } from '../../../../src/notes/text/critic-marks.ts';
+import { plainPreview } from '../plain-preview.ts';
+
+/** Returns the start of a changed text as words for one row of the history. */
+export function plainExcerpt(start: string): string {
+  return plainPreview(withCellsApart(withSpelledOutComments(withCommentClosed(start)))) || start;
+}
+
+const withCommentClosed = (excerpt: string): string =>
+  withoutCutComment(excerpt) === excerpt ? excerpt : `${excerpt}…<<}`;
+
+/** Joins the rows of a table into one cell, which reads `Ana · tents, Bo · pegs`. */
+function withCellsApart(excerpt: string): string {
+  return excerpt.replace(/^\|.*(?:\n\|.*)*/gm, (table) => {
+    const rows = table.split('\n').map((row) => filledCells(row).join(' · '));
+    return `| ${rows.filter((row) => row !== '').join(', ')}`;
+  });
+}
+
+function filledCells(row: string): string[] {
+  const cells = row.split(/(?<!\\)\|/).map((cell) => cell.trim());
+  return cells.filter((cell) => /[^:-]/.test(cell));
+}
