@@ -58,7 +58,14 @@ describe('the live view', { tags: 'linux' }, () => {
         await ana.get('fault-transfer').press('Enter', { timeout: 5_000 });
         await ana.get('hand-over-outcome').filter({ hasText: 'Bo leads now' }).waitFor({ timeout: 6_000 });
       });
-      await ana.untilGlimpsed('[data-testid=lab-message].change', () => chen.type('We meet at the harbour'));
+      // A busy window rests for longer than a message travels, so Chen types for as long as Ana looks.
+      const typeAndLook = async (): Promise<number> => {
+        await chen.type('W');
+        await chen.page.keyboard.press('Backspace');
+        return ana.page.locator('[data-testid=lab-message].change').count();
+      };
+      await expect.poll(typeAndLook).toBeGreaterThan(0);
+      await chen.type('We meet at the harbour');
       await ana.get('log-row').filter({ hasText: 'Offsite in Lisbon: “' }).first().waitFor();
       await expectStateOf(ana, bo, chen);
     });
