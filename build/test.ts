@@ -24,6 +24,8 @@ await runScript(async () => {
     process.env['RAFTPAD_SEED'] ??= `${randomInt(1_000_000, 2 ** 30)}..`;
     console.log(`RAFTPAD_SEED=${process.env['RAFTPAD_SEED']}`);
   }
+  // Screenshots take time, and nobody looks at those of a passed run of CI.
+  if (name !== 'thorough') process.env['RAFTPAD_SCREENS'] ??= 'failed';
   const reportFile = path.join(projectDirectory, 'test-results', `${name}-run.jsonl`);
   beginReport(reportFile);
 

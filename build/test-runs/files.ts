@@ -6,6 +6,7 @@ import { projectDirectory } from '../project.ts';
 /** The beginnings of the paths of unit tests that start many members, or play many seeds. A new test belongs to the quick run. */
 export const slowUnitPaths = [
   'test/bench/',
+  'test/build/steps',
   'test/check/causes',
   'test/check/command',
   'test/check/failures',
@@ -16,10 +17,12 @@ export const slowUnitPaths = [
   'test/crash/',
   'test/docs/api-examples',
   'test/member/cluster/catalog/',
+  'test/member/cluster/cluster.',
   'test/member/cluster/disk-failures',
   'test/member/cluster/divergence/',
   'test/member/cluster/drafts/',
   'test/member/cluster/editing/deletions',
+  'test/member/cluster/editing/large-edits',
   'test/member/cluster/editing/script-edits',
   'test/member/cluster/hostile-member',
   'test/member/cluster/images/',
@@ -36,15 +39,21 @@ export const slowUnitPaths = [
   'test/network/transport/cut-connections',
   'test/notes/laptop/office-days',
   'test/notes/merging/merge-finely',
+  'test/notes/merging/random/',
   'test/notes/revisions/deletions',
   'test/notes/revisions/replicas',
+  'test/notes/session/changes-apart',
+  'test/notes/session/convergence',
   'test/notes/session/writing-together',
   'test/notes/stamps/weeks',
+  'test/notes/state/snapshot',
   'test/renderer/lab/lessons/',
   'test/renderer/lab/narration',
+  'test/simulation/lab/',
   'test/simulation/mutations',
   'test/simulation/replay',
   'test/simulation/simulation',
+  'test/storage/log/log-damage',
   'test/virtual/',
 ];
 /** These test a benchmark, and 750 days of one note, which take three minutes of a core. */
@@ -67,6 +76,8 @@ export const editorFiles = [
   'writing-aids',
 ].map((name) => `test/desktop/${name}.test.ts`);
 export const quickLanFiles = ['test/lan/joining.test.ts'];
+/** Builds release 0.4, which CI does not need otherwise. */
+export const thoroughLanFiles = ['test/lan/older-laptop.test.ts'];
 
 /** Returns the test files in the folders of a pattern, with `/` on every system. */
 export function testFiles(folders: string): string[] {
@@ -76,8 +87,16 @@ export function testFiles(folders: string): string[] {
 
 /** Returns the unit tests that take seeds from `test/seeded-random.ts`, directly or through fast-check. */
 export function seededUnitFiles(): string[] {
-  const unitFiles = testFiles('test/**').filter((file) => !/^test\/(desktop|lan|release)\//.test(file));
-  return filesWith(/\b(seeds|oneSeed)\(|'fast-check'/, unitFiles);
+  return filesWith(/\b(seeds|oneSeed)\(|'fast-check'/, unitFiles());
+}
+
+/** Returns the unit tests of which CI runs only a sample. */
+export function sampledUnitFiles(): string[] {
+  return filesWith(/\bsample(Of|Size)\(/, unitFiles());
+}
+
+function unitFiles(): string[] {
+  return testFiles('test/**').filter((file) => !/^test\/(desktop|lan|release)\//.test(file));
 }
 
 export function filesWith(pattern: RegExp, files: readonly string[]): string[] {

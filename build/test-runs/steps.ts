@@ -8,9 +8,11 @@ import {
   otherBrowsersFile,
   quickDesktopFiles,
   quickLanFiles,
+  sampledUnitFiles,
   seededUnitFiles,
   slowUnitPaths,
   testFiles,
+  thoroughLanFiles,
   thoroughUnitPaths,
   updatesFolder,
 } from './files.ts';
@@ -49,13 +51,13 @@ function quickPlan(): Plan {
       { title: 'LAN test of joining', script: 'test:lan', args: quickLanFiles, obstacle: lanObstacle },
       { title: 'Desktop tests of the editor', script: 'test:desktop', args: quickDesktopFiles },
     ],
-    beside: { title: 'Types, rules, format and imports', script: 'typecheck', args: ['quick', '--low-priority'] },
+    beside: { title: 'Types, rules and imports', script: 'typecheck', args: ['quick', '--low-priority'] },
   };
 }
 
 function slowPlan(): Plan {
   const unitFilters = [...slowUnitPaths, ...seededUnitFiles(), ...thoroughUnitPaths.map(excluding)];
-  const lanFiles = without(testFiles('test/lan/**'), quickLanFiles);
+  const lanFiles = without(testFiles('test/lan/**'), [...quickLanFiles, ...thoroughLanFiles]);
   const desktopFiles = without(testFiles('test/desktop'), [...quickDesktopFiles, ...editorFiles, otherBrowsersFile]);
   const needingElectron = filesWith(/tags: \[?'electron'/, without(editorFiles, quickDesktopFiles));
   return {
@@ -75,7 +77,7 @@ function slowPlan(): Plan {
       { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
     ],
     beside: {
-      title: 'Rules of the interface, dead code and the other checks',
+      title: 'Rules of the interface, format, dead code and the other checks',
       script: 'lint',
       args: ['slow', '--low-priority'],
     },
@@ -91,8 +93,14 @@ function thoroughPlan(): Plan {
   return {
     steps: [
       build,
-      { title: 'Long unit tests', script: 'test:unit', args: thoroughUnitPaths },
+      {
+        title: 'Long unit tests, and all cases of the sampled ones',
+        script: 'test:unit',
+        args: [...thoroughUnitPaths, ...sampledUnitFiles()],
+        variables,
+      },
       { title: 'Rolling updates from every release', script: 'test:unit', args: [updatesFolder], variables },
+      { title: 'A laptop of 0.4 in a LAN', script: 'test:lan', args: thoroughLanFiles, obstacle: lanObstacle },
       { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
       {
         title: 'Every appearance on a busier desktop, and Firefox and WebKit',

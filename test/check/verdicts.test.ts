@@ -7,8 +7,9 @@ import { fixedSeeds, seededRandom, seeds } from '../seeded-random.ts';
 import { englishIn } from './support/english.ts';
 import { checkStyles, firstFailure, modelProgram } from './support/model-program.ts';
 import { correctPrograms, drawStyles, mistakes, stageOf, stylesOf, type Mistake } from './support/variations.ts';
+import { sampleSize } from '../thorough.ts';
 
-const runs = 8;
+const runs = sampleSize(8);
 
 describe.each(seeds(1))('with the seed %i', (seed) => {
   it.each(Object.entries(correctPrograms))('a correct program passes: %s', async (_, styles) => {

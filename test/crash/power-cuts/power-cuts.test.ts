@@ -4,6 +4,7 @@ import { CrashRunner, type CrashKind } from './crash-runner.ts';
 import { InMemoryNetwork } from './in-memory-network.ts';
 import { SimulatedLaptop } from './simulated-laptop.ts';
 import { oneSeed, seededRandom } from '../../seeded-random.ts';
+import { sampleSize } from '../../thorough.ts';
 
 /** Facts about a run. They prove that the run covers what it should. */
 interface RunFacts {
@@ -105,7 +106,7 @@ afterEach(() => void vi.useRealTimers());
 
 const three = ['Ana', 'Bo', 'Chen'];
 /** The number of disk operations at which each run is repeated with a crash, or `all`. */
-const crashes = process.env['DEATHS'] ?? '5';
+const crashes = process.env['DEATHS'] ?? sampleSize(6);
 const seed = oneSeed();
 
 describe.each(['power cut', 'kill'] as const)('a %s during a disk operation', (kind) => {

@@ -5,7 +5,7 @@ import type { AxeResults } from 'axe-core';
 import { expect } from 'vitest';
 import type { Language } from '../../../src/api/shell/languages.ts';
 import { isThorough } from '../../thorough.ts';
-import type { DesktopApp } from './desktop.ts';
+import { isScreenshotWanted, type DesktopApp } from './desktop.ts';
 
 /** Photographs and checks every combination of size, language and colour scheme, for a review of the design. */
 const isReview = process.env['RAFTPAD_SCREENS'] === 'all';
@@ -59,7 +59,7 @@ export async function checkScreen(app: DesktopApp, screen: string): Promise<void
 
 /** Saves only screenshots. Enough for a screen that consists of the same elements as a checked one. */
 export async function captureScreen(app: DesktopApp, screen: string): Promise<void> {
-  await takeScreenshots(app, screen);
+  if (isScreenshotWanted(screen)) await takeScreenshots(app, screen);
 }
 
 async function takeScreenshots(

@@ -17,6 +17,9 @@ export const patienceMs = 60_000;
 export const wordKey = process.platform === 'darwin' ? 'Alt' : 'Control';
 const screenshotFolder = join(import.meta.dirname, '../../../test-results/screenshots');
 
+export const isScreenshotWanted = (name: string): boolean =>
+  process.env['RAFTPAD_SCREENS'] !== 'failed' || name.startsWith('failed');
+
 /** The apps of a test, members without a window, and a folder for all their data. Always `close` it. */
 export class Desktop {
   readonly members = new Laptops();
@@ -259,6 +262,7 @@ export class DesktopApp {
   }
 
   async screenshot(name: string): Promise<void> {
+    if (!isScreenshotWanted(name)) return;
     await mkdir(screenshotFolder, { recursive: true });
     await this.page.screenshot({ path: join(screenshotFolder, `${name}.png`) });
   }

@@ -7,6 +7,7 @@ import type { Params } from '../../../src/api/contract.ts';
 import type { SavedVisits } from '../../../src/member/visitors/links/links-file.ts';
 import type { MemberProcess } from '../../member/support/harness.ts';
 import { appearancesOf, expectAccessible } from './appearance.ts';
+import { isScreenshotWanted } from './desktop.ts';
 import { addLanAddress, lanAddress, Phone } from './phone.ts';
 
 /** Returns a function that starts a phone for the running test. */
@@ -81,5 +82,5 @@ export async function checkPhone(phone: Phone, screen: string): Promise<void> {
 }
 
 export async function screenshot({ page }: Phone, name: string): Promise<void> {
-  await page.screenshot({ path: `test-results/screenshots/visitor-${name}.png` });
+  if (isScreenshotWanted(name)) await page.screenshot({ path: `test-results/screenshots/visitor-${name}.png` });
 }

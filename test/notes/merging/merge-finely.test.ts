@@ -9,6 +9,7 @@ import { linkStep } from '../../../src/notes/state/link-update.ts';
 import { keepVersion, versionsAt } from '../../../src/notes/text/second-version.ts';
 import { Random, seeds } from '../support/random.ts';
 import { boHeading, changesOf, committed, editBy, edited, log, merge, mergeBothWays } from './apart.ts';
+import { sampleSize } from '../../thorough.ts';
 
 const mergedText = (a: StampedNote, b: StampedNote): string => merge(a, b).note.text.toString();
 const replaced = (note: StampedNote, editor: string, changes: ChangeSet, writer = editor): StampedNote =>
@@ -180,7 +181,7 @@ const rareSeeds = [
 it('random edits of three laptops lose no word and glue none, whoever merges', () => {
   let current = 0;
   onTestFailed(() => console.error(`RAFTPAD_SEED=${current}`));
-  for (const seed of [...seeds(Number(process.env['RAFTPAD_RUNS'] ?? 300)), ...rareSeeds]) {
+  for (const seed of [...seeds(Number(process.env['RAFTPAD_RUNS'] ?? sampleSize(300))), ...rareSeeds]) {
     current = seed;
     const random = new Random(seed);
     let count = 0;

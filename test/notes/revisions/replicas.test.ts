@@ -11,8 +11,9 @@ import { changesToJson, weightOf } from '../../../src/notes/text/change-json.ts'
 import { limits, type ApplyContext, type Command } from '../../../src/notes/types.ts';
 import { Random, seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
+import { sampleSize } from '../../thorough.ts';
 
-const seedCount = Number(process.env['RAFTPAD_SEEDS'] ?? 500);
+const seedCount = Number(process.env['RAFTPAD_SEEDS'] ?? sampleSize(500));
 const commandsPerSeed = 60;
 const members = ['ann', 'ben', 'eve'];
 const imagesIn = (text: string): string[] => text.match(/attachments\/[0-9a-f]{64}\.png/g) ?? [];

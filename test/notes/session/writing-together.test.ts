@@ -3,8 +3,9 @@ import { note } from '../support/commands.ts';
 import { AppSimulation } from '../support/app-simulation.ts';
 import type { Task } from '../support/app-simulation.ts';
 import { Random, seeds } from '../support/random.ts';
+import { sampleSize } from '../../thorough.ts';
 
-const runs = 1_000;
+const runs = sampleSize(1_000);
 const words = ['milk', 'bread', 'eggs', 'tea', 'honey', 'salt', '牛奶', '🥐🥖'];
 
 describe('two to four people who write at the same place at the same time', () => {

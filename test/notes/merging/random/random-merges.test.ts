@@ -8,17 +8,18 @@ import { Judge } from './judge.ts';
 import { countedWord } from './phrases.ts';
 import { play, retell, type StoryEnding } from './play.ts';
 import { shrink, storyOf } from './story.ts';
+import { sampleSize } from '../../../thorough.ts';
 
 const fails = ({ faults }: StoryEnding): boolean => faults.length > 0;
 
 it('random stories lose and invent no word, whoever merges, and rarely need the gate', () => {
   const mended: number[] = [];
-  for (const seed of seeds(2_400)) {
+  for (const seed of seeds(sampleSize(2_400))) {
     const ending = play(storyOf(seed));
     if (fails(ending)) expect.fail(`npm run merges -- ${seed}\n${retell(storyOf(seed), fails)}`);
     if (ending.isMended) mended.push(seed);
   }
-  // About three are usual. `main.ts` plays enough stories for a closer limit.
+  // About one in 800 is usual. `main.ts` plays enough stories for a closer limit.
   expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThan(18);
 });
 

@@ -12,9 +12,10 @@ import type { LabRequest, TaskState } from '../../../../renderer/lab/practice/se
 import type { LabAction } from '../../../../src/simulation/lab/actions.ts';
 import type { Lesson } from '../../../../src/simulation/lab/lessons/lesson.ts';
 import type { LabView } from '../../../../src/simulation/lab/view/view.ts';
+import { sampleSize } from '../../../thorough.ts';
 
 const cores = await lessonCores();
-const runs = Number(process.env['LESSON_RUNS'] ?? 4);
+const runs = Number(process.env['LESSON_RUNS'] ?? sampleSize(4));
 const allClaims: Readonly<Record<string, Readonly<Record<string, (screen: Screen) => boolean>>>> = claims;
 
 /** Plays a lesson, and compares each new tick and answer with the screen. */
