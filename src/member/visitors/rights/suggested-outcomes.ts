@@ -36,7 +36,7 @@ function* outcomesOf(
   suspects: readonly Suggestion[],
   all: readonly Suggestion[],
   note: Text,
-): Generator<SuggestedOutcome> {
+): Iterable<SuggestedOutcome> {
   const source = note.toString();
   const accepting = (suggestions: readonly Suggestion[]): Text =>
     applyChanges(ChangeSet.of(acceptSuggestions(suggestions, source), note.length), note);
