@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Laptop } from '../support/laptop.ts';
+import { Reader } from './reader.ts';
 import { sharedWork } from './scene.ts';
 
 const both = ['Offer', 'Salaries'];
@@ -173,4 +175,26 @@ describe('a call', () => {
     await time.pass(1_000);
     expect([mia.titles, mia.hasSeen('discount')]).toEqual([['Offer'], false]);
   });
+});
+
+it('a host shares no deleted words if the decision to share reaches it before the deletion', async () => {
+  const { office, time, ana, salaries, type, call } = await sharedWork();
+  const { cluster } = await call(ana, 'status', {});
+  const leader = office.laptops.find(({ member }) => member.self === cluster?.leader)!;
+  const [host, writer] = office.laptops.filter((laptop) => laptop !== leader) as [Laptop, Laptop];
+  const { visit } = await call(host, 'visits.create', { scope: { type: 'tag', tag: 'work' }, access: 'read' });
+  const noor = new Reader(host, visit, 'Noor');
+  await time.finish(noor.connect());
+  await time.pass(500);
+  const { window } = await type(writer, salaries, '#work');
+  await time.pass(500);
+
+  // The host still gets the writer's decisions, but no longer the log.
+  office.arrange(...[leader, host].map(({ name }) => name[0]! + writer.name[0]!));
+  await call(writer, 'notes.edit', { note: salaries, splices: [{ from: 0, to: window.text.length, insert: '' }] });
+  await call(writer, 'notes.append', { note: salaries, text: '#work Paid monthly.' });
+  await time.pass(2_000);
+  await office.gather();
+  await time.pass(15_000);
+  expect([noor.hasSeen('monthly'), noor.hasSeen('71,000')]).toEqual([true, false]);
 });
