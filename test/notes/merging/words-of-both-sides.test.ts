@@ -1,7 +1,7 @@
 /** Words that have reached both sides in different ways stand once. The same words by chance stand twice. */
 import { describe, expect, it } from 'vitest';
 import { mergeChecked } from '../../../src/notes/merging/gate/gate.ts';
-import { mergeNotes } from '../../../src/notes/merging/merge-notes.ts';
+import { fineMerger } from '../../../src/notes/merging/merge-finely.ts';
 import { nextStamp } from '../../../src/notes/stamps/clock.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
 import { ChangeSet } from '@codemirror/state';
@@ -17,8 +17,9 @@ describe('an edit of Bo without an answer', () => {
     const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
     const inLog = hasArrived ? applyStep(base, changes, nextStamp(base.clock, log), edit) : base;
     const bo = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
-    const context = { nextStamp: stampOfMerge, sign, wasDeleted: () => false, arrived: hasArrived ? [edit] : [] };
-    return shown(mergeNotes(typed(inLog, 'Ana', [ofAna], log), bo, context).note);
+    // `mergeNotes` would merge such short stories by position, without the rules.
+    const rules = fineMerger(sign, () => false, hasArrived ? [edit] : []);
+    return shown(mergeChecked(typed(inLog, 'Ana', [ofAna], log), bo, stampOfMerge, sign, rules).note);
   }
 
   it.each([
