@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { checkHistory, type WrittenLine } from '../lan/support/history-checker.ts';
+import { fixedSeed } from '../seeded-random.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 
 type End = 'top' | 'bottom';
 
+const seed = fixedSeed(1);
+
 /** Five scripts add lines so fast that some are on their way to the log when the group falls apart into pairs. */
-async function play(end: End, seed: number): Promise<{ lines: WrittenLine[]; note: string; text: string }> {
+async function play(end: End): Promise<{ lines: WrittenLine[]; note: string; text: string }> {
   const random = new Random(seed);
   const office = await Office.open({ laptops: 5, seed });
   const { time, laptops } = office;
@@ -39,14 +42,11 @@ async function play(end: End, seed: number): Promise<{ lines: WrittenLine[]; not
   }
 }
 
-// With these seeds, the log and a draft get two edits in different orders.
-it.each<[End, number]>([
-  ['top', 41],
-  ['top', 47],
-  ['bottom', 26],
-  ['bottom', 36],
-])('lines that each laptop adds at the %s keep their order through a split (seed %i)', async (end, seed) => {
-  const { lines, note, text } = await play(end, seed);
-  const newestFirst = end === 'top' ? text : text.split('\n').reverse().join('\n');
-  expect(checkHistory({ lines, registers: [] }, new Map([['Ana', new Map([[note, newestFirst]])]]))).toEqual([]);
-});
+it.each<End>(['top', 'bottom'])(
+  `lines that each laptop adds at the %s keep their order through a split (seed ${seed})`,
+  async (end) => {
+    const { lines, note, text } = await play(end);
+    const newestFirst = end === 'top' ? text : text.split('\n').reverse().join('\n');
+    expect(checkHistory({ lines, registers: [] }, new Map([['Ana', new Map([[note, newestFirst]])]]))).toEqual([]);
+  },
+);

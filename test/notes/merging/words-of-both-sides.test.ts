@@ -1,15 +1,24 @@
 /** Words that have reached both sides in different ways stand once. The same words by chance stand twice. */
+import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { mergeChecked } from '../../../src/notes/merging/gate/gate.ts';
 import { fineMerger } from '../../../src/notes/merging/merge-finely.ts';
 import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
-import { ChangeSet } from '@codemirror/state';
 import { changesOf, committed, editBy, log, merge, sign, type Change } from './apart.ts';
 import { brokenMerger } from './broken-merger.ts';
 import { shown, typed } from './typing.ts';
 
 const stampOfMerge = () => ({ writer: 'merger', step: 1 });
+
+function rewriting({ text }: StampedNote, insert: string): ChangeSet {
+  return ChangeSet.of({ from: 0, to: text.length, insert }, text.length);
+}
+
+function rewritten(note: StampedNote, editor: string, text: string, writer = editor): StampedNote {
+  return applyStep(note, rewriting(note, text), nextStamp(note.clock, writer), editBy(editor));
+}
 
 describe('an edit of Bo without an answer', () => {
   function returnOfBo(text: string, sent: Change, ofAna: Change, hasArrived: boolean): string {
@@ -36,22 +45,48 @@ describe('an edit of Bo without an answer', () => {
   });
 });
 
+const suggested = 'We meet at {==nine==}{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: "nine" → "nine sharp"<<} in the hall.';
+
+it('a suggestion applies once if both accept it and write on', () => {
+  const base = committed(suggested);
+  const ana = rewritten(base, 'Ana', 'We meet at nine sharp today in the hall.', log);
+  const bo = rewritten(base, 'Bo', 'We meet at nine o’clock sharp in the hall.');
+  expect(shown(merge(ana, bo).note)).toBe('We meet at nine o’clock sharp today in the hall.');
+});
+
+describe('a suggestion of Bo that has reached the log, although he got no answer', () => {
+  /** Both go on from the text with the suggestion: Ana in the log, and Bo in his draft. */
+  function returnOfBo(ofAna: string, ofBo: string): string {
+    const base = committed('We meet at nine in the hall.');
+    const [changes, edit] = [rewriting(base, suggested), editBy('Bo')];
+    const inLog = applyStep(base, changes, nextStamp(base.clock, log), edit);
+    const draft = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
+    return shown(merge(rewritten(inLog, 'Ana', ofAna, log), rewritten(draft, 'Bo', ofBo)).note);
+  }
+
+  it('stays away after he has taken it back, while Ana writes in its line', () => {
+    const result = returnOfBo(suggested.replace('hall', 'big hall'), 'We meet at nine in the hall.');
+    expect(result).toBe('We meet at nine in the big hall.');
+  });
+
+  it('applies once if both accept it and write on', () => {
+    const result = returnOfBo('We meet at nine sharp today in the hall.', 'We meet at nine o’clock sharp in the hall.');
+    expect(result).toBe('We meet at nine o’clock sharp today in the hall.');
+  });
+});
+
 describe('a suggestion that Ana accepts and Bo rejects', () => {
   const base = committed('It {==is==}{>>Chen · 2026-03-14T09:30:00Z · k3f9x2: "is" → "is not"<<} safe. Call me.');
-  const rewritten = (editor: string, insert: string) => {
-    const changes = ChangeSet.of({ from: 3, to: base.text.length - 1, insert }, base.text.length);
-    return applyStep(base, changes, nextStamp(base.clock, editor), editBy(editor));
-  };
-  const ana = rewritten('Ana', 'is not safe. Call me');
+  const ana = rewritten(base, 'Ana', 'It is not safe. Call me.');
 
   it.each([', or leave a note', ', not Bo'])('applies, although Bo adds %j', (words) => {
-    const { note } = merge(ana, rewritten('Bo', `is safe. Call me${words}`));
+    const { note } = merge(ana, rewritten(base, 'Bo', `It is safe. Call me${words}.`));
     expect(shown(note)).toBe(`It is not safe. Call me${words}.`);
   });
 
   it('is kept by the gate if a rule drops it', () => {
     const merger = brokenMerger((lines) => lines.map((line) => ({ ...line, text: line.text.replace(' not', '') })));
-    const { note } = mergeChecked(ana, rewritten('Bo', 'is safe. Call Bo'), stampOfMerge, sign, merger);
+    const { note } = mergeChecked(ana, rewritten(base, 'Bo', 'It is safe. Call Bo.'), stampOfMerge, sign, merger);
     expect(shown(note)).toContain('is not safe');
   });
 });
