@@ -1,9 +1,7 @@
 /**
  * `npm run lint` and `npm run typecheck`: run the static checks, two at a time, and stop at the first failure. With
- * `quick` or `slow`, either script runs the checks of that test run instead. With `--low-priority`, other programs get the processor
- * first.
+ * `quick` or `slow`, either script runs the checks of that test run instead.
  */
-import os from 'node:os';
 import path from 'node:path';
 import { projectDirectory, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
@@ -57,6 +55,5 @@ await runScript(() => {
   const ofRun = checks.filter(({ run }) => process.argv.includes(run));
   const chosen = ofRun.length > 0 ? ofRun : checks.filter(({ kind }) => process.argv.includes(kind));
   if (chosen.length === 0) throw new ScriptError('Usage: node build/checks.ts lint|typecheck|quick|slow …');
-  if (process.argv.includes('--low-priority')) os.setPriority(os.constants.priority.PRIORITY_LOW);
   return runSideBySide(chosen.map(jobOf), { atOnce, stopAtFirst: true });
 });

@@ -9,6 +9,8 @@ export interface Job {
   readonly program: string;
   readonly args: readonly string[];
   readonly environment?: NodeJS.ProcessEnv;
+  /** Other programs get the processor before the job and its children. */
+  readonly hasLowPriority?: boolean;
 }
 
 interface Outcome {
@@ -60,7 +62,8 @@ export function outcomeLine(title: string, status: number, startedMs: number): s
   return `${title}: ${status === 0 ? 'passed' : `failed with status ${status}`} in ${seconds} s`;
 }
 
-function runJob({ title, program, args, environment = process.env }: Job, stop: AbortSignal): Promise<Outcome> {
+function runJob(job: Job, stop: AbortSignal): Promise<Outcome> {
+  const { title, program, args, environment = process.env, hasLowPriority = false } = job;
   return new Promise((resolve, reject) => {
     // On Windows, the commands of npm packages are shell scripts. The path of the checkout can contain spaces.
     const shell = process.platform === 'win32' && program.endsWith('.cmd');
@@ -70,6 +73,7 @@ function runJob({ title, program, args, environment = process.env }: Job, stop: 
       shell,
       env: process.stdout.isTTY ? { ...environment, FORCE_COLOR: '1' } : environment,
     });
+    if (hasLowPriority && child.pid !== undefined) os.setPriority(child.pid, os.constants.priority.PRIORITY_LOW);
     let output = '';
     for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));

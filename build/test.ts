@@ -45,28 +45,29 @@ function leftOutBy(name: RunName): FinishedRun['leftOut'] {
 
 function titlesOf(name: RunName): string[] {
   const { steps, beside } = planOf(name);
-  return [...steps, beside ?? []].flat().map(({ title }) => title);
+  return [...steps, ...beside].map(({ title }) => title);
 }
 
 async function runSteps(name: RunName, keepsGoing: boolean): Promise<StepOutcome[]> {
   const outcomes: StepOutcome[] = [];
+  // Ctrl+C fails the running step, and must end the run also with --keep-going.
+  let stopsAtFailure = !keepsGoing;
+  const interrupt = (): void => void (stopsAtFailure = true);
+  process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
   const runInOrder = async (steps: readonly Step[], isLive: boolean): Promise<void> => {
     for (const step of steps) {
       const startedMs = Date.now();
-      const status = await runStep(
-        step,
-        !keepsGoing && outcomes.some(hasFailed) ? 'an earlier step failed' : null,
-        isLive,
-      );
+      const earlierFailure = stopsAtFailure && outcomes.some(hasFailed) ? 'an earlier step failed' : null;
+      const status = await runStep(step, earlierFailure, isLive);
       outcomes.push({ title: step.title, status, seconds: (Date.now() - startedMs) / 1000 });
     }
   };
   const { steps, beside } = planOf(name);
-  await Promise.all([runInOrder(steps, true), runInOrder(beside === undefined ? [] : [beside], false)]);
+  await Promise.all([runInOrder(steps, true), runInOrder(beside, false)]);
   return outcomes;
 }
 
-/** @param isLive false: the output appears in one piece at the end of the step */
+/** @param isLive false: the step has a low priority, and its output appears in one piece at its end */
 async function runStep(step: Step, earlierFailure: string | null, isLive: boolean): Promise<number> {
   const { title } = step;
   if (isLive) console.log(`\n=== ${title}\n`);
@@ -80,7 +81,10 @@ async function runStep(step: Step, earlierFailure: string | null, isLive: boolea
   const [program = '', ...start] = npm === undefined ? ['npm'] : [process.execPath, npm];
   const args = [...start, 'run', '--silent', step.script, '--', ...(step.args ?? [])];
   const environment = { ...process.env, ...step.variables };
-  if (!isLive) return runSideBySide([{ title, program, args, environment }], { atOnce: 1, stopAtFirst: true });
+  if (!isLive) {
+    const job = { title, program, args, environment, hasLowPriority: true };
+    return runSideBySide([job], { atOnce: 1, stopAtFirst: true });
+  }
   const startedMs = Date.now();
   const status = await run(program, args, { env: environment });
   if (status !== skippedStatus) console.log(`\n${outcomeLine(title, status, startedMs)}`);

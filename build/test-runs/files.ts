@@ -92,7 +92,7 @@ export function seededUnitFiles(): string[] {
 
 /** Returns the unit tests of which CI runs only a sample. */
 export function sampledUnitFiles(): string[] {
-  return filesWith(/\bsample(Of|Size)\(/, unitFiles());
+  return filesWith(/\/thorough\.ts'/, unitFiles());
 }
 
 function unitFiles(): string[] {

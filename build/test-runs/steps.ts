@@ -32,8 +32,8 @@ export interface Step {
 export interface Plan {
   /** These steps run one after another. */
   readonly steps: readonly Step[];
-  /** Uses the processor time that the steps leave while they wait. Its output appears in one piece at its end. */
-  readonly beside?: Step;
+  /** These run one after another too, with the processor time that the steps leave. The output of each appears in one piece at its end. */
+  readonly beside: readonly Step[];
 }
 
 export function planOf(run: RunName): Plan {
@@ -51,7 +51,7 @@ function quickPlan(): Plan {
       { title: 'LAN test of joining', script: 'test:lan', args: quickLanFiles, obstacle: lanObstacle },
       { title: 'Desktop tests of the editor', script: 'test:desktop', args: quickDesktopFiles },
     ],
-    beside: { title: 'Types, rules and imports', script: 'typecheck', args: ['quick', '--low-priority'] },
+    beside: [{ title: 'Types, rules and imports', script: 'typecheck', args: ['quick'] }],
   };
 }
 
@@ -64,6 +64,7 @@ function slowPlan(): Plan {
     steps: [
       build,
       { title: 'Slow unit tests, and all seeded ones with fresh seeds', script: 'test:unit', args: unitFilters },
+      { title: 'Build the previous release and 0.2', script: 'build-releases' },
       { title: 'Rolling updates from the previous release and from 0.2', script: 'test:unit', args: [updatesFolder] },
       { title: 'All other LAN tests', script: 'test:lan', args: lanFiles, obstacle: lanObstacle },
       {
@@ -76,11 +77,9 @@ function slowPlan(): Plan {
       { title: 'Package', script: 'package' },
       { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
     ],
-    beside: {
-      title: 'Rules of the interface, format, dead code and the other checks',
-      script: 'lint',
-      args: ['slow', '--low-priority'],
-    },
+    beside: [
+      { title: 'Rules of the interface, format, dead code and the other checks', script: 'lint', args: ['slow'] },
+    ],
   };
 }
 
@@ -99,6 +98,7 @@ function thoroughPlan(): Plan {
         args: [...thoroughUnitPaths, ...sampledUnitFiles()],
         variables,
       },
+      { title: 'Build every release', script: 'build-releases', variables },
       { title: 'Rolling updates from every release', script: 'test:unit', args: [updatesFolder], variables },
       { title: 'A laptop of 0.4 in a LAN', script: 'test:lan', args: thoroughLanFiles, obstacle: lanObstacle },
       { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
@@ -110,13 +110,16 @@ function thoroughPlan(): Plan {
       },
       { title: 'Simulated clusters', script: 'simulate' },
       { title: 'Every mutation of the core', script: 'mutate' },
+      { title: 'Kills of real members', script: 'crash', args: ['--kills', '200'], obstacle: lanObstacle },
+      { title: 'Random faults of a LAN', script: 'torture', args: ['--minutes', '10'], obstacle: lanObstacle },
       { title: 'Random merges', script: 'merges', args: ['1', '30000'] },
-      { title: 'Every story in every order', script: 'stories' },
       { title: 'Stalls of the network', script: 'stalls' },
       { title: 'An overloaded class', script: 'classroom', args: ['--laptops', '20', '--seeds', '1'] },
+    ],
+    // These use one core, like the last three steps.
+    beside: [
+      { title: 'Every story in every order', script: 'stories' },
       { title: 'Random days', script: 'days', args: ['1', '500'] },
-      { title: 'Kills of real members', script: 'crash', args: ['--kills', '200'], obstacle: lanObstacle },
-      { title: 'Random faults of a LAN', script: 'torture', args: ['--minutes', '5'], obstacle: lanObstacle },
     ],
   };
 }

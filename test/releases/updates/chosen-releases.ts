@@ -18,13 +18,13 @@ export function levelOf(release: string): number {
 
 const wanted = process.env['RAFTPAD_RELEASES'] ?? '';
 if (!['', 'all'].includes(wanted)) throw new Error(`RAFTPAD_RELEASES must be "all" or empty, but is "${wanted}".`);
-const chosen = wanted === 'all' ? updatableReleases : ['0.2', previousRelease];
+export const chosenReleases = wanted === 'all' ? updatableReleases : ['0.2', previousRelease];
 
 /** Declares the tests for each release, whose name replaces `%s`. Reports the releases that this run leaves out. */
 export function describeReleases(releases: readonly string[], title: string, declare: (release: string) => void): void {
   for (const release of releases) {
     const name = title.replace('%s', release);
-    const isChosen = chosen.includes(release);
+    const isChosen = chosenReleases.includes(release);
     if (!isChosen) reportSkipped(name, 'it needs RAFTPAD_RELEASES=all');
     describe.runIf(isChosen)(name, () => declare(release));
   }

@@ -15,6 +15,7 @@ import { systemRandomness } from '../../../../src/system/randomness.ts';
 import { memoryFolder } from '../../../memory-folder.ts';
 import { crashBefore } from '../../support/crash-before.ts';
 import { oneSeed } from '../../../seeded-random.ts';
+import { isThorough } from '../../../thorough.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');
 const bo = asMemberId('12D3KooWBoBoBo');
@@ -131,8 +132,7 @@ describe('A repair that is interrupted by a crash', () => {
   });
 
   it('never starts with the old vote and a shorter log, at any disk operation', async () => {
-    // Tests every second operation. RAFTPAD_DAMAGE=full tests all.
-    const step = process.env['RAFTPAD_DAMAGE'] === 'full' ? 1 : 2;
+    const step = isThorough ? 1 : 2;
     let outcomes = '';
     for (let dieBefore = 1 + (oneSeed() % step); ; dieBefore += step) {
       rmSync(root, { recursive: true });
