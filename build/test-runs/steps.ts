@@ -116,7 +116,7 @@ function thoroughPlan(): Plan {
       { title: 'Stalls of the network', script: 'stalls' },
       { title: 'An overloaded class', script: 'classroom', args: ['--laptops', '20', '--seeds', '1'] },
     ],
-    // These use one core, like the last three steps.
+    // Each of these uses one core, and has no time limit that the other steps could break.
     beside: [
       { title: 'Every story in every order', script: 'stories' },
       { title: 'Random days', script: 'days', args: ['1', '500'] },
