@@ -23,7 +23,8 @@ it('the replay skips only what the documentation lists under "Upgrading scripts"
   }
 });
 
-describe.concurrent.each(releases)('A program for the release %s', (release) => {
+// The releases take turns. Side by side, each would have to finish the work of all within its time limit.
+describe.each(releases)('A program for the release %s', (release) => {
   const folder = path.join(import.meta.dirname, release);
 
   it('gets the answers and events that this release gave', async () => {
