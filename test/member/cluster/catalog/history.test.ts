@@ -56,7 +56,7 @@ it('a version is restored and a note is pinned without a majority, and an edit o
   expect(await readText(ana, note)).toBe('2 Tents\nBoats');
   expect((await ana.call('notes.list', {})).notes).toMatchObject([{ pinned: true }]);
   await ana.call('notes.delete', { note });
-  // The edit of Ana is a version of its own if it has waited in a draft.
+  // If the edit of Ana reaches the log before the restoration, it can be a version of its own.
   const texts = await textsOf(ana);
   expect([texts[0], texts.at(-1)]).toEqual(['2 Tents\nBoats', 'Tents\nBoats']);
   expect(texts).toContainEqual(expect.stringContaining('Boats and ropes'));
