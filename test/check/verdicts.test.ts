@@ -43,6 +43,15 @@ describe('the scenes alone, and so each seed,', () => {
     const findings = [...failed!.breaches.map(({ text }) => text), failed!.damage?.text ?? '', ...failed!.advice];
     expect(findings.map(findingInChinese).flatMap(englishIn)).toEqual([]);
   });
+
+  it.each([
+    ['confirms reads with replies of an earlier term', 'refuses early commands'],
+    ['confirms reads with any reply to a snapshot', 'steps down without replies'],
+  ] as const)('find a program that %s, also if it %s', async (mistake, style) => {
+    const program = modelProgram([mistake, style, ...stylesOf(mistake)]);
+    const failed = await firstFailure(playScenes(program, 'clients'));
+    expect(failed?.breach?.rule).toBe('client-reads');
+  });
 });
 
 // A false alarm is a fault with any seed, but a search can miss a mistake by chance.

@@ -176,6 +176,20 @@ describe('a writer who gets around', () => {
     expect((await member.call('bin.list', {})).notes).toMatchObject([{ title: 'Contract' }]);
   });
 
+  it('empties the bin with a note that was deleted before the question, although the shown list is late', async () => {
+    await member.call('notes.delete', { note: (await member.call('notes.create', { title: 'Scrap' })).note });
+    const { note } = await member.call('notes.create', { title: 'Sketch' });
+    await app.get('nav-bin').click();
+    await app.get('bin-item').filter({ hasText: 'Scrap' }).waitFor();
+    const release = await app.holdCalls('bin.list');
+    await member.call('notes.delete', { note });
+    await app.get('empty-bin').click();
+    await release();
+    await app.get('confirm-button').click();
+    await app.get('confirm-dialog').waitFor({ state: 'detached' });
+    expect((await member.call('bin.list', {})).notes).toEqual([]);
+  });
+
   it('returns to the text with Escape from each page', async () => {
     for (const page of ['nav-people', 'nav-bin', 'nav-cluster', 'nav-settings']) {
       await app.get(page).click();

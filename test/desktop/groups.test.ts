@@ -274,7 +274,7 @@ describe('a switch', () => {
     await app.chooseInDialogs(await writeFolder(desktop.file('Vault'), { 'Map.md': 'North' }));
     await app.get('import-folder').click();
     await app.get('import-preview').waitFor();
-    const startImport = await app.holdCall('notes.import');
+    const startImport = await app.holdCalls('notes.import');
     await app.get('confirm-button').click();
     await openInvite(app, team);
     await app.get('confirm-button').click();
@@ -289,7 +289,7 @@ describe('a switch', () => {
     );
 
     await app.untilText('Our plan');
-    const continueCopy = await app.holdCall('notes.read');
+    const continueCopy = await app.holdCalls('notes.read');
     await app.chooseInMenu('transfer-note');
     await app.get('confirm-button').click();
     await app.get('cancel-button').click();

@@ -78,7 +78,7 @@ describe('screens are accessible:', () => {
 
     await step('a note', async () => {
       // Delays the text of the new note. The title must work before, and later input must go into the text.
-      const release = await app.holdCall('notes.open');
+      const release = await app.holdCalls('notes.open');
       await app.createNote('实验记录 · 第三组');
       await release();
       await app.page.locator('[data-testid=editor]:focus').waitFor();
@@ -133,7 +133,7 @@ describe('screens are accessible:', () => {
 
     await stepWith('posix', 'a failed and a successful transfer of leadership', async () => {
       // The button disappears soon after the leader has stopped, so the click comes first.
-      const release = await app.holdCall('handOver');
+      const release = await app.holdCalls('handOver');
       await app.get('hand-over').click();
       await app.get('hand-over-outcome').getByRole('status').waitFor();
       await app.screenshot(`${screens}-handing-over`);

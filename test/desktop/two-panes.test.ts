@@ -133,7 +133,7 @@ it('a half-typed shared tag keeps its wait and its card in a pane that loses the
 it('keys that come before a new note exists write in that note', async () => {
   const old = await write('Old', 'kept');
   await openAlone(old);
-  const release = await app.holdCall('notes.create');
+  const release = await app.holdCalls('notes.create');
   await press('ControlOrMeta+n');
   await type('Plan\nTen');
   await release();

@@ -160,7 +160,7 @@ describe('a slow drop or paste', () => {
   it('keeps its place and shows its progress while people write elsewhere', async () => {
     const note = await open('Talk', 'Recording:\n\n## Decisions\n');
     await writeFile(desktop.file('Talk.mp4'), 'film');
-    const release = await app.holdCall('files.add');
+    const release = await app.holdCalls('files.add');
     await dropFiles(app, '.cm-line >> nth=1', [desktop.file('Talk.mp4')]);
     await progress().getByText('Adding “Talk.mp4”').waitFor();
     await app.type('We leave');
@@ -188,7 +188,7 @@ describe('a slow drop or paste', () => {
 
   it('comes before the text that is typed behind it', async () => {
     await open('Budget', '');
-    const release = await app.holdCall('images.add');
+    const release = await app.holdCalls('images.add');
     const image = `data:image/png;base64,${icon.toString('base64')}`;
     await app.page.evaluate(`(() => {
       const clipboardData = new DataTransfer();

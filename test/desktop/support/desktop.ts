@@ -353,17 +353,23 @@ export class DesktopApp {
     await this.until('the laptop leads', transfer, () => outcome.innerText());
   }
 
-  /** Keeps the next call of a method in the window. Returns a function that passes it on to the member. */
-  async holdCall(method: string): Promise<() => Promise<void>> {
+  /** Keeps the calls of a method in the window. Returns a function that passes them on to the member. */
+  async holdCalls(method: string): Promise<() => Promise<void>> {
     await this.page.evaluate(`(() => {
       const post = MessagePort.prototype.postMessage;
+      const held = [];
       MessagePort.prototype.postMessage = function (message, ...rest) {
-        if (message.method !== '${method}') return post.call(this, message, ...rest);
+        const send = () => post.call(this, message, ...rest);
+        if (message.method === '${method}') held.push(send);
+        else send();
+      };
+      window.releaseCalls = () => {
         MessagePort.prototype.postMessage = post;
-        window.releaseCall = () => post.call(this, message, ...rest);
+        for (const send of held) send();
+        if (held.length === 0) throw new Error('the window has not called ${method}');
       };
     })()`);
-    return () => this.page.evaluate('releaseCall()');
+    return () => this.page.evaluate('releaseCalls()');
   }
 
   /** Replaces the file dialogs of the system: they return this path from now on. */

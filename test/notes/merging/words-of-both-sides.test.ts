@@ -2,6 +2,7 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { mergeChecked } from '../../../src/notes/merging/gate/gate.ts';
+import { positionMerger } from '../../../src/notes/merging/merge-by-position.ts';
 import { fineMerger } from '../../../src/notes/merging/merge-finely.ts';
 import { nextStamp } from '../../../src/notes/stamps/clock.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
@@ -42,6 +43,18 @@ describe('an edit of Bo without an answer', () => {
   it('stays if it was lost, and Ana writes the same word nearby', () => {
     const result = returnOfBo('It is safe today.', 'is{> not}', '{safe>cheap but not fast}', false);
     expect(result).toContain('is not');
+  });
+
+  it('merges by position, and so without a pause, if it has arrived and is all that Bo wrote', () => {
+    const base = committed('Bring tea.');
+    const [changes, edit] = [changesOf(base, 'tea{> and milk}'), editBy('Bo')];
+    const inLog = applyStep(base, changes, nextStamp(base.clock, log), edit);
+    const bo = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
+    const ana = typed(inLog, 'Ana', ['{Bring>Buy}'], log);
+
+    const merger = positionMerger(ana, bo, [edit]);
+    expect(merger).not.toBeNull();
+    expect(shown(mergeChecked(ana, bo, stampOfMerge, sign, merger!).note)).toBe('Buy tea and milk.');
   });
 });
 
