@@ -44,11 +44,14 @@ const checks: readonly Check[] = [
 /** Each TypeScript check needs more than half a gigabyte of memory. */
 const atOnce = 2;
 
+/** Without this hook, ESLint computes all types again for each component. */
+const environment = { ...process.env, SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK: '1' };
+
 function jobOf({ title, command }: Check): Job {
   const [name = '', ...args] = command.split(' ');
   const file = process.platform === 'win32' ? `${name}.cmd` : name;
   const program = name === 'node' ? process.execPath : path.join(projectDirectory, 'node_modules', '.bin', file);
-  return { title: `${title} (${command})`, program, args };
+  return { title: `${title} (${command})`, program, args, environment };
 }
 
 await runScript(() => {

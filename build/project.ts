@@ -22,6 +22,9 @@ export const pinnedElectronVersion = packageJson.devDependencies.electron;
 /** The Node.js version that runs scripts and tests. */
 export const pinnedNodeVersion = packageJson.devDependencies.node;
 
+/** For NODE_COMPILE_CACHE. The tests start hundreds of members and scripts, which would each compile the same code. */
+export const compileCacheDirectory = path.join(projectDirectory, 'test-results', 'compile-cache');
+
 /** The folder for downloads, outside the repository. */
 export function cacheDirectory(): string {
   const root = process.env['XDG_CACHE_HOME'];

@@ -1,7 +1,7 @@
 /** `npm test`, `npm run test:slow` and `npm run test:thorough`: run their steps, and end with a summary. They stop at the first failed step, unless with `--keep-going`. */
 import { randomInt } from 'node:crypto';
 import path from 'node:path';
-import { projectDirectory, run, runScript, ScriptError } from './project.ts';
+import { compileCacheDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { findBrowser } from './runtime/browser.ts';
 import { findElectronRuntime } from './runtime/electron-runtime.ts';
 import { ensureSystemPackages } from './runtime/system-packages.ts';
@@ -26,6 +26,8 @@ await runScript(async () => {
   }
   // Screenshots take time, and nobody looks at those of a passed run of CI.
   if (name !== 'thorough') process.env['RAFTPAD_SCREENS'] ??= 'failed';
+  // Each file of the desktop tests loads Vitest and Playwright anew.
+  process.env['NODE_COMPILE_CACHE'] = compileCacheDirectory;
   const reportFile = path.join(projectDirectory, 'test-results', `${name}-run.jsonl`);
   beginReport(reportFile);
 

@@ -3,6 +3,7 @@ import { accessSync, constants, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import type { Reporter, TestModule } from 'vitest/node';
+import { compileCacheDirectory } from '../build/project.ts';
 import { findProgram, onPath, powerShell, usersNode } from '../build/runtime/test-programs.ts';
 import { addToReport } from '../build/test-runs/report.ts';
 import { reportSkipped } from '../build/test-runs/skipped.ts';
@@ -91,8 +92,7 @@ export const sharedOptions = {
   env: {
     // Benchmarks leave this out, because the crash reporter is one more process.
     RAFTPAD_CRASH_DUMPS: '1',
-    // The tests start hundreds of members. This cache avoids compiling their bundle each time.
-    NODE_COMPILE_CACHE: path.join(import.meta.dirname, '..', 'test-results', 'compile-cache'),
+    NODE_COMPILE_CACHE: compileCacheDirectory,
     // The usual temporary folder of macOS is too long for the path of a control socket.
     ...(process.platform === 'darwin' ? { TMPDIR: '/private/tmp' } : {}),
   },
