@@ -9,7 +9,10 @@ import { setUpDesktop } from './support/set-up.ts';
 
 /** Ana watches. */
 describe('the live view', { tags: 'linux' }, () => {
-  const desktop = setUpDesktop({ noOtherNote: 'the test compares the ends of the logs' });
+  const desktop = setUpDesktop({
+    noOtherNote: 'the test compares the ends of the logs',
+    animated: 'the test watches messages travel',
+  });
   const file = desktop.file('Leader crash.raftrec');
   const errors: string[] = [];
   let ana: DesktopApp;

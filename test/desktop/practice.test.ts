@@ -16,7 +16,7 @@ import type { LabEvent } from '../../src/simulation/lab/view/view.ts';
 const anaLeads = '5;2;200;time-out,0@0';
 
 describe('the practice lab', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ animated: 'the tests watch the lab play' });
   let app: DesktopApp;
 
   beforeAll(async () => {

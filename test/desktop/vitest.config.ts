@@ -1,10 +1,13 @@
 import { defineConfig } from 'vitest/config';
 import { sharedOptions } from '../shared-options.ts';
+import { isThorough } from '../thorough.ts';
 
 /** Use `npm run test:desktop`, which provides the display, the network and the app. */
 export default defineConfig({
   test: {
     ...sharedOptions,
+    // A virtual display draws each frame of an animation with the processor, also while a test only waits.
+    env: { ...sharedOptions.env, RAFTPAD_REDUCED_MOTION: String(!isThorough) },
     include: ['test/desktop/**/*.test.ts'],
     exclude: ['test/desktop/packaged/**'],
     testTimeout: 240_000,

@@ -117,6 +117,8 @@ export class DesktopApp {
   async startWithoutWaiting(): Promise<void> {
     this.#app = await this.launch();
     this.page.setDefaultTimeout(patienceMs);
+    if (this.#environment['RAFTPAD_REDUCED_MOTION'] === 'true')
+      await this.page.emulateMedia({ reducedMotion: 'reduce' });
   }
 
   protected launch(): Promise<RunningApp> {
