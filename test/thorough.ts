@@ -14,3 +14,8 @@ export function sampleSize(count: number): number {
 export function sampleOf<Case>(cases: readonly Case[]): Case[] {
   return cases.filter((_, position) => isThorough || (position + oneSeed()) % samplesPerWhole === 0);
 }
+
+/** Returns the variant that the seed chooses, and all in a thorough run. For a long story whose variants share most steps. */
+export function oneVariantOf<Variant>(variants: readonly Variant[]): Variant[] {
+  return variants.filter((_, position) => isThorough || (position + oneSeed()) % variants.length === 0);
+}

@@ -8,6 +8,7 @@ import { step, story } from '../story.ts';
 import { lanAddress, type Phone } from './support/phone.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import { addNote, checkPhone, setUpPhones, share, textOf, whileOffline } from './support/visits.ts';
+import { oneVariantOf } from '../thorough.ts';
 
 // The stories share the two transports. Only an outage, in which the transports differ most, is played over both.
 describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, () => {
@@ -252,7 +253,9 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
     expect(mia.errors).toEqual([]);
   });
 
-  it.each(transports)('loses no text and doubles none when the host is away, over %s', story, async (transport) => {
+  const variants = oneVariantOf(transports);
+
+  it.each(variants)('loses no text and doubles none when the host is away, over %s', story, async (transport) => {
     let ana = await startHost();
     const note = await addNote(ana, 'Minutes', 'Agreed:');
     const { url, visit } = await share(ana, { scope: { type: 'note', note }, access: 'write' });

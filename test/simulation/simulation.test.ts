@@ -6,6 +6,7 @@ import { defaultOptions, simulate } from './simulation.ts';
 import type { VoteRule } from '../../src/raft/types.ts';
 import type { SimulationResult } from './simulation.ts';
 import { oneSeed } from '../seeded-random.ts';
+import { isThorough, sampleOf } from '../thorough.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
 /** Read before a run replaces the limits. */
@@ -21,6 +22,8 @@ function run(seed: number, votes: VoteRule = 'shrink'): SimulationResult {
     );
   return result;
 }
+
+const seedsUpTo = (last: number): number[] => Array.from({ length: last }, (_, place) => place + 1);
 
 /** Reached by only one of some hundred seeds. `npm run simulate` covers them. */
 const rare = [
@@ -61,9 +64,9 @@ const formerFailures = [
 describe('A simulated cluster with all kinds of faults', () => {
   it('keeps all guarantees with a fixed set of seeds, which covers nearly all situations', () => {
     const coverage = new Coverage();
-    for (let seed = 1; seed <= 120; seed += 1) coverage.add(run(seed).coverage);
-    for (let seed = 1; seed <= 30; seed += 1) coverage.add(run(seed, 'keep').coverage);
-    expect(coverage.missing().filter((name) => !rare.includes(name))).toEqual([]);
+    for (const seed of sampleOf(seedsUpTo(120))) coverage.add(run(seed).coverage);
+    for (const seed of sampleOf(seedsUpTo(30))) coverage.add(run(seed, 'keep').coverage);
+    if (isThorough) expect(coverage.missing().filter((name) => !rare.includes(name))).toEqual([]);
   });
 
   it('keeps all guarantees with seeds that once failed', () => {
@@ -85,7 +88,7 @@ describe('A simulated cluster with all kinds of faults', () => {
   it('breaks a guarantee if no member detects that an older data directory was restored', () => {
     const fails = (seed: number): boolean =>
       simulate(core, seed, { ...defaultOptions, detectsRestoredDirectory: false }).failure !== null;
-    expect(Array.from({ length: 60 }, (_, place) => place + 1).some(fails)).toBe(true);
+    expect(seedsUpTo(60).some(fails)).toBe(true);
   });
 
   it('runs the same way with the recorded actions of a seed', () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { fixedSeed, seeds } from '../seeded-random.ts';
 import { playGroupDay } from './days/group-day.ts';
 import { playSeed } from './days/play-seed.ts';
-import { sampleOf } from '../thorough.ts';
+import { sampleOf, sampleSize } from '../thorough.ts';
 
 // The share of repeated words needs thousands of seeds, so only `days/main.ts` checks it.
 // These seeds stay fixed in the slow run: a rare day can meet the limit on glued letters in docs/development/merging.md.
@@ -14,7 +14,7 @@ it.each(sampleOf(daySeeds))('no word is lost or torn, and the way back changes n
   expect(words).toBeGreaterThan(0);
 });
 
-it.each(seeds(2))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {
+it.each(seeds(sampleSize(2)))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {
   const first = await playGroupDay(seed);
   const other = await playGroupDay(seed + 1);
   expect(await playGroupDay(seed)).toEqual(first);

@@ -12,6 +12,7 @@ import { limits } from '../../../src/notes/types.ts';
 import { type Machine, machineWithNote, note, raiseLevel } from '../support/commands.ts';
 import { Random, seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
+import { sampleSize } from '../../thorough.ts';
 
 const line = (n: number): string => `- Decision ${n}: we agreed on something.\n`;
 const minutes = Array.from({ length: 40 }, (_, n) => line(n)).join('');
@@ -87,7 +88,7 @@ function withMinutes(): Writing {
 }
 
 it('after any single edit that deletes most of a note, the text before it is a version', () => {
-  for (const seed of seeds(300)) {
+  for (const seed of seeds(sampleSize(300))) {
     const random = new Random(seed);
     const writing = new Writing();
     for (let step = 0; step < 40; step += 1) {

@@ -10,8 +10,9 @@ import { Random, seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
 import { StampedLog } from '../support/stamped-log.ts';
 import { Laptop } from '../support/stamps.ts';
+import { sampleSize } from '../../thorough.ts';
 
-const count = Number(process.env['RAFTPAD_SEEDS'] ?? 25);
+const count = Number(process.env['RAFTPAD_SEEDS'] ?? sampleSize(25));
 const timeoutMs = 30_000 + 1_000 * count;
 
 it('no word is lost or repeated if only its author changes a line', { timeout: timeoutMs }, () => {

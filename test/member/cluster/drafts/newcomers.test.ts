@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { PersonLine } from '../../../../src/api/contract.ts';
 import { everyoneVotes, idOf, joinAt, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { readText, writeNote } from '../../support/notes.ts';
+import { oneVariantOf } from '../../../thorough.ts';
 
 type Five = [MemberProcess, MemberProcess, MemberProcess, MemberProcess, MemberProcess];
 const patience = { timeout: 30_000 };
@@ -31,10 +32,12 @@ async function addLine(author: MemberProcess, note: string, insert: string, all:
   }
 }
 
-it.each([
+const orders = oneVariantOf<[string, number]>([
   ['smallest', 1],
   ['largest', -1],
-])('a newcomer with the %s ID writes with two laptops that missed its admission', async (_, order) => {
+]);
+
+it.each(orders)('a newcomer with the %s ID writes with two laptops that missed its admission', async (_, order) => {
   const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
   const started = await Promise.all(names.map((name) => laptops.start({ name })));
   const [newcomer, near, far, host, approver] = started.sort((a, b) => (idOf(a) < idOf(b) ? -order : order)) as Five;

@@ -6,6 +6,7 @@ import { restoreState } from '../../../../src/notes/state/state-restorer.ts';
 import type { Command, NoteId } from '../../../../src/notes/types.ts';
 import { Random, seeds } from '../../../notes/support/random.ts';
 import { testDocuments } from '../../support/documents.ts';
+import { sampleSize } from '../../../thorough.ts';
 
 interface Logged {
   readonly command: Command;
@@ -190,6 +191,6 @@ async function run(seed: number): Promise<void> {
 it('no written word is lost, whoever deletes or restores notes or empties the bin', async () => {
   vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
-  for (const seed of seeds(50))
+  for (const seed of seeds(sampleSize(50)))
     await run(seed).catch((error: unknown) => expect.unreachable(`seed ${seed}: ${String(error)}`));
 });
