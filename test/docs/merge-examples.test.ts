@@ -1,6 +1,6 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { tagChanges, tagSteps, type TagEdit } from '../../src/notes/markdown/tags/tag-edits.ts';
+import { planTagEdit, type TagEdit } from '../../src/notes/markdown/tags/tag-edits.ts';
 import { changeByWord } from '../../src/notes/merging/common-text.ts';
 import { mergeNotes } from '../../src/notes/merging/merge-notes.ts';
 import { nextStamp } from '../../src/notes/stamps/clock.ts';
@@ -55,7 +55,7 @@ function tagEditIn(deed: string): TagEdit | null {
 
 function retagged(note: StampedNote, tagEdit: TagEdit, editor: string, writer: string): StampedNote {
   const edit = { ...editBy(editor), sequence: mechanicalSequence };
-  const steps = finished(tagSteps(note.text, tagEdit, finished(tagChanges(note.text, tagEdit))!));
+  const { steps } = finished(planTagEdit(note.text, tagEdit))!;
   return steps.reduce(
     (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
     note,

@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { tagChanges, tagSteps, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
+import { planTagEdit, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
 import { taggedLines } from '../../../src/notes/markdown/tags/tagged-lines.ts';
 import { nextStamp } from '../../../src/notes/stamps/clock.ts';
 import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
@@ -18,7 +18,7 @@ function after(base: string, editor: string, actions: readonly (Action | TagEdit
   return actions.reduce((note, action) => {
     if (typeof action === 'string' || 'paste' in action) return typed(note, editor, [action], writer);
     const edit = { ...editBy(editor), sequence: mechanicalSequence };
-    return finished(tagSteps(note.text, action, finished(tagChanges(note.text, action))!)).reduce(
+    return finished(planTagEdit(note.text, action))!.steps.reduce(
       (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
       note,
     );

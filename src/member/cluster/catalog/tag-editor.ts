@@ -1,6 +1,6 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import type { TagChange, TagProgress } from '../../../api/notes/tags.ts';
-import { tagChanges, tagSteps, type TagEdit } from '../../../notes/markdown/tags/tag-edits.ts';
+import { planTagEdit, type TagEdit } from '../../../notes/markdown/tags/tag-edits.ts';
 import { isWritableTag } from '../../../notes/markdown/tags/tag-names.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { lateSplices } from '../../../notes/text/late-changes.ts';
@@ -130,8 +130,7 @@ export class TagEditor {
   *#plan(note: NoteId, edit: TagEdit): Generator<void, PlannedEdit> {
     const { documents, notes } = this.#options;
     const base = (documents.local(note) ?? notes.document(note))?.text ?? Text.empty;
-    const changes = yield* tagChanges(base, edit);
-    const steps = changes === null ? [] : yield* tagSteps(base, edit, changes);
+    const { changes, steps } = (yield* planTagEdit(base, edit)) ?? { changes: null, steps: [] };
     const isMechanical = edit.type === 'rename' || edit.type === 'remove';
     return { note, base, changes, steps, isMechanical, shares: edit.type !== 'remove' };
   }

@@ -41,8 +41,19 @@ function isLeftBehind(name: string, from: string, to: string): boolean {
   return isWithin(name, from) && !(isWithin(to, from) && isWithin(name, to));
 }
 
-/** Returns null if the result would not have exactly the wanted tags, for example because a name would be too long. */
+interface TagEditPlan {
+  readonly changes: ChangeSet;
+  /** The same changes as the steps of a draft. */
+  readonly steps: readonly Splice[][];
+}
+
+/** Returns only the changes of `planTagEdit`. */
 export function* tagChanges(text: Text, edit: TagEdit): Generator<void, ChangeSet | null> {
+  return (yield* planTagEdit(text, edit))?.changes ?? null;
+}
+
+/** Returns null if the result would not have exactly the wanted tags, for example because a name would be too long. */
+export function* planTagEdit(text: Text, edit: TagEdit): Generator<void, TagEditPlan | null> {
   const source = text.toString();
   const tags = yield* writtenTags(source);
   if (hasGoneElsewhere(tags, edit)) return null;
@@ -50,18 +61,18 @@ export function* tagChanges(text: Text, edit: TagEdit): Generator<void, ChangeSe
   const namesOf = (written: readonly WrittenTag[]): string[] => written.map(({ name }) => name);
   const wanted = new Set(tagsAfter(namesOf(tags), edit).map(tagKey));
   const found = new Set(namesOf(yield* writtenTags(changes.apply(text).toString())).map(tagKey));
-  return found.size === wanted.size && [...found].every((key) => wanted.has(key)) ? changes : null;
+  const hasWantedTags = found.size === wanted.size && [...found].every((key) => wanted.has(key));
+  return hasWantedTags ? { changes, steps: stepsOf(source, tags, edit, changes) } : null;
 }
 
 /**
  * Returns the steps in which to make the `changes` of an edit. In a list, a merge of two tags looks like a removal. So a first step
  * renames the tag that will go, and the draft keeps that text for a later merge: `#trip #travel`, `#travel #travel`, `#travel`.
  */
-export function* tagSteps(text: Text, edit: TagEdit, changes: ChangeSet): Generator<void, Splice[][]> {
+function stepsOf(text: string, tags: readonly WrittenTag[], edit: TagEdit, changes: ChangeSet): Splice[][] {
   const splices = splicesOf(changes);
   if (edit.type !== 'rename') return [splices];
-  const source = text.toString();
-  const twice = twiceAfterRename(source, placedTags(source, yield* writtenTags(source)), edit.tag, edit.to);
+  const twice = twiceAfterRename(text, placedTags(text, tags), edit.tag, edit.to);
   // Without the space, the second step could delete the other one of two equal lines.
   const first = twice.map(({ from, to, name }) => ({ from, to, insert: `${renamedTag(name, edit.tag, edit.to)} ` }));
   const moved = ChangeSet.of(first, text.length);
