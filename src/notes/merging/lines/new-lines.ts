@@ -7,6 +7,14 @@ import { isBlank, isHeading, parentsOf, saysSomething } from '../words/line-synt
 import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { areFilledDifferently, blockEnds, continuesList } from './blocks.ts';
 import { keepOnce, type AmountTest } from './equal-lines.ts';
+import { restOfLine, startOfLine } from './split-lines.ts';
+
+/** The start of the note has no line `above`, and its end has none `below`. */
+interface Gap {
+  readonly above: LinePlace | undefined;
+  readonly lines: LinePlace[];
+  readonly below: LinePlace | undefined;
+}
 
 /** The lines that one side has in a gap. */
 type Run = LinePlace[];
@@ -16,14 +24,15 @@ type TwinTest = (a: LinePlace, b: LinePlace) => boolean;
 /** Orders the lines that both sides added in one gap, and handles equal ones. */
 export function arrangeGaps(alignment: AlignedLines, areTwoAmounts: AmountTest): void {
   const parts: LinePlace[][] = [];
-  let [gap, isBelowBlank]: [LinePlace[], boolean] = [[], false];
+  let above: LinePlace | undefined;
+  let lines: LinePlace[] = [];
   for (const place of alignment.places) {
     if (place.owner === null) {
-      parts.push(arrange(gap, isBelowBlank, alignment.stamp, areTwoAmounts), [place]);
-      [gap, isBelowBlank] = [[], isBlank(resultText(place))];
-    } else if (place.result.length > 0 || place.appended.length > 0) gap.push(place);
+      parts.push(arrange({ above, lines, below: place }, alignment.stamp, areTwoAmounts), [place]);
+      [above, lines] = [place, []];
+    } else if (place.result.length > 0 || place.appended.length > 0) lines.push(place);
   }
-  alignment.places = [...parts, arrange(gap, isBelowBlank, alignment.stamp, areTwoAmounts)].flat();
+  alignment.places = [...parts, arrange({ above, lines, below: undefined }, alignment.stamp, areTwoAmounts)].flat();
 }
 
 /**
@@ -71,33 +80,44 @@ function leadersOn(
 
 /**
  * Quoted second versions stay below their first version. Then come the equal lines at the start of both runs, then the items and rows
- * that continue the list above, then new paragraphs, and a new section last:
+ * that continue the list above, then new paragraphs, and a new section last. But nothing comes between the parts of a split line.
  *
  *     base     side 0    side 1    result
  *     - tea    - tea     - tea     - tea
  *              # Gear    - milk    - milk
  *                                  # Gear
  */
-function arrange(gap: LinePlace[], isBelowBlank: boolean, stamp: Stamp, areTwoAmounts: AmountTest): LinePlace[] {
-  const runs = [...groupBy(gap, ({ owner }) => owner).values()].sort((a, b) => b.length - a.length);
+function arrange(gap: Gap, stamp: Stamp, areTwoAmounts: AmountTest): LinePlace[] {
+  const runs = [...groupBy(gap.lines, ({ owner }) => owner).values()].sort((a, b) => b.length - a.length);
   const [longer, shorter] = runs;
-  if (longer === undefined || shorter === undefined) return gap;
+  if (longer === undefined || shorter === undefined) return gap.lines;
   // Each `take…` removes its lines from the runs.
   const quotes = runs.flatMap(takeQuotes);
   const areForms = areFilledDifferently(longer.map(resultText), shorter.map(resultText));
   const areOneLine = (a: LinePlace, b: LinePlace): boolean =>
     !areForms && isOneNewLine(a) && isOneNewLine(b) && resultText(a) === resultText(b) && !areTwoAmounts(a, b);
   const start = takeEqualStart(longer, shorter, areOneLine, stamp);
+  const ofAbove = runs.flatMap((run) => restOfLine(gap.above, run));
+  const ofBelow = runs.flatMap((run) => startOfLine(gap.below, run));
   const items = [takeItems(longer), takeItems(shorter)] as const;
   keepEqualItemsOnce(items, areOneLine, stamp);
-  const remaining = runs.sort((a, b) => rankOf(a, isBelowBlank) - rankOf(b, isBelowBlank));
-  return [quotes, start, ...items, ...remaining].flat();
+  const remaining = runs.sort((a, b) => rankOf(a, gap) - rankOf(b, gap) || leaningOf(a, gap) - leaningOf(b, gap));
+  const splitParts = new Set([...ofAbove, ...ofBelow]);
+  const between = [...items, ...remaining].flat().filter((place) => !splitParts.has(place));
+  // One block can have parts of both lines.
+  return [...new Set([quotes, start, ofAbove, between, ofBelow].flat())];
 }
 
-function rankOf(run: Run, isBelowBlank: boolean): number {
+/** A person who has changed the line above has written on from there (-1). One who has changed the line below has written up to it (1). */
+function leaningOf(run: Run, { above, below }: Gap): number {
+  const side = run[0]?.owner ?? null;
+  return side === null ? 0 : Number(below?.isChanged[side] ?? false) - Number(above?.isChanged[side] ?? false);
+}
+
+function rankOf(run: Run, { above }: Gap): number {
   const texts = run.map(resultText);
   // Further empty lines stay with the one above.
-  if (isBelowBlank && texts.every(isBlank)) return -1;
+  if (above !== undefined && isBlank(resultText(above)) && texts.every(isBlank)) return -1;
   return 2 * Number(texts.some(isHeading)) + Number(texts.slice(0, 1).some(isBlank));
 }
 

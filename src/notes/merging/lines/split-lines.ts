@@ -1,0 +1,51 @@
+/**
+ * Finds the parts of a line that one side has split. Only one part keeps the ID of the line, so the others look like new lines:
+ *
+ *     base               side 0      side 1             result
+ *     We go. We need:    We go.      We go. We need:    We go.
+ *                        We need:    - tea              We need:
+ *                                                       - tea
+ *
+ * A new line can look like such a part by chance. So a part comes with its whole block, and nothing gets into a table or into code.
+ */
+import { sharedEnds } from '../../stamps/pair-lines.ts';
+import { resultText, textOn, type LinePlace } from '../places/places.ts';
+import { hasWords } from '../words/tokens.ts';
+import { blockEnds } from './blocks.ts';
+
+/** So many characters identify the start or the end of a line, also if that part was split again. */
+const comparedLength = 12;
+/** A split often takes the comma or the space at its place. */
+const leadingSeparators = /^[\s,;，；、]+/;
+const trailingSeparators = /[\s,;，；、]+$/;
+
+/** Returns the first blocks of one side's `run`, as far as the one to which the end of the line `above` has gone. */
+export function restOfLine(above: LinePlace | undefined, run: readonly LinePlace[]): LinePlace[] {
+  const { base, text } = textsOf(above, run);
+  const lost = base.slice(sharedEnds(base, text).start);
+  const end = lost.slice(-comparedLength).replace(leadingSeparators, '');
+  if (!hasWords(end) || text.endsWith(end)) return [];
+  const texts = run.map(resultText);
+  const part = texts.findIndex((each) => each.trim().endsWith(end));
+  const blockEnd = [...blockEnds(texts)].find((count) => count > part);
+  return part < 0 ? [] : run.slice(0, blockEnd);
+}
+
+/** Returns the last blocks of one side's `run`, from the one to which the start of the line `below` has gone. */
+export function startOfLine(below: LinePlace | undefined, run: readonly LinePlace[]): LinePlace[] {
+  const { base, text } = textsOf(below, run);
+  const lost = base.slice(0, base.length - sharedEnds(base, text).end);
+  const start = lost.slice(0, comparedLength).replace(trailingSeparators, '');
+  if (!hasWords(start) || text.startsWith(start)) return [];
+  const texts = run.map(resultText);
+  const part = texts.findIndex((each) => each.trim().startsWith(start));
+  const blockStart = [...blockEnds(texts)].findLast((count) => count <= part);
+  return part < 0 ? [] : run.slice(blockStart);
+}
+
+/** Returns the base of a line, and its text on the side of `run`. */
+function textsOf(place: LinePlace | undefined, run: readonly LinePlace[]): { base: string; text: string } {
+  const side = run[0]?.owner ?? null;
+  if (place === undefined || side === null) return { base: '', text: '' };
+  return { base: (place.base ?? '').trim(), text: textOn(place, side).trim() };
+}
