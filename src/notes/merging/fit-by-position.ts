@@ -10,6 +10,7 @@ import type { Edit } from '../text/rebase.ts';
 import type { Splice } from '../text/splices.ts';
 import { repetitionsIn } from './doubts/repetitions.ts';
 import { mergeFinely } from './merge-finely.ts';
+import { isRow } from './words/line-syntax.ts';
 
 /**
  * Says how closely the authors worked together before they lost sight of each other. They may both add plain words to:
@@ -126,8 +127,10 @@ function spotsWithinLines(base: Text, spots: readonly ChangedSpot[]): ReadonlySe
   return new Set([...shared, ...inText.filter((spot) => isSplit(spot, base))]);
 }
 
+/** A row is never split. If the words of a cell move below the table, a new row must not follow them. */
 function isSplit({ from, to, insert }: Splice, base: Text): boolean {
-  return insert.includes('\n') && base.lineAt(from).from < from && to < base.lineAt(to).to;
+  const line = base.lineAt(from);
+  return insert.includes('\n') && !isRow(line.text) && line.from < from && to < base.lineAt(to).to;
 }
 
 function isOfWholeLines({ from, to, insert }: Splice, base: Text): boolean {

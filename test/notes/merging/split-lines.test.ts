@@ -17,6 +17,7 @@ stories('new lines do not come between the parts of a split line', [
 // prettier-ignore
 stories('a line that looks like a part by chance', [
   ['keeps its code whole', 'Use port 80', ['{80>443\n```\ndeny 80\nallow all\n```}'], ['80{>\nAsk Eva.}'], 'Use port 443\n```\ndeny 80\nallow all\n```\nAsk Eva.', 'silent'],
+  ['takes no item into a new section', '- milk for the kids', ['{ for the kids>}', 'milk{>\n\n## Games for the kids\n- cards}'], ['kids{>\n- bread}'], '- milk\n- bread\n\n## Games for the kids\n- cards', 'silent'],
   ['stands once if both have added it', '- green tea', ['{tea>beans\n- black tea}'], ['tea{>\n- black tea}'], '- green beans\n- black tea', 'doubt'],
 ]);
 
@@ -26,12 +27,23 @@ stories('new lines stay next to the line that their author has changed', [
   ['below', 'We go.\nthe big tent.', ['go.{>\nIt rains.}'], ['{>Eva drives.\nShe will\nbring }the'], 'We go.\nIt rains.\nEva drives.\nShe will\nbring the big tent.', 'silent'],
 ]);
 
+const context = { nextStamp: () => ({ writer: 'merger', step: 1 }), sign, wasDeleted: () => false, arrived: [] };
+
+it('a new row stays in its table if the words of a cell move below it', () => {
+  const head = '| what | state |\n| - | - |\n';
+  const base = committed(`${head}| bus | Booked. Everyone pays in cash. |\n\nEnd`);
+  const ana = typed(base, 'Ana', ['{ Everyone pays in cash.>}', 'Booked. |{>\n\nEveryone pays in cash.}']);
+  const bo = typed(base, 'Bo', ['cash. |{>\n| hut | Open. |}']);
+
+  const merged = shown(mergeNotes(ana, bo, context).note);
+  expect(merged).toBe(`${head}| bus | Booked. |\n| hut | Open. |\n\nEveryone pays in cash.\n\nEnd`);
+});
+
 it('two people who write on within the first words of neighbouring lines keep their places', () => {
   const base = committed('TOur camp is by a lake.\nneveFood is plain, but there is enough of it for all of us.');
   const ana = typed(base, 'Ana', ['T{>ents.\nChen brings the big one and a map.\nAlso }Our']);
   const bo = typed(base, 'Bo', ['neve{>r swim.\nAsk first.\nOh, }Food']);
 
-  const context = { nextStamp: () => ({ writer: 'merger', step: 1 }), sign, wasDeleted: () => false, arrived: [] };
   expect(shown(mergeNotes(ana, bo, context).note).split('\n')).toEqual([
     'Tents.',
     'Chen brings the big one and a map.',

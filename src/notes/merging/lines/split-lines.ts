@@ -10,6 +10,7 @@
  */
 import { sharedEnds } from '../../stamps/pair-lines.ts';
 import { resultText, textOn, type LinePlace } from '../places/places.ts';
+import { isHeading } from '../words/line-syntax.ts';
 import { hasWords } from '../words/tokens.ts';
 import { blockEnds } from './blocks.ts';
 
@@ -28,7 +29,8 @@ export function restOfLine(above: LinePlace | undefined, run: readonly LinePlace
   const texts = run.map(resultText);
   const part = texts.findIndex((each) => each.trim().endsWith(end));
   const blockEnd = [...blockEnds(texts)].find((count) => count > part);
-  return part < 0 ? [] : run.slice(0, blockEnd);
+  const hasLeftSection = texts.slice(0, blockEnd).some(isHeading);
+  return part < 0 || hasLeftSection ? [] : run.slice(0, blockEnd);
 }
 
 /** Returns the last blocks of one side's `run`, from the one to which the start of the line `below` has gone. */
