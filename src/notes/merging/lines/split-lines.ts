@@ -14,7 +14,7 @@ import { isHeading } from '../words/line-syntax.ts';
 import { hasWords } from '../words/tokens.ts';
 import { blockEnds } from './blocks.ts';
 
-/** So many characters identify the start or the end of a line, also if that part was split again. */
+/** Only the outer characters of a part are compared, because it may have been split again. */
 const comparedLength = 12;
 /** A split often takes the comma or the space at its place. */
 const leadingSeparators = /^[\s,;，；、]+/;
@@ -41,7 +41,7 @@ export function startOfLine(below: LinePlace | undefined, run: readonly LinePlac
   if (!hasWords(start) || text.startsWith(start)) return [];
   const texts = run.map(resultText);
   const part = texts.findIndex((each) => each.trim().startsWith(start));
-  const blockStart = [...blockEnds(texts)].findLast((count) => count <= part);
+  const blockStart = [...blockEnds(texts)].reverse().find((count) => count <= part);
   return part < 0 ? [] : run.slice(blockStart);
 }
 
