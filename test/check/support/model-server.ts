@@ -321,7 +321,11 @@ export class ModelServer {
   }
 
   #retryIndex(from: number, args: AppendArgs, reply: AppendReply): number {
-    if (this.#has('fast backtracking')) return reply.retryAt!;
+    if (this.#has('fast backtracking')) {
+      const pointsAhead = reply.retryAt! > args.prevLogIndex;
+      // A late refusal must not undo a step back. With pipelining, each heartbeat could then restart the repair.
+      return pointsAhead ? reply.retryAt! : Math.min(reply.retryAt!, this.#nextIndex[from]!);
+    }
     return this.#has('steps back at each refusal') ? this.#nextIndex[from]! - 1 : args.prevLogIndex;
   }
 
