@@ -222,6 +222,9 @@ export class RaftDriver {
   async persistCommitIndex(): Promise<void> {
     // Within a step, the input would only be queued, and `#lastWrite` would be an earlier write.
     await Promise.resolve();
+    // A member can apply entries that only the others have synced, but the saved commit index covers only its own durable ones.
+    const { appliedIndex, durableIndex } = this.raft.status();
+    if (appliedIndex > durableIndex) await this.#lastWrite;
     this.input({ type: 'persist-commit-index' });
     await this.#lastWrite;
   }

@@ -104,12 +104,14 @@ class Writing {
   async restart(name: Name, version: Version, whileAway?: () => Promise<void>): Promise<void> {
     const group = this.#group;
     await this.#present.get(name)!.stop();
+    const wasReleased = group.on(name).options.bundle !== undefined;
     await group.stop(name);
     const { lastIndex } = await clusterOn(await leaderOf(group.running));
     await whileAway?.();
     for (const other of group.running)
       await other.until('the log is compacted', ({ cluster }) => (cluster?.firstIndex ?? 0) > lastIndex + 1);
     await group.start(name, version);
+    if (wasReleased) await catchUpIfBehind(group.on(name), this.#note);
     await this.#beginOn(name);
     await everyoneVotes(group.running);
   }
@@ -128,6 +130,17 @@ class Writing {
     this.#present.set(name, writer);
     this.#all.push(writer);
     await writer.more(1);
+  }
+}
+
+/** Releases up to 0.5 can stop with an outbox that is ahead of their saved commit index. The note then opens only after the catch-up. */
+async function catchUpIfBehind(member: MemberProcess, note: string): Promise<void> {
+  try {
+    await member.call('notes.open', { note });
+    await member.call('notes.close', { note });
+  } catch (error) {
+    expect(error).toMatchObject({ code: 'no-majority' });
+    await readText(member, note);
   }
 }
 
