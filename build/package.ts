@@ -17,7 +17,9 @@ await runScript(async () => {
   const runtime = await findElectronRuntime();
   console.log(describeRuntime(runtime));
   if (isRelease && runtime.source !== 'pinned') {
-    throw new ScriptError(`A release needs the Electron version of package.json. ${runtime.reason}.`);
+    throw new ScriptError(
+      `A release needs the Electron version of package.json, but found ${describeRuntime(runtime)}.`,
+    );
   }
   await buildIfNeeded();
   await writeCodeCaches(runtime, isRelease);

@@ -1,6 +1,6 @@
 /** Paths and versions of the project, and helpers to run programs from scripts. */
 import { spawn, type SpawnOptions } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -74,13 +74,20 @@ export function run(command: string, args: readonly string[], options: SpawnOpti
 export function output(
   command: string,
   args: readonly string[],
-  options: Pick<SpawnOptions, 'cwd' | 'env' | 'shell'> = {},
+  options: Pick<SpawnOptions, 'cwd' | 'env' | 'shell' | 'stdio'> = {},
 ): Promise<string | null> {
   return new Promise((resolve) => {
-    const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'ignore'] });
+    const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'ignore'], ...options });
     let text = '';
-    child.stdout.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
+    child.stdout?.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
     child.once('error', () => resolve(null));
     child.once('close', (code) => resolve(code === 0 ? text : null));
   });
+}
+
+/** Returns the files with this name in the folders of the PATH. Finds none on Windows. */
+export function onPath(name: string): string[] {
+  if (process.platform === 'win32') return [];
+  const files = (process.env['PATH'] ?? '').split(':').map((folder) => path.join(folder, name));
+  return files.filter((file) => existsSync(file));
 }

@@ -3,13 +3,13 @@ import { randomInt } from 'node:crypto';
 import path from 'node:path';
 import { compileCacheDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { findBrowser } from './runtime/browser.ts';
-import { findElectronRuntime } from './runtime/electron-runtime.ts';
 import { ensureSystemPackages } from './runtime/system-packages.ts';
 import { powerShell, provideProgram } from './runtime/test-programs.ts';
+import { findRuntimeForTests } from './runtime/test-runtime.ts';
 import { outcomeLine, runSideBySide } from './side-by-side.ts';
 import { beginReport, readReport } from './test-runs/report.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
-import { planOf, type RunName, type Step } from './test-runs/steps.ts';
+import { planOf, withoutElectron, type Plan, type RunName, type Step } from './test-runs/steps.ts';
 import { hasFailed, summaryOf, type FinishedRun, type StepOutcome } from './test-runs/summary.ts';
 
 await runScript(async () => {
@@ -17,7 +17,8 @@ await runScript(async () => {
   if ((name !== 'quick' && name !== 'slow' && name !== 'thorough') || rest.some((each) => each !== '--keep-going'))
     throw new ScriptError('This script takes only --keep-going. To run some tests: npm run test:unit -- FILE');
   // Check this first, so that a missing package is reported now and not after ten minutes.
-  await ensureSystemPackages((await findElectronRuntime()).executable, 'tests');
+  const runtime = await findRuntimeForTests();
+  await ensureSystemPackages(runtime?.executable ?? null, 'tests');
   if (name === 'slow' && process.platform === 'linux') await provideProgram(powerShell);
   if (name !== 'quick') {
     await findBrowser();
@@ -31,7 +32,10 @@ await runScript(async () => {
   const reportFile = path.join(projectDirectory, 'test-results', `${name}-run.jsonl`);
   beginReport(reportFile);
 
-  const steps = await runSteps(name, rest.includes('--keep-going'));
+  const steps = await runSteps(
+    runtime === null ? withoutElectron(planOf(name)) : planOf(name),
+    rest.includes('--keep-going'),
+  );
   const leftOut = leftOutBy(name);
   const seed = process.env['RAFTPAD_SEED'];
   console.log(summaryOf({ steps, report: readReport(reportFile), seconds: process.uptime(), leftOut, seed }));
@@ -50,7 +54,7 @@ function titlesOf(name: RunName): string[] {
   return [...steps, ...beside].map(({ title }) => title);
 }
 
-async function runSteps(name: RunName, keepsGoing: boolean): Promise<StepOutcome[]> {
+async function runSteps(plan: Plan, keepsGoing: boolean): Promise<StepOutcome[]> {
   const outcomes: StepOutcome[] = [];
   // Ctrl+C fails the running step, and must end the run also with --keep-going.
   let stopsAtFailure = !keepsGoing;
@@ -64,8 +68,7 @@ async function runSteps(name: RunName, keepsGoing: boolean): Promise<StepOutcome
       outcomes.push({ title: step.title, status, seconds: (Date.now() - startedMs) / 1000 });
     }
   };
-  const { steps, beside } = planOf(name);
-  await Promise.all([runInOrder(steps, true), runInOrder(beside, false)]);
+  await Promise.all([runInOrder(plan.steps, true), runInOrder(plan.beside, false)]);
   return outcomes;
 }
 

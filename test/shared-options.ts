@@ -3,8 +3,8 @@ import { accessSync, constants, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import type { Reporter, TestModule } from 'vitest/node';
-import { compileCacheDirectory } from '../build/project.ts';
-import { findProgram, onPath, powerShell, usersNode } from '../build/runtime/test-programs.ts';
+import { compileCacheDirectory, onPath } from '../build/project.ts';
+import { findProgram, powerShell, usersNode } from '../build/runtime/test-programs.ts';
 import { addToReport } from '../build/test-runs/report.ts';
 import { reportSkipped } from '../build/test-runs/skipped.ts';
 

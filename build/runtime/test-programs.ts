@@ -1,10 +1,9 @@
 /** Programs that tests need beside the project's own Node. micromamba, if the machine has it, installs them into the cache. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import path from 'node:path';
-import { cacheDirectory, run, ScriptError } from '../project.ts';
+import { cacheDirectory, onPath } from '../project.ts';
+import { condaForgeOnly, hasMicromamba, installInto, micromamba } from './conda-forge.ts';
 
 export interface TestProgram {
   readonly executable: string;
@@ -44,8 +43,7 @@ export function findProgram(program: TestProgram): string | null {
  * @throws ScriptError if the installation fails
  */
 export async function provideProgram(program: TestProgram): Promise<string | null> {
-  const [micromamba] = onPath('micromamba');
-  if (micromamba !== undefined && !existsSync(folderOf(program))) await install(program, micromamba);
+  if (hasMicromamba() && !existsSync(folderOf(program))) await install(program);
   return findProgram(program);
 }
 
@@ -55,48 +53,18 @@ export async function runMembersOnUsersNode(): Promise<void> {
   if (node !== null) process.env['RAFTPAD_NODE'] = node;
 }
 
-/** Several processes may do this at the same time. The folder in the cache is always complete. */
-async function install(program: TestProgram, micromamba: string): Promise<void> {
+async function install(program: TestProgram): Promise<void> {
   const specifier = `${program.packageName}=${program.version}`;
   const folder = folderOf(program);
   console.error(`Installing ${specifier} from conda-forge, once …`);
-  await mkdir(cacheDirectory(), { recursive: true });
-  const temporary = await mkdtemp(`${folder}-`);
-  try {
-    const unfinished = path.join(temporary, 'program');
-    const places = [
-      '--root-prefix',
-      path.join(temporary, 'downloads'),
-      '--prefix',
-      unfinished,
-      '--relocate-prefix',
-      folder,
-    ];
-    const source = ['--override-channels', '--channel', 'conda-forge', specifier];
-    // micromamba writes into the home folder, so it gets another one, with the settings of the real one.
-    const settings = path.join(homedir(), '.condarc');
-    const env = { ...(existsSync(settings) && { CONDARC: settings }), ...process.env, HOME: temporary };
-    const status = await run(micromamba, ['create', '--quiet', '--yes', ...places, ...source], { env });
-    if (status !== 0)
-      throw new ScriptError(
-        `micromamba could not install ${specifier}. Check the connection, or take it off the PATH.`,
-      );
-    await rename(unfinished, folder).catch((error: unknown) => {
-      // Another process may have been faster.
-      if (!existsSync(folder)) throw error;
-    });
-  } finally {
-    await rm(temporary, { recursive: true, force: true });
-  }
+  await installInto(folder, async (scratch) => {
+    const prefix = path.join(scratch, 'program');
+    const places = ['--prefix', prefix, '--relocate-prefix', folder];
+    await micromamba(scratch, ['create', '--quiet', '--yes', ...places, ...condaForgeOnly, specifier]);
+    return prefix;
+  });
 }
 
 function folderOf({ packageName, version }: TestProgram): string {
   return path.join(cacheDirectory(), `${packageName}-${version}`);
-}
-
-/** Returns the files with this name in the folders of the PATH. Finds none on Windows. */
-export function onPath(name: string): string[] {
-  if (process.platform === 'win32') return [];
-  const files = (process.env['PATH'] ?? '').split(':').map((folder) => path.join(folder, name));
-  return files.filter((file) => existsSync(file));
 }

@@ -62,7 +62,7 @@ export const thoroughUnitPaths = ['test/bench/bench', 'test/notes/laptop/years']
 export const otherBrowsersFile = 'test/desktop/visitor-browsers.test.ts';
 export const updatesFolder = 'test/releases/updates/';
 export const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/writing-together.test.ts'];
-/** These run in a current Chromium as a Mac. Electron gets only their tests that need it. */
+/** These also run in Chromium, where a page can pretend to be on a Mac. */
 export const editorFiles = [
   'disturbances',
   'editor',
@@ -75,6 +75,8 @@ export const editorFiles = [
   'undisturbed-writing',
   'writing-aids',
 ].map((name) => `test/desktop/${name}.test.ts`);
+/** The editor tests of keys and selections that differ on a Mac. The thorough run tries the others as a Mac too. */
+export const macFiles = editorFiles.filter((file) => /\/(editor|formatting|hidden-text|shared-editing)\./.test(file));
 export const quickLanFiles = ['test/lan/joining.test.ts'];
 /** Builds release 0.4, which CI does not need otherwise. */
 export const thoroughLanFiles = ['test/lan/older-laptop.test.ts'];

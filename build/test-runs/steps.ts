@@ -5,6 +5,7 @@
 import {
   editorFiles,
   filesWith,
+  macFiles,
   otherBrowsersFile,
   quickDesktopFiles,
   quickLanFiles,
@@ -40,6 +41,14 @@ export function planOf(run: RunName): Plan {
   return { quick: quickPlan, slow: slowPlan, thorough: thoroughPlan }[run]();
 }
 
+/** Returns the plan for a machine that has no Electron runtime. The steps that need one are reported as skipped. */
+export function withoutElectron(plan: Plan): Plan {
+  const needsElectron = ({ script, args = [] }: Step): boolean =>
+    ['test:desktop', 'test:release', 'package'].includes(script) && !args.includes('--mac');
+  const obstacle = (): string => 'no Electron runtime is available';
+  return { ...plan, steps: plan.steps.map((step) => (needsElectron(step) ? { ...step, obstacle } : step)) };
+}
+
 const build: Step = { title: 'Build', script: 'build', args: ['--if-needed'] };
 
 function quickPlan(): Plan {
@@ -58,8 +67,7 @@ function quickPlan(): Plan {
 function slowPlan(): Plan {
   const unitFilters = [...slowUnitPaths, ...seededUnitFiles(), ...thoroughUnitPaths.map(excluding)];
   const lanFiles = without(testFiles('test/lan/**'), [...quickLanFiles, ...thoroughLanFiles]);
-  const desktopFiles = without(testFiles('test/desktop'), [...quickDesktopFiles, ...editorFiles, otherBrowsersFile]);
-  const needingElectron = filesWith(/tags: \[?'electron'/, without(editorFiles, quickDesktopFiles));
+  const desktopFiles = without(testFiles('test/desktop'), [...quickDesktopFiles, otherBrowsersFile]);
   return {
     steps: [
       build,
@@ -67,13 +75,8 @@ function slowPlan(): Plan {
       { title: 'Build the previous release and 0.2', script: 'build-releases' },
       { title: 'Rolling updates from the previous release and from 0.2', script: 'test:unit', args: [updatesFolder] },
       { title: 'All other LAN tests', script: 'test:lan', args: lanFiles, obstacle: lanObstacle },
-      {
-        title: 'The tests of the editor that need Electron',
-        script: 'test:desktop',
-        args: ['--tags-filter=electron', ...needingElectron],
-      },
       { title: 'The other desktop tests', script: 'test:desktop', args: desktopFiles },
-      { title: 'The editor in a current Chromium, as a Mac', script: 'test:desktop', args: ['--mac', ...editorFiles] },
+      { title: 'Mac-specific editing, in Chromium', script: 'test:desktop', args: ['--mac', ...macFiles] },
       { title: 'Package', script: 'package' },
       { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
     ],
@@ -107,6 +110,11 @@ function thoroughPlan(): Plan {
         script: 'test:desktop',
         args: desktopFiles,
         variables,
+      },
+      {
+        title: 'The other editor tests as a Mac',
+        script: 'test:desktop',
+        args: ['--mac', ...without(editorFiles, macFiles)],
       },
       { title: 'Simulated clusters', script: 'simulate' },
       { title: 'Every mutation of the core', script: 'mutate' },

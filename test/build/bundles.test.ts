@@ -11,7 +11,7 @@ it('the bundle of the member contains only ASCII', () => {
   expect(lines.filter((line) => /\P{ASCII}/u.test(line))).toEqual([]);
 });
 
-// The old Electron of tests without internet still gives a sandboxed preload script `Buffer` and some modules of Node.
+// The fallback runtime still gives a sandboxed preload script `Buffer` and some modules of Node.
 it('the preload script needs only the module electron, and nothing of Node', () => {
   const source = readFileSync(path.join(outputDirectory, 'preload.cjs'), 'utf8');
   expect(new Set(source.match(/\b(?:require|import)\([^)]*\)/g))).toEqual(new Set(['require("electron")']));

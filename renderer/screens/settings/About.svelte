@@ -15,6 +15,7 @@
 <section>
   <h2>{t.settings.about}</h2>
   <p>Raftpad {info?.versions.app ?? self.appVersion} · {t.settings.licence}</p>
+  {#if info?.isFallbackRuntime === true}<p class="warn">{t.settings.runtimeFallback(info.versions.electron)}</p>{/if}
   {#if info?.runtimeOutOfSupport === true}<p class="warn">{t.settings.runtimeOld}</p>{/if}
   {#if app.settings.update !== null}
     <p data-testid="about-update">
