@@ -8,7 +8,7 @@
  * The highest level that this version supports. A log begins at level 1, and the leader raises the level as soon as every member
  * supports a higher one. The new rules apply from the entry that raises the level.
  */
-export const supportedFeatureLevel = 5;
+export const supportedFeatureLevel = 6;
 
 export interface LevelRules {
   /** See state-format.ts. */
@@ -43,6 +43,8 @@ export interface LevelRules {
   readonly knowsTypists: boolean;
   /** No command of an observer takes a note out of the bin for ever: it neither empties the bin, nor makes it overflow. */
   readonly guardsBin: boolean;
+  /** `empty-bin` can name a single note. */
+  readonly purgesById: boolean;
   /** The size and the number of the revisions of one note. The oldest revisions leave first. */
   readonly noteRevisionBytes: number;
   readonly noteRevisions: number;
@@ -68,6 +70,7 @@ const level1: LevelRules = {
   separatesDeletions: false,
   knowsTypists: false,
   guardsBin: false,
+  purgesById: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
   revisionPlaces: Infinity,
@@ -91,6 +94,7 @@ const level2: LevelRules = {
   separatesDeletions: true,
   knowsTypists: false,
   guardsBin: false,
+  purgesById: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
   noteRevisionBytes: 8 * 1024 * 1024,
   // The bytes of level 1 allow almost these numbers, so a note has at most these when the level rises.
@@ -116,12 +120,16 @@ const level4: LevelRules = {
   keepsFormerNames: true,
 };
 
+/** Released with e4f8245. */
 const level5: LevelRules = { ...level4, snapshotFormat: 5, knowsTypists: true };
+
+const level6: LevelRules = { ...level5, purgesById: true };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */
 export function rulesOf(featureLevel: number): LevelRules {
   if (featureLevel < 2) return level1;
   if (featureLevel < 3) return level2;
   if (featureLevel < 4) return level3;
-  return featureLevel < 5 ? level4 : level5;
+  if (featureLevel < 5) return level4;
+  return featureLevel < 6 ? level5 : level6;
 }

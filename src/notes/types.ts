@@ -130,8 +130,11 @@ export type Command =
       /** From feature level 4 on: the revision is for the next edit of this visitor. */
       readonly visitor?: string;
     } & Timed)
-  /** Removes the notes that were deleted up to the log index `upTo`. The person has not seen later ones. */
-  | { readonly type: 'empty-bin'; readonly upTo: number }
+  /**
+   * Removes the notes that were deleted up to the log index `upTo`. The person has not seen later ones. From feature level 6 on,
+   * `only` limits the command to one note.
+   */
+  | { readonly type: 'empty-bin'; readonly upTo: number; readonly only?: NoteId }
   /**
    * `changes` applies to the note at version `base`. `sequence` counts the member's edits of this note from 1,
    * including rejected ones, so that a repeated edit always has the same result. `continues`: see rebase.ts.

@@ -57,9 +57,12 @@ function newcomerLines({ self, newcomers, connected }: ClusterParts): ClusterSta
     }));
 }
 
-function featureLevel({ self, notes, directory }: ClusterParts): ClusterStatus['featureLevel'] {
+function featureLevel({ self, notes, directory, admissions }: ClusterParts): ClusterStatus['featureLevel'] {
   const current = notes.featureLevel;
-  const outdated = current < supportedFeatureLevel ? notes.membersBelow(supportedFeatureLevel) : [];
+  const outdated =
+    current < supportedFeatureLevel
+      ? [...notes.membersBelow(supportedFeatureLevel), ...admissions.former.outdated()]
+      : [];
   const heldBackBy = outdated
     .filter((member) => member !== self)
     .map((member) => ({ member, name: directory.nameOf(member) }));

@@ -189,7 +189,7 @@ export class LogApplier implements Replica {
     // This laptop may have an older app now than when it reported its feature level.
     const level = Math.min(notes.commonFeatureLevel, supportedFeatureLevel);
     if (level <= notes.featureLevel || this.#isRaisingLevel || this.#isReplaying) return;
-    if (consensus.status().role !== 'leader') return;
+    if (consensus.status().role !== 'leader' || this.#parts.admissions.former.holdsLevelBack()) return;
     this.#isRaisingLevel = true;
     const settled = (): void => void (this.#isRaisingLevel = false);
     try {

@@ -14,7 +14,9 @@ import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/c
 import { raftpad } from '../../wire/generated/raftpad.js';
 
 /** Raise the level of a command when its meaning changes after a release. */
-function levelOf({ type }: LogCommand): number {
+function levelOf(command: LogCommand): number {
+  const { type } = command;
+  if (type === 'empty-bin' && command.only !== undefined) return 6;
   if (type === 'settle-doubt') return 4;
   return type === 'merge-note' || type === 'update-links' || type === 'withhold-lines' ? 2 : 1;
 }
@@ -92,7 +94,7 @@ function commandToWire(command: LogCommand): raftpad.Command {
         },
       };
     case 'empty-bin':
-      return { emptyBin: { upTo: command.upTo } };
+      return { emptyBin: { upTo: command.upTo, ...onlyMark(command) } };
     case 'edit-note': {
       const { note, base, sequence, changes, continues } = command;
       const edit = { note, base, sequence, changes: changes.map(changePartToWire), ...timeToWire(command) };
@@ -191,7 +193,8 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
       ...timeFromWire(wire.beginRevision),
       ...visitorMark(wire.beginRevision),
     };
-  if (wire.emptyBin) return { type: 'empty-bin', upTo: wholeNumber(wire.emptyBin.upTo, 'upTo') };
+  if (wire.emptyBin)
+    return { type: 'empty-bin', upTo: wholeNumber(wire.emptyBin.upTo, 'upTo'), ...onlyMark(wire.emptyBin) };
   if (wire.setRegister) {
     const { name, value } = wire.setRegister;
     return {
@@ -320,6 +323,10 @@ function numbered({ note, sequence }: raftpad.RestoreNote): { readonly note: str
 
 function breakMark({ afterBreak }: { readonly afterBreak?: boolean }): { afterBreak?: true } {
   return afterBreak === true ? { afterBreak } : {};
+}
+
+function onlyMark({ only }: { readonly only?: string }): { only?: string } {
+  return only === undefined ? {} : { only };
 }
 
 function visitorMark({ visitor }: { readonly visitor?: string }): { visitor?: string } {

@@ -218,8 +218,10 @@ export class Notebook {
     return applied({ type: 'note-restored', note: note.id });
   }
 
-  emptyBin(upTo: number): Applied {
-    const seen = this.#bin.notes().filter(({ deletion }) => deletion.index <= upTo);
+  emptyBin(upTo: number, only?: NoteId): Applied {
+    const seen = this.#bin
+      .notes()
+      .filter(({ note, deletion }) => deletion.index <= upTo && (only === undefined || note.id === only));
     const notes = seen.map(({ note }) => note).reverse();
     for (const { id } of notes) this.#bin.remove(id);
     return applied(...this.#purged(notes));
@@ -282,6 +284,10 @@ export class Notebook {
         ...moveMark({ moved }),
       };
     });
+  }
+
+  deletedIndex(id: NoteId): number | null {
+    return this.#bin.get(id)?.deletion.index ?? null;
   }
 
   isMoved(id: NoteId): boolean {

@@ -123,7 +123,7 @@ export class NotesState {
       case 'restore-note':
         return this.#notebook.restore(command, context);
       case 'empty-bin':
-        return this.#notebook.emptyBin(command.upTo);
+        return this.#notebook.emptyBin(command.upTo, this.rules.purgesById ? command.only : undefined);
       case 'set-register':
         return registered(command.name, this.#registers.set(command.name, command.value));
       case 'compare-and-set-register':
@@ -187,6 +187,11 @@ export class NotesState {
   /** Returns the notes that have left the bin for ever. */
   purgedNotes(): NoteId[] {
     return this.#notebook.purgedNotes();
+  }
+
+  /** Returns the log index at which a note was moved to the bin, or null if it is not in the bin. */
+  deletedIndex(note: NoteId): number | null {
+    return this.#notebook.deletedIndex(note);
   }
 
   /** True if the note is in the bin because it has moved to another group. */

@@ -78,10 +78,11 @@ export async function startSession(
 export function memberFormatOf(featureLevel: number): MemberFile['formatVersion'] {
   if (featureLevel < 3) return 1;
   if (featureLevel < 4) return 2;
-  return featureLevel < 5 ? 3 : 4;
+  if (featureLevel < 5) return 3;
+  return featureLevel < 6 ? 4 : 5;
 }
 
-const newestFormat = 4;
+const newestFormat = 5;
 /** The numbers of a session's commands stay below `numberLimit`. */
 const maxSession = numberLimit / commandsPerSession - 1;
 
@@ -140,7 +141,7 @@ const keptCopy = z.strictObject({
   appliedIndex: z.int().min(0).optional(),
 });
 const memberFile = z.strictObject({
-  formatVersion: z.literal([1, 2, 3, newestFormat]),
+  formatVersion: z.literal([1, 2, 3, 4, newestFormat]),
   name,
   session: z.int().min(0).max(maxSession),
   cluster: z

@@ -1539,6 +1539,7 @@ export declare namespace raftpad {
     }
     interface EmptyBin {
         upTo?: number;
+        only?: string;
     }
     namespace EmptyBin {
         const codec: () => Codec<EmptyBin>;

@@ -9901,6 +9901,10 @@ export var raftpad;
                         w.uint32(8);
                         w.uint64Number(obj.upTo);
                     }
+                    if (obj.only != null) {
+                        w.uint32(18);
+                        w.string(obj.only);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -9912,6 +9916,10 @@ export var raftpad;
                         switch (tag >>> 3) {
                             case 1: {
                                 obj.upTo = reader.uint64Number();
+                                break;
+                            }
+                            case 2: {
+                                obj.only = reader.string();
                                 break;
                             }
                             default: {

@@ -92,6 +92,18 @@ it('emptying the bin keeps notes that were deleted later', () => {
   expect(machine.edit('ben', 1, 0, [[0, 'x']])).toEqual(noEffect('note-deleted'));
 });
 
+it.each([
+  [5, []],
+  [6, [note]],
+])('at feature level %i, purging one note by its ID leaves %j in the bin', (level, left) => {
+  const machine = machineWithNote('Plan', level);
+  machine.run({ type: 'create-note', note: otherNote, title: 'Late' });
+  machine.delete(note);
+  machine.delete(otherNote);
+  machine.run({ type: 'empty-bin', upTo: 100, only: otherNote });
+  expect(machine.deletedNotes().map((each) => each.note)).toEqual(left);
+});
+
 function afterDeletion(level: number, mark: { readonly moved?: true }): Machine {
   const machine = machineWithNote('Plan', level);
   machine.run({ type: 'delete-note', note, base: 0, sequence: 1, ...mark });

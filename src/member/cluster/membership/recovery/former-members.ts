@@ -14,9 +14,9 @@ import { encodeFacts } from './recovery-facts.ts';
 
 export interface FormerMembersOptions {
   readonly network: Pick<Network, 'self'>;
-  readonly notes: Pick<NotesState, 'register'>;
+  readonly notes: Pick<NotesState, 'register' | 'member' | 'featureLevel'>;
   readonly consensus: Pick<Consensus, 'status' | 'run'>;
-  readonly recovery: Pick<MajorityRecovery, 'facts' | 'nearbyOfEarlierEpochs'>;
+  readonly recovery: Pick<MajorityRecovery, 'epoch' | 'facts' | 'nearbyOfEarlierEpochs'>;
   readonly directory: Pick<MemberDirectory, 'nameOf'>;
   /** Knows the laptops that joined with an invite for a room. */
   readonly guests: { find(member: MemberId): { readonly invite: string } | undefined };
@@ -24,6 +24,8 @@ export interface FormerMembersOptions {
 }
 
 const settleTimeoutMs = 15_000;
+/** Releases below this feature level raise the level regardless of former members. */
+const firstAwaitedLevel = 5;
 
 /**
  * The members that a recovery has left out. Each may return once without an approval, unless it was a guest or a person has barred it.
@@ -44,6 +46,20 @@ export class FormerMembers {
 
   mayReturn(peer: MemberId): boolean {
     return this.has(peer) && this.#options.guests.find(peer) === undefined;
+  }
+
+  /** The former members that could rejoin now, but not after the feature level has risen. */
+  outdated(): MemberId[] {
+    const { notes } = this.#options;
+    if (notes.featureLevel < firstAwaitedLevel) return [];
+    return this.#all().filter((peer) => notes.member(peer)?.featureLevel === notes.featureLevel);
+  }
+
+  /** True while the feature level must not rise. Right after a recovery, the log does not list the former members yet. */
+  holdsLevelBack(): boolean {
+    const { notes, recovery } = this.#options;
+    const isUnlisted = recovery.epoch !== 0 && recovery.facts() === null;
+    return isUnlisted ? notes.featureLevel >= firstAwaitedLevel : this.outdated().length > 0;
   }
 
   /** Resolves when these laptops need an invite or an approval, like strangers. Throws ApiError. */
