@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Json } from './conversation-steps.ts';
 
 /** Each run creates other values for these fields. A value must be the same wherever it appears again. */
-const generated = /^(id|clusterId|epoch|code|invite|link|copy|note|visit|change)$/;
+const generated = /^(id|clusterId|epoch|code|invite|link|copy|note|visit|change|suggestion)$/;
 /** These fields depend on time, elections, the machine, the release or the size of a format. They must keep their type. */
 const varying =
   /Ms$|[iI]ndex$|[bB]ytes$|(^|\.)(term|role|cluster\.leader|appVersion|featureLevel\.(current|supported)|what\.level|keptIn|completeUpTo|reached|file|detail|port)$/;

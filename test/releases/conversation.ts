@@ -12,6 +12,7 @@ const plan = '1'.repeat(32);
 const list = '2'.repeat(32);
 const draft = '3'.repeat(32);
 const chores = '4'.repeat(32);
+const report = '5'.repeat(32);
 
 /** Talks to members of the built `checkout`, and writes the conversation into `folder`. Uses only the loopback interface. */
 export async function recordConversation(checkout: string, folder: string): Promise<void> {
@@ -25,6 +26,7 @@ export async function recordConversation(checkout: string, folder: string): Prom
     if (talk.has('history.list')) await organize(talk);
     if (talk.has('tasks.list')) await useTasksAndTags(talk);
     if (talk.has('doubts.list')) await useDoubtsAndUnsentWords(talk);
+    if (talk.has('suggestions.add')) await useSuggestions(talk);
     await useFiles(talk, files, backup);
     const bo = await admit(talk, ana);
     if (talk.has('presence.show')) await writeTogether(talk);
@@ -170,11 +172,32 @@ async function shareTag(talk: Recorder): Promise<void> {
 /** The stored files of the group have a real doubt. */
 async function useDoubtsAndUnsentWords(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'doubts.list', { note: plan, mine: true, limit: 5 });
+  if (talk.has('doubts.versions')) await talk.call('Ana', 'doubts.versions', { note: plan });
   await talk.fails('Ana', 'doubts.settle', { note: plan, doubt: 1, take: 0 }, 'unknown-doubt');
   const { clusterId } = await talk.call('Ana', 'unsent.read', {});
   const notes = [{ note: plan, knownTitle: 'Plan', typedTitle: 'Plan for', comments: [] }];
   await talk.call('Ana', 'unsent.write', { clusterId: clusterId!, notes });
   await talk.call('Ana', 'unsent.read', {});
+}
+
+async function useSuggestions(talk: Recorder): Promise<void> {
+  const target = { note: report, committed: true };
+  await talk.call('Ana', 'notes.create', { note: report, title: 'Report' });
+  await talk.call('Ana', 'notes.edit', insert(report, 'Two boats leave at nine.'));
+  const suggestFirstWord = async (word: string) => {
+    const { suggestion } = await talk.call('Ana', 'suggestions.add', { ...target, from: 0, to: 3, insert: word });
+    return { ...target, suggestion };
+  };
+
+  const rejected = await suggestFirstWord('Ten');
+  await talk.call('Ana', 'suggestions.reply', { ...rejected, text: 'Too many.' });
+  await talk.call('Ana', 'suggestions.list', { note: report });
+  await talk.call('Ana', 'suggestions.reject', rejected);
+  await talk.fails('Ana', 'suggestions.accept', rejected, 'unknown-suggestion');
+  await talk.call('Ana', 'suggestions.accept', await suggestFirstWord('Six'));
+  await suggestFirstWord('Five');
+  await talk.call('Ana', 'suggestions.acceptAll', target);
+  await talk.call('Ana', 'notes.read', { note: report });
 }
 
 async function useFiles(talk: Recorder, files: string, backup: string): Promise<void> {

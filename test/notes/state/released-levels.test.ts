@@ -32,6 +32,7 @@ describe.each([
   { level: 2, release: '38f6b2b' },
   { level: 3, release: '1aaf3fc' },
   { level: 4, release: 'bb58c43' },
+  { level: 5, release: 'e4f8245' },
 ])('feature level $level', ({ level, release }) => {
   const logs = readdirSync(fixturePath(release, 'logs')).filter((name) => name.endsWith(logExtension));
 

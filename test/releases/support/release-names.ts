@@ -5,6 +5,7 @@ const commits: ReadonlyMap<string, string> = new Map([
   ['0.3', '38f6b2b'],
   ['0.4', '1aaf3fc'],
   ['0.5', 'bb58c43'],
+  ['0.6', 'e4f8245'],
 ]);
 
 /** Oldest first. */
