@@ -39,3 +39,29 @@ it('waits for the answer of a neighbour that has only just connected', async () 
   while (connected.size === 0) await office.time.pass(10);
   await expect(recover(ana)).rejects.toMatchObject(refusal);
 });
+
+it.each([
+  ['leader', 'active', 0],
+  ['leader', 'idle', 70_000],
+  ['follower', 'active', 0],
+  ['follower', 'idle', 70_000],
+])('lets the %s of an %s group recover as soon as it reports the lost majority', async (role, _state, quietMs) => {
+  office = await Office.open({ laptops: 5 });
+  await office.time.pass(quietMs);
+  const { cluster } = await office.time.finish(office.laptops[0]!.call('status', {}));
+  const leader = office.laptops.find(({ member }) => member.self === cluster?.leader)!;
+  const [follower, ...lost] = office.laptops.filter((laptop) => laptop !== leader);
+  const survivor = role === 'leader' ? leader : follower!;
+  // Slow syncs raise the election timeouts, so the leader takes longer to step down.
+  if (quietMs === 0) {
+    for (const { hardware } of office.laptops) hardware.syncMs = () => 600;
+    await office.createNote('');
+    for (const { hardware } of office.laptops) hardware.syncMs = null;
+  }
+  for (const laptop of lost) laptop.crash();
+
+  while ((await lostMajorityOf(survivor)) === null) await office.time.pass(20);
+  expect(await lostMajorityOf(survivor)).not.toHaveProperty('neighbourWithLeader');
+  await recover(survivor);
+  expect(await lostMajorityOf(survivor)).toBeNull();
+});

@@ -1,23 +1,25 @@
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import type { MemberId } from '../../../../raft/types.ts';
 import { delay, type LaptopClock } from '../../../../system/clock.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 
 export interface LedNeighboursOptions {
   readonly clock: LaptopClock;
   readonly notes: Pick<NotesState, 'featureLevel'>;
+  readonly consensus: Pick<Consensus, 'status' | 'slowness'>;
   readonly connected: Pick<ConnectedPeers, 'all'>;
   readonly events: Pick<ClusterEvents, 'updateStatus'>;
 }
 
 interface LeaderAnswer {
   readonly atMs: number;
-  /** The first answer of those that have named a leader without a break. Null: the neighbour has none. */
-  readonly ledSinceMs: number | null;
+  /** If the neighbour still reports a leader at this time, that leader is alive. Null: the neighbour has none. */
+  readonly steadyAtMs: number | null;
 }
 
-/** A neighbour notices a lost majority up to an election timeout later than this laptop. */
+/** A neighbour notices a lost majority up to an election timeout later than this laptop. Scaled with the adaptive timeout. */
 const steadyMs = 1_500;
 /** Neighbours answer every second. */
 const outdatedMs = 3_500;
@@ -39,8 +41,12 @@ export class LedNeighbours {
   }
 
   heard(peer: MemberId, hasLeader: boolean): void {
-    const atMs = this.#options.clock.awakeMs();
-    this.#answers.set(peer, { atMs, ledSinceMs: hasLeader ? (this.#answerOf(peer)?.ledSinceMs ?? atMs) : null });
+    const { clock, consensus } = this.#options;
+    const atMs = clock.awakeMs();
+    const steadyAtMs = this.#answerOf(peer)?.steadyAtMs ?? atMs + steadyMs * consensus.slowness();
+    // A leader without a quorum keeps its followers until it steps down, so their answers prove nothing before that.
+    if (hasLeader && consensus.status().leader !== null) this.#answers.delete(peer);
+    else this.#answers.set(peer, { atMs, steadyAtMs: hasLeader ? steadyAtMs : null });
     const led = this.any();
     if (led !== this.#reported) this.#options.events.updateStatus();
     this.#reported = led;
@@ -56,9 +62,12 @@ export class LedNeighbours {
     const { clock, notes, connected } = this.#options;
     // Drafts begin with feature level 2.
     if (notes.featureLevel < 2) return;
-    const areAllApart = (): boolean => connected.all().every((peer) => this.#answerOf(peer)?.ledSinceMs === null);
     const endMs = clock.awakeMs() + longestWaitMs;
-    while (this.any() === null && !areAllApart() && clock.awakeMs() < endMs) await delay(clock, checkMs);
+    const isUndecided = (peer: MemberId): boolean => {
+      const answer = this.#answerOf(peer);
+      return answer === null ? clock.awakeMs() < endMs : answer.steadyAtMs !== null;
+    };
+    while (this.any() === null && connected.all().some(isUndecided)) await delay(clock, checkMs);
   }
 
   #answerOf(peer: MemberId): LeaderAnswer | null {
@@ -68,5 +77,5 @@ export class LedNeighbours {
 }
 
 function isSteadilyLed(answer: LeaderAnswer | null): boolean {
-  return answer !== null && answer.ledSinceMs !== null && answer.atMs - answer.ledSinceMs >= steadyMs;
+  return answer !== null && answer.steadyAtMs !== null && answer.atMs >= answer.steadyAtMs;
 }
