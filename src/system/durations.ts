@@ -91,11 +91,20 @@ export function timeToSave(clock: LaptopClock): SavedTime {
   return { dateMs: clock.dateMs(), uptimeMs: clock.uptimeMs() };
 }
 
-/** Returns the time since a moment of an earlier run. Null: the clock was set back, so any time may have passed. */
-export function timeSince(saved: SavedTime, clock: LaptopClock): number | null {
+/**
+ * Estimates the time since a moment of an earlier run. `setBackMs` is how far the date has fallen behind the uptime. Anything that
+ * grants access counts it as elapsed too: a small correction then costs little, and a clock that was reset revokes the access.
+ */
+export function timeSince(
+  saved: SavedTime,
+  clock: LaptopClock,
+): { readonly passedMs: number; readonly setBackMs: number } {
   const uptimeMs = clock.uptimeMs();
   const hasRebooted = uptimeMs + uptimeStepMs < saved.uptimeMs;
   const leastMs = hasRebooted ? uptimeMs : uptimeMs - saved.uptimeMs;
   const byDateMs = clock.dateMs() - saved.dateMs;
-  return byDateMs < leastMs - adjustmentMs ? null : Math.max(0, byDateMs, leastMs - uptimeStepMs);
+  return {
+    passedMs: Math.max(0, byDateMs, leastMs - uptimeStepMs),
+    setBackMs: leastMs - byDateMs > adjustmentMs ? leastMs - byDateMs : 0,
+  };
 }

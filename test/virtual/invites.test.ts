@@ -65,13 +65,16 @@ describe('the end of an invite', () => {
     expect(await join(dee, link)).toBe('joined');
   });
 
-  it('has come on a laptop whose clock was set back', async () => {
+  it.each([
+    [10_000, 'joined'],
+    [25_000, 'invite-expired'],
+  ])('comes sooner by the %i ms that a clock was set back', async (stepMs, outcome) => {
     const [ana, bo, chen, dee] = await groupAndStranger();
     const { link } = await invite(ana);
     // The date has still moved forward since the last run.
-    for (const laptop of [ana, bo, chen]) laptop.dateErrorMs = -20_000;
-    await restart([ana, bo, chen], 30_000);
-    expect(await join(dee, link)).toBe('invite-expired');
+    for (const laptop of [ana, bo, chen]) laptop.dateErrorMs = -stepMs;
+    await restart([ana, bo, chen], 38_000);
+    expect(await join(dee, link)).toBe(outcome);
   });
 
   it('is known to laptops that get the invite late, and outlast the inviter', async () => {

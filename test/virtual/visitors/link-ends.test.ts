@@ -28,7 +28,7 @@ describe.each([
     expect([await sleep(1), mia.socket.end]).toEqual([[[], [], []], 'ended']);
   });
 
-  it('while the host is off, its link ends, because any time may have passed', async () => {
+  it('while the host is off, its link ends, because the step exceeds the time left', async () => {
     const { time, ana, bo } = await sharedWork();
     ana.crash();
     ana.setDate(errorMs);
@@ -46,6 +46,17 @@ describe.each([
     await time.pass(3_000);
     expect(await time.finish(minutesLeft(bo))).toEqual([60]);
   });
+});
+
+it.each([
+  [10_000, 60],
+  [10 * minuteMs, 50],
+])('a clock that is set back by %i ms while the host is off costs its link only that time', async (stepMs, minutes) => {
+  const { time, ana } = await sharedWork();
+  ana.crash();
+  ana.setDate(-stepMs);
+  await time.finish(ana.start());
+  expect(await time.finish(minutesLeft(ana))).toEqual([minutes]);
 });
 
 async function minutesLeft(laptop: Laptop): Promise<number[]> {

@@ -232,7 +232,7 @@ function dated(report: KeptReport): DatedReport {
 /** After the clock was set back, a link is rather listed for too long than hidden while it is open. */
 function resumed(report: DatedReport, { savedAt }: SavedReports, clock: LaptopClock): KeptReport {
   const then = savedAt ?? timeToSave(clock);
-  const watch = new Stopwatch(clock, timeSince(then, clock) ?? 0, then.dateMs);
+  const watch = new Stopwatch(clock, timeSince(then, clock).passedMs, then.dateMs);
   const links = report.links.map(({ expiresAtMs, ...link }) => ({
     ...link,
     lifetime: new Lifetime(watch, expiresAtMs - then.dateMs),

@@ -61,7 +61,7 @@ export async function readLinks({ path, files }: Directory): Promise<SavedVisits
   }
 }
 
-/** A link ends if the clock was set back since `savedAt`, because any time may have passed. */
+/** If the clock was set back since `savedAt`, the link expires that much sooner. */
 export async function resumedLink(
   saved: SavedLink,
   savedAt: SavedTime | undefined,
@@ -70,12 +70,8 @@ export async function resumedLink(
   const { createdAtMs, expiresAtMs, ...link } = saved;
   const then = savedAt ?? { dateMs: createdAtMs, uptimeMs: clock.uptimeMs() };
   const durationMs = expiresAtMs - createdAtMs;
-  const passedMs = timeSince(then, clock);
-  const watch = new Stopwatch(
-    clock,
-    passedMs === null ? durationMs : then.dateMs - createdAtMs + passedMs,
-    createdAtMs,
-  );
+  const { passedMs, setBackMs } = timeSince(then, clock);
+  const watch = new Stopwatch(clock, then.dateMs - createdAtMs + passedMs + setBackMs, createdAtMs);
   return { ...link, lifetime: new Lifetime(watch, durationMs), keys: await linkKeys(link.secret) };
 }
 

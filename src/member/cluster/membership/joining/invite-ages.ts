@@ -45,8 +45,8 @@ export class InviteAges {
     this.#notes = notes;
     this.#file = file;
     if (file.saved === null) return;
-    const passedMs = timeSince(file.saved, clock) ?? limits.inviteMs;
-    for (const { invite, ageMs } of file.saved.ages) this.#correct(invite, ageMs + passedMs);
+    const { passedMs, setBackMs } = timeSince(file.saved, clock);
+    for (const { invite, ageMs } of file.saved.ages) this.#correct(invite, ageMs + passedMs + setBackMs);
   }
 
   /** 0 for an unknown invite. */
