@@ -70,6 +70,8 @@ export function isWork(input: Input): boolean {
     case 'withdraw':
     case 'persist-commit-index':
     case 'disk-space':
+    case 'withhold':
+    case 'compact':
     case 'snapshot-taken':
     case 'snapshot-received':
     case 'snapshot-send-failed':

@@ -84,6 +84,10 @@ export class Log {
     return this.base;
   }
 
+  get basePosition(): LogPosition {
+    return { index: this.base, term: this.baseTerm };
+  }
+
   get lastIndex(): LogIndex {
     return asLogIndex(this.base + this.list.length);
   }

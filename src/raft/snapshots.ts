@@ -63,6 +63,16 @@ export function compactLog(core: Core): void {
     for (const peer of core.role.peers.keys())
       through = Math.min(through, compactionLimit(core, core.role, peer, through));
   }
+  compactThrough(core, through);
+}
+
+/** See the input `compact`. */
+export function compactBefore(core: Core, index: LogIndex): void {
+  invariant(index <= snapshotIndex(core), 'a snapshot covers the compacted entries');
+  compactThrough(core, index - 1);
+}
+
+function compactThrough(core: Core, through: number): void {
   // An applied entry may be on the disks of a majority, but not on this one yet.
   const cut = asLogIndex(Math.min(through, core.log.durableIndex));
   if (cut <= core.log.baseIndex) return;
@@ -83,15 +93,17 @@ function compactionLimit(core: Core, leader: Leader, peer: MemberId, wanted: num
   return progress.needsLogAfterSnapshot ? progress.matchIndex : wanted;
 }
 
-/** True if the follower needs compacted entries. */
+/** True if the follower needs compacted entries, or is new and must not receive the withheld ones. */
 export function needsSnapshot(core: Core, progress: Progress): boolean {
   if (progress.snapshotAttempt !== null && !progress.snapshotAttempt.isAccepted) return true;
+  if (progress.nextIndex === 1 && core.withheldBefore > 0) return true;
   return progress.nextIndex <= core.log.baseIndex;
 }
 
 /** Sends an offer in place of a heartbeat, and repeats it, with the latest snapshot, until the follower answers. */
 export function offerSnapshotIfDue(core: Core, leader: Leader, peer: MemberId, progress: Progress): void {
   if (!leader.broadcastDue && !progress.canSendEntries) return;
+  if (snapshotIndex(core) < core.withheldBefore) return;
   const { snapshot } = core;
   invariant(snapshot !== null, 'only a snapshot replaces compacted entries');
   let session = progress.snapshotAttempt?.session;

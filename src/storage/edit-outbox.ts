@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { systemClock, type LaptopClock } from '../system/clock.ts';
 import { makeDirectoryDurably, removeTemporaries } from './files/durable-file.ts';
-import { isDiskFull, OutboxDamagedError } from './errors.ts';
+import { DiskFullError, isDiskFull, OutboxDamagedError } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
 import type { FileLayer } from './files/file-layer.ts';
 import { createJournal, journalHeaderBytes, JournalWriter, scanJournal } from './files/journal-file.ts';
@@ -124,10 +124,11 @@ class JournalOutbox implements EditOutbox {
   readonly #live: LiveEntries;
   readonly #files: FileLayer;
   readonly #compactAtDeadBytes: number;
-  readonly #group: GroupCommit<Uint8Array>;
+  readonly #group: GroupCommit<Uint8Array | 'rewrite'>;
   readonly #space: DiskSpace;
   #writer: JournalWriter;
   #closed: Promise<void> | null = null;
+  #rewrites = 0;
   /** The newest record that is not in the file yet. */
   #lastUnwritten: Uint8Array | null = null;
   readonly #onCached: (() => void)[] = [];
@@ -147,7 +148,7 @@ class JournalOutbox implements EditOutbox {
     this.#writer = writer;
     this.#files = files;
     this.#compactAtDeadBytes = compactAtDeadBytes;
-    this.#group = new GroupCommit(clock, path, (records) => this.#commit(records));
+    this.#group = new GroupCommit(clock, path, (batch) => this.#commit(batch));
   }
 
   entries(): ReadonlyMap<string, Uint8Array> {
@@ -166,6 +167,12 @@ class JournalOutbox implements EditOutbox {
     return this.#lastUnwritten === null ? Promise.resolve() : new Promise((resolve) => this.#onCached.push(resolve));
   }
 
+  async rewrite(): Promise<void> {
+    const before = this.#rewrites;
+    await this.#group.submit('rewrite', 0);
+    if (this.#rewrites === before) throw new DiskFullError(this.#path, null);
+  }
+
   close(): Promise<void> {
     this.#space.close();
     this.#closed ??= this.#group.close().then(() => this.#writer.close());
@@ -178,9 +185,11 @@ class JournalOutbox implements EditOutbox {
     return this.#group.submit(record, record.length);
   }
 
-  async #commit(records: readonly Uint8Array[]): Promise<void> {
+  async #commit(batch: readonly (Uint8Array | 'rewrite')[]): Promise<void> {
     // Before the write: a failed rewrite then never concerns records that are already durable.
-    if (this.#isMostlyDead()) await this.#compact();
+    if (batch.includes('rewrite') || this.#isMostlyDead()) await this.#compact();
+    const records = batch.filter((item) => item !== 'rewrite');
+    if (records.length === 0) return;
     await this.#space.retryWhileFull(() => this.#writer.append(records, () => this.#wrote(records)));
     if (!this.#space.isAvailable) this.#space.report(true);
     for (const record of records) {
@@ -207,6 +216,7 @@ class JournalOutbox implements EditOutbox {
     await this.#writer.close(); // Windows does not replace an open file
     try {
       this.#writer = await createJournal(this.#path, frames, this.#files);
+      this.#rewrites += 1;
     } catch (error) {
       // Without space for a second file, keep using the old one.
       if (!isDiskFull(error)) throw error;

@@ -45,6 +45,13 @@ export interface LogStore {
    * a durable snapshot. After a rejection, the next call deletes the segments.
    */
   compact(through: LogIndex): Promise<void>;
+  /**
+   * Writes the hard state and `entries` to a new segment, and deletes all earlier segments once it is durable. A durable
+   * snapshot must cover `base`, and `entries` must be the whole log after it, including waiting writes.
+   *
+   * @throws DiskFullError: unlike a write, this does not wait for space, and the log stays usable
+   */
+  rewrite(base: LogPosition, entries: readonly LogEntry[]): Promise<void>;
   readonly space: SpaceState;
   /** Completes waiting writes and closes the log. Writes that wait for disk space are rejected. */
   close(): Promise<void>;
@@ -97,6 +104,10 @@ export interface SnapshotStore {
   sink(id: SnapshotId): Promise<SnapshotSink>;
   /** Durably removes all other snapshots. */
   keepOnly(id: SnapshotId): Promise<void>;
+  /** Makes sure that two durable files cover `index`, by copying the newest snapshot if it is the only one. Throws like `write`. */
+  keepTwice(index: number): Promise<void>;
+  /** Durably removes all snapshots and partial transfers before `index`. Rejects if a file remains, for example while it is sent. */
+  removeBefore(index: number): Promise<void>;
 }
 
 export interface SnapshotSource {
@@ -273,6 +284,8 @@ export interface EditOutbox {
   delete(key: string): Promise<void>;
   /** Resolves before the sync, when all changes so far survive the end of this process. Only `put` and `delete` report errors. */
   cached(): Promise<void>;
+  /** Rewrites the file without deleted and replaced values. Throws DiskFullError, after which the outbox stays usable. */
+  rewrite(): Promise<void>;
   close(): Promise<void>;
 }
 

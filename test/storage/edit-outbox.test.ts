@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { OutboxDamagedError, StorageFailedError } from '../../src/storage/errors.ts';
+import { DiskFullError, OutboxDamagedError, StorageFailedError } from '../../src/storage/errors.ts';
 import { openOutbox } from '../../src/storage/edit-outbox.ts';
 import type { EditOutbox } from '../../src/storage/types.ts';
 import { failure, SimulatedDisk } from './support/simulated-disk.ts';
@@ -24,6 +24,20 @@ const shown = (outbox: EditOutbox): [string, string][] =>
   [...outbox.entries()].map(([key, value]) => [key, Buffer.from(value).toString()]);
 
 describe('the outbox', () => {
+  it('erases replaced values in a rewrite, and reports a disk that is too full for one', async () => {
+    const disk = new SimulatedDisk();
+    const outbox = await openOutbox('/outbox', { files: disk });
+    await outbox.put('a', text('secret'));
+    await outbox.put('a', text('kept'));
+    disk.spaceBytes = 0;
+    await expect(outbox.rewrite()).rejects.toThrow(DiskFullError);
+    disk.spaceBytes = Infinity;
+    await Promise.all([outbox.rewrite(), outbox.put('b', text('new'))]);
+    disk.cutPower();
+    expect(Buffer.from(disk.contentOf('/outbox/journal')).includes('secret')).toBe(false);
+    expect(shown(await openOutbox('/outbox', { files: disk })).flat()).toEqual(['a', 'kept', 'b', 'new']);
+  });
+
   it('keeps its entries in order over a restart', async () => {
     const outbox = await openOutbox(directory);
     await outbox.put('a', text('1'));

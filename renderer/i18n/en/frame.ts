@@ -58,7 +58,12 @@ export const frameEn = {
       restoreNamed: (title: string): string => `Restore ${title}`,
       clear: 'Empty the bin…',
       clearTitle: 'Empty the bin?',
-      clearText: 'Its notes are deleted on all laptops. Nobody can restore them.',
+      clearText:
+        'Its notes are permanently erased from every laptop in the group. Offline laptops erase them when they reconnect.',
+      clearLimits:
+        'Copies can remain in backups, exports, kept notes, recovered text and files set aside by a repair or update, on removed laptops or those with an older Raftpad, and in a colleague’s unsent edits.',
+      purgeNeedsSpace:
+        'Deleted notes are still on this laptop because its disk is full. Free some space, and they will be erased automatically.',
       clearAction: 'Delete them',
     },
   },

@@ -21,6 +21,8 @@ export const groupsEn = {
   privateName: 'Your name in comments',
   privateBin: 'You can restore a note, with its history.',
   clearPrivateBin: 'Its notes are deleted for good.',
+  clearPrivateBinLimits:
+    'Copies can remain in backups, exports, kept notes, recovered text and files set aside by a repair or update.',
   pinPrivate: 'Pin',
   copied: {
     title: 'Your private notes came from another laptop',

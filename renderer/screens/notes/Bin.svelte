@@ -50,6 +50,9 @@
       <h1 class="title">{t.window.bin.title}</h1>
       <p class="lead">{app.groups.isPrivate ? t.groups.privateBin : t.window.bin.lead}</p>
       <AwaitedLaptops {space} />
+      {#if app.member.cluster?.purge === 'disk-full'}
+        <p class="error" role="alert">{t.window.bin.purgeNeedsSpace}</p>
+      {/if}
       {#if notes === null && app.bin.failure !== null}
         <p class="error" role="alert">{t.failures[app.bin.failure]}</p>
         <button type="button" class="button" onclick={() => void app.bin.load()}>{t.app.tryAgain}</button>
@@ -105,6 +108,7 @@
     onclose={() => (askedAt = null)}
   >
     <p>{app.groups.isPrivate ? t.groups.clearPrivateBin : t.window.bin.clearText}</p>
+    <p class="hint">{app.groups.isPrivate ? t.groups.clearPrivateBinLimits : t.window.bin.clearLimits}</p>
   </ConfirmDialog>
 {/if}
 

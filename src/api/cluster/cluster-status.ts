@@ -39,6 +39,11 @@ export interface ClusterStatus {
   readonly recovery: RecoveryLine | null;
   /** Other epochs of this cluster, to which laptops nearby belong. Only laptops that this one knows count. */
   readonly elsewhere: readonly RecoveredElsewhere[];
+  /**
+   * Set while the files of this member still contain permanently deleted notes, usually for a few seconds after `bin.empty`.
+   * `disk-full`: there is no space to rewrite the files, and the member keeps trying.
+   */
+  readonly purge?: 'running' | 'disk-full';
   readonly featureLevel: FeatureLevelStatus;
   /**
    * The rule for the votes of absent members.

@@ -118,6 +118,10 @@ function agreementProblem({ agreement }: ClusterStatus): MemberProblem | null {
 export function warningsOf({ cluster, foundTexts }: MemberStatus): string[] {
   const warnings: string[] = [];
   if (cluster?.disk.state === 'low') warnings.push('The disk is almost full.');
+  if (cluster?.purge === 'disk-full')
+    warnings.push(
+      'Permanently deleted notes are still on this disk. Free some disk space, and they will be erased automatically.',
+    );
   const outdated = cluster?.featureLevel.heldBackBy.map(({ name }) => name) ?? [];
   if (outdated.length > 0)
     warnings.push(

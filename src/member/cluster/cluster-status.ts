@@ -33,6 +33,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     snapshotIndex: raft.snapshotIndex,
     agreement: divergence.agreement(),
     disk: disk.status(),
+    ...(parts.purge.status !== null && { purge: parts.purge.status }),
     lostMajority: recovery.lostMajority(parts.clock.dateMs()),
     recovery: parts.admissions.former.line(),
     elsewhere: recovery.elsewhere(),

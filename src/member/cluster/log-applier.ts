@@ -2,6 +2,7 @@ import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
 import { ownRegisters } from '../../notes/state/registers.ts';
 import type { NotesEvent, Outcome } from '../../notes/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
+import { asLogIndex } from '../../raft/types.ts';
 import type {
   CommandEntry,
   CommittedEntry,
@@ -34,11 +35,24 @@ export class LogApplier implements Replica {
 
   /** The entries that were committed before this start are applied. */
   replayed(): void {
-    const { snapshots, divergence, admissions } = this.#parts;
+    const { snapshots, divergence, admissions, purge } = this.#parts;
     this.#isReplaying = false;
+    if (this.#hasUnappliedPurge()) purge.expectDeletion();
+    else purge.startIfDue();
     snapshots.takeIfDue();
     divergence.replayed();
     admissions.configurationChanged();
+  }
+
+  /** The saved commit index can lag, so an entry that empties the bin may be committed although the replay has not reached it. */
+  #hasUnappliedPurge(): boolean {
+    const { consensus, notes } = this.#parts;
+    const { appliedIndex, lastIndex } = consensus.status();
+    return consensus
+      .entries(asLogIndex(appliedIndex + 1), lastIndex)
+      .some(
+        (entry) => entry.kind === 'command' && readCommand(entry.payload, notes.featureLevel)?.type === 'empty-bin',
+      );
   }
 
   apply(entries: readonly CommittedEntry[]): void {
@@ -122,6 +136,7 @@ export class LogApplier implements Replica {
     if (member === self && isNews) noteLinks.applied(command, applied);
     for (const note of renamed) noteListChanges.changed(note);
     for (const event of applied.events) this.#report(event, member, isNews);
+    if (!this.#isReplaying && applied.events.some(({ type }) => type === 'note-purged')) this.#parts.purge.startIfDue();
     return applied.outcome;
   }
 
@@ -225,6 +240,7 @@ export class LogApplier implements Replica {
     const own = snapshot.sessions.find(([member]) => member === self);
     if (own !== undefined) consensus.proposals.coveredBySnapshot(own[1]);
     documents.snapshotInstalled(snapshot.index);
+    this.#parts.purge.startIfDue();
     this.#parts.presence.snapshotInstalled();
     this.#parts.images.configured(snapshot.configuration);
     admissions.snapshotInstalled(snapshot);
@@ -259,7 +275,7 @@ export class LogApplier implements Replica {
     metrics.observe(event);
     if (type === 'append' || type === 'commit' || type === 'apply') events.updateCounters();
     else if (type !== 'vote') events.updateStatus();
-    if (type === 'append' || type === 'truncate' || type === 'commit') logChanges.ask();
+    if (type === 'append' || type === 'truncate' || type === 'commit' || type === 'compact') logChanges.ask();
   }
 
   stepFailed(error: unknown): void {

@@ -9,6 +9,7 @@ import type { MemberId } from '../../raft/types.ts';
 import { Disk } from './disk.ts';
 import { diagnoseDamage, type DamageDiagnosis } from './diagnose-damage.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
+import { PurgeRecord } from './purge-record.ts';
 import { restoreNewest, type RestoredState } from './restore-state.ts';
 
 /** The opened files of a cluster. */
@@ -19,6 +20,7 @@ export interface OpenedCluster {
   /** The state of the newest readable snapshot. */
   readonly state: RestoredState;
   readonly outbox: EditOutbox;
+  readonly purgeRecord: PurgeRecord;
   readonly disk: Disk;
   /** The readable edits of a damaged outbox, by note. Show them to the person, but do not send them. */
   readonly unsent: ReadonlyMap<string, Uint8Array>;
@@ -83,13 +85,14 @@ export async function openCluster(
   });
   try {
     const state = await restoreNewest(clock, snapshots, restored.base);
+    const purgeRecord = await PurgeRecord.open(directory, state.notes);
     const { outbox, keptIn, unsent } = await openOutboxAnyway(directory, disk, record?.file.restored);
     const setAside: SetAside[] = keptIn === null ? [] : [{ what: 'outbox', keptIn }];
     if (snapshots.damaged.length > 0) {
       const damaged = snapshots.damaged.map(({ file }) => file);
       setAside.push({ what: 'snapshot', keptIn: await moveAside(directory, damaged) });
     }
-    return { store, log: restored, snapshots: snapshots.store, state, outbox, disk, unsent, setAside };
+    return { store, log: restored, snapshots: snapshots.store, state, outbox, purgeRecord, disk, unsent, setAside };
   } catch (error) {
     await store.close();
     throw error;

@@ -104,6 +104,7 @@ export class Snapshots {
   #received: { readonly snapshot: SnapshotMetadata; readonly state: NotesState } | null = null;
   #taking: Promise<void> | null = null;
   #notBeforeMs = 0;
+  #lacksSpace = false;
   #stopped = false;
 
   constructor(options: SnapshotsOptions) {
@@ -124,6 +125,19 @@ export class Snapshots {
     void this.#takeNow();
   }
 
+  /** True if the last attempt to take a snapshot failed on a full disk. */
+  get lacksSpace(): boolean {
+    return this.#lacksSpace;
+  }
+
+  /** Takes a snapshot now, unless the latest one contains this entry. Returns false if that is not possible yet. */
+  async cover(index: number): Promise<boolean> {
+    const { raft } = this.#options;
+    await this.#taking;
+    if (this.#isTrusted() && raft().snapshotIndex < index && index <= raft().appliedIndex) await this.#takeNow();
+    return this.#isTrusted() && raft().snapshotIndex >= index;
+  }
+
   #takeNow(): Promise<void> {
     return (this.#taking ??= this.#takeOne());
   }
@@ -132,7 +146,9 @@ export class Snapshots {
     let through: number | null = null;
     try {
       through = await this.#take();
+      this.#lacksSpace = false;
     } catch (error) {
+      this.#lacksSpace = error instanceof DiskFullError;
       this.#notBeforeMs = this.#options.clock.awakeMs() + retryTakeMs;
       this.#options.failed(error);
     } finally {

@@ -138,6 +138,11 @@ export class Consensus {
     return this.#driver.persistCommitIndex();
   }
 
+  /** Removes all entries before the index of a snapshot from memory and disk. */
+  purgeLog(before: LogIndex): Promise<void> {
+    return this.#driver.purgeLog(before);
+  }
+
   /** The proposals that wait for a result. The state machine reports the results here. */
   get proposals(): Pick<Proposals, 'hasWaiting' | 'applied' | 'coveredBySnapshot' | 'stop'> {
     return this.#proposals;

@@ -1,6 +1,7 @@
 import type { Network } from '../../network/network.ts';
 import type { Raft } from '../../raft/raft.ts';
 import {
+  asLogIndex,
   asRequestId,
   asSequence,
   commandsPerSession,
@@ -9,6 +10,7 @@ import {
   type ConfigurationChange,
   type Effect,
   type Input,
+  type LogIndex,
   type MemberId,
   type PersistId,
   type ProposedCommand,
@@ -229,14 +231,26 @@ export class RaftDriver {
     await this.#lastWrite;
   }
 
+  /** Removes all entries before the index of a snapshot from memory and disk. Throws the errors of `LogStore.rewrite`. */
+  async purgeLog(before: LogIndex): Promise<void> {
+    // The core compacts only durable entries.
+    await this.#lastWrite;
+    this.input({ type: 'compact', before });
+    if (this.#stopped) throw stoppedError();
+    const base = this.raft.logBase();
+    await this.#options.store.rewrite(
+      base,
+      this.raft.entries(asLogIndex(base.index + 1), this.raft.status().lastIndex),
+    );
+  }
+
   #ask<T>(
     waiters: Map<RequestId, Waiter<T>>,
     limit: TimeLimit,
     lateError: () => ApiError,
     input: (request: RequestId) => Input,
   ): Promise<T> {
-    if (this.#stopped)
-      return Promise.reject(new ApiError('not-a-member', 'This member has stopped or left its cluster.'));
+    if (this.#stopped) return Promise.reject(stoppedError());
     const request = asRequestId(this.#nextRequest++);
     return new Promise<T>((resolve, reject) => {
       const timer = afterLimit(this.#options.clock, limit, () => {
@@ -315,6 +329,8 @@ export class RaftDriver {
     if (network.send(to, { type: 'raft', message })) recorder.sent(to, message);
   }
 }
+
+const stoppedError = (): ApiError => new ApiError('not-a-member', 'This member has stopped or left its cluster.');
 
 function settle<T>(waiters: Map<RequestId, Waiter<T>>, request: RequestId, value: T): void {
   const waiter = waiters.get(request);

@@ -179,6 +179,8 @@ export class NotesInUse {
   leaveIfDeleted({ session, clients }: NoteInUse): void {
     if (session.isWaiting || this.exists(session)) return;
     this.#parts.host.report({ type: 'gone', note: session.note });
+    // Once the bin is emptied, a start could no longer tell that the saved edit is committed, and would rescue its text.
+    if (this.#parts.outbox.isDeferred(session.note)) this.#parts.outbox.save(session);
     // A window may still send what was typed before it knew of the deletion.
     if (clients > 0) return;
     this.#open.delete(session.note);

@@ -68,6 +68,8 @@ export class LogMaintenance {
         throw error;
       }
       for (let number = this.#obsolete[0]; number !== undefined; number = this.#obsolete[0]) {
+        // This segment became obsolete after the seal was written, so it belongs to the next call.
+        if (number >= this.#seal.seal.firstSegment) return;
         await this.#files.remove(segmentPath(this.#directory, number));
         this.#obsolete.shift();
         if (this.#obsolete.length === 0) await this.#files.syncDirectory(this.#directory);

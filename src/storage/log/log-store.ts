@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.ts';
 import { DiskFullError, LogDamagedError } from '../errors.ts';
-import type { HardState, LogIndex } from '../../raft/types.ts';
+import type { HardState, LogEntry, LogIndex } from '../../raft/types.ts';
 import { systemClock, type LaptopClock } from '../../system/clock.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
@@ -79,6 +79,8 @@ interface PendingWrite {
   readonly write: LogWrite;
   readonly last: LogPosition;
   readonly hardState: HardState;
+  /** The write only repeats what the log already contains, so it is skipped on a full disk. */
+  readonly isRewrite?: true;
 }
 
 class SegmentedLogStore implements LogStore {
@@ -190,6 +192,16 @@ class SegmentedLogStore implements LogStore {
     return this.#maintenance.deleteObsolete();
   }
 
+  async rewrite(base: LogPosition, entries: readonly LogEntry[]): Promise<void> {
+    const { last, hardState } = this.#sequence;
+    if (base.index + entries.length !== last.index) throw new RangeError(`A rewrite must end with entry ${last.index}`);
+    const write = { resetTo: base, truncateFrom: null, entries, hardState: null, mustSync: true };
+    // A rewrite gets a frame of its own, so its size does not count for the batch.
+    await this.#group.submit({ write, last, hardState, isRewrite: true }, 0);
+    if (this.#segments.baseIndex < base.index) throw new DiskFullError(this.#directory, null);
+    await this.#maintenance.deleteObsolete();
+  }
+
   close(): Promise<void> {
     this.#closed ??= this.#finish();
     return this.#closed;
@@ -205,7 +217,10 @@ class SegmentedLogStore implements LogStore {
   async #commit(batch: readonly PendingWrite[]): Promise<void> {
     // The core asks for a sync of the commit index without knowing that a late write has made it durable.
     if (batch.every(({ write }) => changesNothing(write, this.#durable.hardState))) return;
-    for (const run of splitAtResets(batch)) await this.#space.retryWhileFull(() => this.#writeRun(run));
+    for (const run of splitAtResets(batch)) {
+      if (run[0]?.isRewrite) await this.#writeRun(run).catch(ignoreFullDisk);
+      else await this.#space.retryWhileFull(() => this.#writeRun(run));
+    }
     this.#maintenance.sealSoon();
   }
 
@@ -294,13 +309,17 @@ function changesNothing({ resetTo, truncateFrom, entries, hardState }: LogWrite,
   return resetTo === null && truncateFrom === null && entries.length === 0 && isDeepStrictEqual(hardState, durable);
 }
 
-/** A reset starts a new segment, and therefore a new frame. */
+function ignoreFullDisk(error: unknown): void {
+  if (!(error instanceof DiskFullError)) throw error;
+}
+
+/** A reset starts a new segment, and therefore a new frame. A rewrite may be skipped, so no other write shares its frame. */
 function splitAtResets(batch: readonly PendingWrite[]): readonly (readonly PendingWrite[])[] {
   if (batch.every(({ write }) => write.resetTo === null)) return [batch];
   const runs: PendingWrite[][] = [];
   for (const placed of batch) {
     const run = runs[runs.length - 1];
-    if (run === undefined || placed.write.resetTo !== null) runs.push([placed]);
+    if (run === undefined || placed.write.resetTo !== null || run[0]?.isRewrite) runs.push([placed]);
     else run.push(placed);
   }
   return runs;

@@ -46,6 +46,11 @@ export class SegmentList {
     return this.#segments[0]?.number ?? null;
   }
 
+  /** The last entry before the first segment. */
+  get baseIndex(): number {
+    return this.#segments[0]?.previousIndex ?? 0;
+  }
+
   /** Returns the first segment needed if entries up to `through` are not; null if no segment can be deleted. */
   firstNeededAfter(through: LogIndex): number | null {
     let first: number | null = null;

@@ -1,8 +1,9 @@
 import { dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.ts';
 import { DiskFullError, isDiskFull, SnapshotDamagedError } from '../errors.ts';
 import { nodeFiles } from '../files/file-layer.ts';
-import type { FileLayer } from '../files/file-layer.ts';
+import type { FileLayer, OpenFile } from '../files/file-layer.ts';
 import { threadPoolCompression, type Compression } from './compression.ts';
 import { readSnapshotData, scanSnapshotFile, writeSnapshotFile, type ScanOptions } from './snapshot-file.ts';
 import { maxMetadataBytes } from './snapshot-format.ts';
@@ -21,10 +22,15 @@ export interface OpenedSnapshots {
   readonly damaged: readonly SnapshotDamagedError[];
 }
 
+interface SnapshotFile {
+  readonly path: string;
+  readonly snapshot: StoredSnapshot;
+}
+
 /**
  * Opens `snapshots/` of a locked data directory, creates the directory if necessary, and verifies all snapshots. The
- * files are named `<index>-<term>.snapshot` (snapshot-format.ts). If only an older snapshot is valid, the caller must
- * check that the log still contains all later entries.
+ * files are named `<index>-<term>.snapshot` (snapshot-format.ts), or `<index>-<term>.copy.snapshot` for a second copy.
+ * If only an older snapshot is valid, the caller must check that the log still contains all later entries.
  *
  * @throws NewerFormatError
  */
@@ -33,7 +39,7 @@ export async function openSnapshotStore(
   { files = nodeFiles, compression = threadPoolCompression, keep = 2 }: SnapshotStoreOptions = {},
 ): Promise<OpenedSnapshots> {
   await makeDirectoryDurably(directory, files);
-  const valid: StoredSnapshot[] = [];
+  const valid: SnapshotFile[] = [];
   const damaged: SnapshotDamagedError[] = [];
   for (const { name, index, term } of listed(await files.list(directory))) {
     const path = join(directory, name);
@@ -43,7 +49,7 @@ export async function openSnapshotStore(
     } else if (scanned.snapshot.id.index !== index || scanned.snapshot.id.term !== term) {
       damaged.push(new SnapshotDamagedError(path, 0, 'the file name does not match the content'));
     } else {
-      valid.push(scanned.snapshot);
+      valid.push({ path, snapshot: scanned.snapshot });
     }
   }
   await removeTemporaries(directory, '', files);
@@ -51,12 +57,15 @@ export async function openSnapshotStore(
   return { store: new DirectorySnapshotStore(directory, files, compression, keep, valid), damaged };
 }
 
+const copyChunkBytes = 1024 * 1024;
+
 class DirectorySnapshotStore implements SnapshotStore {
   readonly #directory: string;
   readonly #files: FileLayer;
   readonly #compression: Compression;
   readonly #keep: number;
-  #snapshots: readonly StoredSnapshot[];
+  /** Newest first. */
+  #snapshots: readonly SnapshotFile[];
   /** The number of open sources per file. */
   readonly #sources = new Map<string, number>();
   readonly #obsolete = new Set<string>();
@@ -67,7 +76,7 @@ class DirectorySnapshotStore implements SnapshotStore {
     files: FileLayer,
     compression: Compression,
     keep: number,
-    snapshots: readonly StoredSnapshot[],
+    snapshots: readonly SnapshotFile[],
   ) {
     this.#directory = directory;
     this.#files = files;
@@ -77,11 +86,11 @@ class DirectorySnapshotStore implements SnapshotStore {
   }
 
   get newest(): StoredSnapshot | null {
-    return this.#snapshots[0] ?? null;
+    return this.#snapshots[0]?.snapshot ?? null;
   }
 
   get all(): readonly StoredSnapshot[] {
-    return this.#snapshots;
+    return this.#snapshots.map(({ snapshot }) => snapshot);
   }
 
   async write(
@@ -90,19 +99,42 @@ class DirectorySnapshotStore implements SnapshotStore {
     data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   ): Promise<StoredSnapshot> {
     if (metadata.length > maxMetadataBytes) throw new RangeError(`Metadata of ${metadata.length} bytes`);
-    const path = this.#pathOf(position);
+    return await this.#create(this.#pathOf(position), (file) =>
+      writeSnapshotFile(file, position, metadata, data, this.#compression),
+    );
+  }
+
+  async keepTwice(index: number): Promise<void> {
+    const [only, second] = this.#snapshots.filter(({ snapshot }) => snapshot.id.index >= index);
+    if (only === undefined) throw new RangeError(`No snapshot contains entry ${index}`);
+    if (second !== undefined) return;
+    const { id } = only.snapshot;
+    const path = this.#pathOf(id, only.path === this.#pathOf(id) ? 'copy.snapshot' : 'snapshot');
+    const source = await this.source(id);
+    try {
+      // Byte for byte, so that both files have the same ID.
+      await this.#create(path, async (file) => {
+        for (let at = 0; at < id.bytes; at += copyChunkBytes)
+          await file.write(await source.read(at, copyChunkBytes), at);
+      });
+    } finally {
+      await source.close();
+    }
+  }
+
+  async #create(path: string, fill: (file: OpenFile) => Promise<unknown>): Promise<StoredSnapshot> {
     this.#writes += 1;
     const temporary = `${path}.${this.#writes}.tmp`;
     try {
       const file = await this.#files.open(temporary, 'create');
       try {
-        await writeSnapshotFile(file, position, metadata, data, this.#compression);
+        await fill(file);
         await file.sync();
       } finally {
         await file.close();
       }
       const snapshot = await verify(temporary, this.#files, { decompress: true, compression: this.#compression });
-      await this.#install(temporary, snapshot);
+      await this.#install(temporary, { path, snapshot });
       return snapshot;
     } catch (error) {
       await this.#files.remove(temporary).catch(() => undefined); // report the first error
@@ -111,11 +143,11 @@ class DirectorySnapshotStore implements SnapshotStore {
   }
 
   read(id: SnapshotId): AsyncIterable<Uint8Array> {
-    return readSnapshotData(this.#pathOf(id), id, this.#files, this.#compression);
+    return readSnapshotData(this.#locate(id), id, this.#files, this.#compression);
   }
 
   async source(id: SnapshotId): Promise<SnapshotSource> {
-    const path = this.#pathOf(id);
+    const path = this.#locate(id);
     const file = await this.#files.open(path, 'read');
     this.#sources.set(path, (this.#sources.get(path) ?? 0) + 1);
     let closed: Promise<void> | null = null;
@@ -140,31 +172,41 @@ class DirectorySnapshotStore implements SnapshotStore {
       if (index !== id.index || term !== id.term || bytes !== id.bytes || check !== id.check) {
         throw new SnapshotDamagedError(partial, 0, 'the file is not the announced snapshot');
       }
-      await this.#install(partial, snapshot);
+      await this.#install(partial, { path: this.#pathOf(id), snapshot });
       return snapshot;
     });
   }
 
   async keepOnly(id: SnapshotId): Promise<void> {
-    const kept = this.#pathOf(id);
-    for (const { id: other } of this.#snapshots)
-      if (this.#pathOf(other) !== kept) this.#obsolete.add(this.#pathOf(other));
-    this.#snapshots = this.#snapshots.filter(({ id: other }) => this.#pathOf(other) === kept);
-    await this.#removeObsolete();
+    await this.#retain(this.#snapshots.filter(({ path }) => path === this.#locate(id)));
+    await this.#files.syncDirectory(this.#directory);
+  }
+
+  async removeBefore(index: number): Promise<void> {
+    await this.#retain(this.#snapshots.filter(({ snapshot }) => snapshot.id.index >= index));
+    const names = await this.#files.list(this.#directory);
+    for (const name of names.filter((each) => Number.parseInt(each, 10) < index)) {
+      const path = join(this.#directory, name);
+      if (this.#obsolete.has(path)) throw new Error(`${path} is still in use`);
+      await this.#files.remove(path);
+    }
     await this.#files.syncDirectory(this.#directory);
   }
 
   /** Gives a durable and verified file its final name, and removes old snapshots. */
-  async #install(from: string, snapshot: StoredSnapshot): Promise<void> {
-    const path = this.#pathOf(snapshot.id);
-    await this.#files.rename(from, path);
-    await this.#files.syncDirectory(dirname(path));
-    const others = this.#snapshots.filter(({ id }) => this.#pathOf(id) !== path);
-    const sorted = [snapshot, ...others].sort((a, b) => newestFirst(a.id, b.id));
-    this.#snapshots = sorted.slice(0, this.#keep);
-    this.#obsolete.delete(path);
-    for (const { id } of sorted.slice(this.#keep)) this.#obsolete.add(this.#pathOf(id));
-    await this.#removeObsolete();
+  async #install(from: string, file: SnapshotFile): Promise<void> {
+    await this.#files.rename(from, file.path);
+    await this.#files.syncDirectory(dirname(file.path));
+    this.#obsolete.delete(file.path);
+    const others = this.#snapshots.filter(({ path }) => path !== file.path);
+    this.#snapshots = [...others, file].sort((a, b) => newestFirst(a.snapshot.id, b.snapshot.id));
+    await this.#retain(this.#snapshots.slice(0, this.#keep));
+  }
+
+  #retain(kept: readonly SnapshotFile[]): Promise<void> {
+    for (const file of this.#snapshots) if (!kept.includes(file)) this.#obsolete.add(file.path);
+    this.#snapshots = kept;
+    return this.#removeObsolete();
   }
 
   /** Files in use are removed later, or after the next start. */
@@ -179,8 +221,13 @@ class DirectorySnapshotStore implements SnapshotStore {
     }
   }
 
-  #pathOf({ index, term }: { readonly index: number; readonly term: number }): string {
-    return join(this.#directory, `${index}-${term}.snapshot`);
+  /** Returns the path of a valid file of this snapshot, which may be its copy. */
+  #locate(id: SnapshotId): string {
+    return this.#snapshots.find(({ snapshot }) => isDeepStrictEqual(snapshot.id, id))?.path ?? this.#pathOf(id);
+  }
+
+  #pathOf({ index, term }: { readonly index: number; readonly term: number }, extension = 'snapshot'): string {
+    return join(this.#directory, `${index}-${term}.${extension}`);
   }
 }
 
@@ -199,10 +246,10 @@ interface ListedSnapshot {
 function listed(names: readonly string[]): ListedSnapshot[] {
   return names
     .flatMap((name): ListedSnapshot[] => {
-      const match = /^(\d+)-(\d+)\.snapshot$/.exec(name);
+      const match = /^(\d+)-(\d+)(?:\.copy)?\.snapshot$/.exec(name);
       return match === null ? [] : [{ name, index: Number(match[1]), term: Number(match[2]) }];
     })
-    .sort(newestFirst);
+    .sort((a, b) => newestFirst(a, b) || a.name.length - b.name.length); // the original before its copy
 }
 
 function newestFirst(a: { index: number; term: number }, b: { index: number; term: number }): number {

@@ -33,6 +33,8 @@ function receiver(sink: Partial<SnapshotSink>, failed: (error: unknown) => void)
     read: unused,
     source: unused,
     keepOnly: unused,
+    keepTwice: unused,
+    removeBefore: unused,
     sink: () => Promise.resolve(whole),
   };
   return expecting(store, offer, unused, failed);

@@ -31,6 +31,8 @@ class Taker {
       read: unused,
       source: unused,
       keepOnly: unused,
+      keepTwice: unused,
+      removeBefore: unused,
       sink: unused,
     };
     this.#snapshots = new Snapshots({

@@ -40,6 +40,7 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
       entries: () => outbox,
       put: (key, value) => write(() => outbox.set(key, value)),
       delete: (key) => write(() => outbox.delete(key)),
+      rewrite: () => Promise.resolve(),
       cached: () => write(ignore),
       close: () => Promise.resolve(),
     },

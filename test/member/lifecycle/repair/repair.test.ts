@@ -93,6 +93,25 @@ describe('A member with a damaged log', () => {
   });
 });
 
+it('repairs a member after a purge has replaced the logs', async () => {
+  const members = await laptops.cluster('Ana', 'Bo', 'Chen');
+  const [ana, , chen] = members as [MemberProcess, MemberProcess, MemberProcess];
+  const titles = await writeNotes(ana, 2);
+  const { note } = await ana.call('notes.create', { title: 'Exam answers' });
+  await ana.call('notes.delete', { note });
+  const { index } = await ana.call('bin.empty', {});
+  for (const member of members)
+    await member.until('it has purged', ({ cluster }) => cluster!.firstIndex >= index && cluster!.purge === undefined);
+  await chen.end('SIGTERM');
+  damage(chen, 'log/00000002.log', lastWritten);
+
+  const back = await laptops.restart(chen);
+
+  expect(back.status.phase.type).toBe('repairing');
+  await repaired(back);
+  expect(await titlesOn(back)).toEqual(titles);
+});
+
 describe('A member without its log', () => {
   it('knows the other members and returns, even if it created the cluster', async () => {
     const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [

@@ -1,0 +1,128 @@
+import type { ClusterStatus } from '../../api/contract.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import { asLogIndex, type LogIndex } from '../../raft/types.ts';
+import { isDiskFull } from '../../storage/errors.ts';
+import type { SnapshotStore } from '../../storage/types.ts';
+import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Disk } from '../disk/disk.ts';
+import { lastPurgedNote, type PurgeRecord } from '../disk/purge-record.ts';
+import type { Snapshots } from '../disk/snapshots.ts';
+import { messageOf } from '../errors.ts';
+import type { Consensus } from '../raft/consensus.ts';
+import type { ClusterEvents } from '../shared/cluster-events.ts';
+import type { Documents } from './editing/documents.ts';
+
+export interface PurgeOptions {
+  readonly clock: LaptopClock;
+  readonly notes: Pick<NotesState, 'purgedNotes'>;
+  readonly consensus: Pick<Consensus, 'status' | 'input' | 'persistCommitIndex' | 'purgeLog'>;
+  readonly snapshots: Pick<Snapshots, 'cover' | 'lacksSpace'>;
+  readonly snapshotStore: Pick<SnapshotStore, 'keepTwice' | 'removeBefore'>;
+  readonly documents: Pick<Documents, 'isRestored' | 'purgeOutbox'>;
+  readonly record: PurgeRecord;
+  readonly disk: Pick<Disk, 'hasRoom'>;
+  readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;
+}
+
+/** From entry `index` on, the state contains neither `note` nor any note that was deleted permanently before it. */
+interface PurgeTarget {
+  readonly index: LogIndex;
+  readonly note: string;
+}
+
+/** Connected followers get this long to fetch the old entries. Afterwards, they need a whole snapshot. */
+const catchUpMs = 3_000;
+const retryMs = 5_000;
+
+/**
+ * Removes the content of permanently deleted notes from the log, the snapshots and the outbox, and withholds it from new members
+ * until then. A purge is due whenever the state names another last deleted note than the record on disk. Every step can be
+ * repeated and the record is written last, so an interrupted purge starts over.
+ */
+export class Purge {
+  readonly #options: PurgeOptions;
+  #target: PurgeTarget | null = null;
+  #timer: Timer | null = null;
+  #step: Promise<void> = Promise.resolve();
+  #lacksSpace = false;
+
+  constructor(options: PurgeOptions) {
+    this.#options = options;
+  }
+
+  /** Null: no deleted content is left. */
+  get status(): NonNullable<ClusterStatus['purge']> | null {
+    if (this.#target === null) return null;
+    const { disk, snapshots } = this.#options;
+    return this.#lacksSpace || snapshots.lacksSpace || !disk.hasRoom ? 'disk-full' : 'running';
+  }
+
+  /** Call this whenever notes may have left the bin: at startup, after a command, and after installing a snapshot. */
+  startIfDue(): void {
+    const { notes, consensus, record } = this.#options;
+    if (lastPurgedNote(notes) !== (this.#target ?? record).note) this.#start(consensus.status().appliedIndex);
+  }
+
+  /** Withholds the log until more of it is applied, because it contains a deletion that may already be committed. */
+  expectDeletion(): void {
+    this.#start(asLogIndex(this.#options.consensus.status().appliedIndex + 1));
+  }
+
+  /** Resolves when no file is being changed. Close the log and the outbox first, because a step may be waiting for their writes. */
+  stop(): Promise<void> {
+    this.#timer?.cancel();
+    return this.#step;
+  }
+
+  #start(index: LogIndex): void {
+    const { notes, consensus, events } = this.#options;
+    if (this.#target === null) this.#schedule(0, () => this.#takeSnapshot());
+    this.#target = { index, note: lastPurgedNote(notes) };
+    consensus.input({ type: 'withhold', before: index });
+    events.updateStatus();
+  }
+
+  async #takeSnapshot(): Promise<void> {
+    const { consensus, snapshots, documents } = this.#options;
+    // No snapshot can be taken before the current term is durable.
+    await consensus.persistCommitIndex();
+    const target = this.#target;
+    if (target === null) return;
+    // During a repair, the outbox is only read once the notes have arrived.
+    const isReady = (await snapshots.cover(target.index)) && documents.isRestored;
+    if (isReady) this.#schedule(catchUpMs, () => this.#removeOldFiles(target));
+    else this.#schedule(retryMs, () => this.#takeSnapshot());
+  }
+
+  async #removeOldFiles(target: PurgeTarget): Promise<void> {
+    const { consensus, snapshotStore, documents, record } = this.#options;
+    // The old files are the fallback for a damaged snapshot, so a second copy must replace them first.
+    const { snapshotIndex } = consensus.status();
+    await snapshotStore.keepTwice(snapshotIndex);
+    await consensus.purgeLog(snapshotIndex);
+    await documents.purgeOutbox();
+    await snapshotStore.removeBefore(snapshotIndex);
+    await record.save(target.note);
+    this.#lacksSpace = false;
+    if (this.#target === target) this.#target = null;
+    else this.#schedule(0, () => this.#takeSnapshot());
+  }
+
+  #schedule(delayMs: number, step: () => Promise<void>): void {
+    const { clock, events } = this.#options;
+    const run = (): void => {
+      if (events.isOver) return;
+      this.#step = step()
+        .catch((error: unknown) => this.#failed(error))
+        .finally(() => events.updateStatus());
+    };
+    this.#timer = clock.after(delayMs, run).unref();
+  }
+
+  #failed(error: unknown): void {
+    if (this.#options.events.isOver) return;
+    console.error(`raftpad: deleted notes are still on this disk, and the purge will be retried: ${messageOf(error)}`);
+    this.#lacksSpace = isDiskFull(error);
+    this.#schedule(retryMs, () => this.#takeSnapshot());
+  }
+}

@@ -1,0 +1,188 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import type { Method, Params } from '../../src/api/contract.ts';
+import { foldersWith } from './support/decoded-files.ts';
+import type { Laptop } from './support/laptop.ts';
+import { Office } from './support/office.ts';
+
+let office: Office;
+afterEach(() => office.close());
+
+const secret = 'ANSWERS';
+const everywhere = ['/data/log', '/data/outbox', '/data/snapshots'];
+const purgeMs = 10_000;
+
+describe('emptying the bin', () => {
+  it('erases the title and text from all files of every member', async () => {
+    const [ana] = await groupWithDeletedNote(3);
+    expect(await remainsOn(ana)).toEqual(everywhere);
+    await call(ana, 'bin.empty', {});
+    expect(await purgeOf(ana)).toBe('running');
+    await office.time.pass(purgeMs);
+    await expectPurged();
+  });
+
+  it.each(['log', 'snapshot'])('reaches a member that was off, and catches up from a %s', async (source) => {
+    const [ana, bo] = await groupWithDeletedNote(3);
+    ana.cutPower();
+    await call(bo, 'bin.empty', {});
+    if (source === 'snapshot') await office.time.pass(purgeMs);
+    await office.time.finish(ana.start());
+    await office.time.pass(purgeMs);
+    await expectPurged();
+  });
+
+  it('also erases a note that is deleted during an earlier purge', async () => {
+    const [ana] = await groupWithDeletedNote(1);
+    const note = await office.createNote(`More ${secret}`);
+    await call(ana, 'bin.empty', {});
+    await office.time.pass(1_000);
+    await call(ana, 'notes.delete', { note });
+    await call(ana, 'bin.empty', {});
+    await office.time.pass(purgeMs);
+    await expectPurged();
+  });
+
+  it('withholds the log after a restart, even before the member knows that the entry is committed', async () => {
+    await groupWithDeletedNote(3);
+    const leader = office.laptops.find(({ member }) => member.lifecycle.requireCluster().status().role === 'leader')!;
+    office.arrange();
+    leader.call('bin.empty', {}).catch(() => undefined);
+    await office.time.pass(100);
+    await restart(leader);
+    expect([(await call(leader, 'bin.list', {})).notes.length, await purgeOf(leader)]).toEqual([1, 'running']);
+  });
+
+  it('does not bring back a committed edit whose author loses power before updating the outbox', async () => {
+    const [ana, bo] = await groupWithDeletedNote(3);
+    const outbox = ana.disk.contentOf('/data/outbox/journal').slice();
+    await call(bo, 'bin.empty', {});
+    await office.time.pass(1_000);
+    ana.cutPower();
+    ana.disk.setContent('/data/outbox/journal', outbox);
+    await office.time.finish(ana.start());
+    await office.time.pass(purgeMs);
+    await expectPurged();
+  });
+
+  it('is not repeated at the next startup', async () => {
+    const [ana] = await groupWithDeletedNote(1);
+    await call(ana, 'bin.empty', {});
+    await office.time.pass(purgeMs);
+    await restart(ana);
+    expect(await purgeOf(ana)).toBeUndefined();
+  });
+
+  it.each([0, 1])('leaves a sole member a second snapshot, in case file %i is damaged', async (position) => {
+    const [ana] = await groupWithDeletedNote(1);
+    await call(ana, 'bin.empty', {});
+    await office.time.pass(purgeMs);
+    const path = ana.disk.paths().filter((each) => each.endsWith('.snapshot'))[position]!;
+    ana.disk.setContent(path, ana.disk.contentOf(path).slice(0, -1));
+    await restart(ana);
+    expect((await call(ana, 'notes.list', {})).notes).toMatchObject([{ title: 'Plan', preview: 'Keep this.' }]);
+  });
+
+  it.each([
+    ['snapshot', 0],
+    ['second copy', 1_000],
+  ])('keeps the old files, says so and retries if the %s does not fit on the disk', async (_step, afterMs) => {
+    const [ana] = await groupWithDeletedNote(1);
+    await call(ana, 'bin.empty', {});
+    await office.time.pass(afterMs);
+    ana.disk.spaceBytes = 0;
+    await office.time.pass(purgeMs);
+    expect([await purgeOf(ana), await remainsOn(ana)]).toEqual(['disk-full', everywhere]);
+    ana.disk.spaceBytes = Infinity;
+    await office.time.pass(purgeMs);
+    await expectPurged();
+  });
+});
+
+describe.each([
+  ['the whole log', 1_000],
+  ['an older snapshot', 0],
+])('a leader that still has %s', (_what, trailingEntries) => {
+  it('never sends the text to a guest who joins right after the bin is emptied', async () => {
+    const [ana] = await groupWithDeletedNote(1, trailingEntries);
+    const guest = await office.addLaptop();
+    office.arrange('AB');
+    const { link } = await call(ana, 'createInvite', { room: true, guestsVote: false });
+    // The first snapshot fails, so the guest is admitted before a clean one exists.
+    ana.disk.failOn('rename', new Error('EBUSY: simulated'));
+    await call(ana, 'bin.empty', {});
+    const joined = guest.call('joinByInvite', { link });
+    for (let passedMs = 0; passedMs < 2 * purgeMs; passedMs += 250) {
+      await office.time.pass(250);
+      expect(await remainsOn(guest)).toEqual([]);
+    }
+    await office.time.finish(joined);
+    await expectPurged();
+  });
+});
+
+it.each([1, 3])(
+  'a power cut at any step of the purge loses nothing else in a group of %i',
+  async (size) => {
+    let operations = 0;
+    for (let isInterrupted = true; isInterrupted; operations += 1) {
+      const [ana] = await groupWithDeletedNote(size, 1_000, operations);
+      const { note } = (await call(ana, 'notes.list', {})).notes[0]!;
+      ana.disk.dieAfter(operations);
+      const emptied = ana.call('bin.empty', {}).catch(() => null);
+      await office.time.pass(1_000);
+      // This edit is in no snapshot, so only the new segment can keep it.
+      let text: unknown = expect.stringMatching(/^Keep this\./);
+      ana.call('notes.append', { note, text: 'And this.', committed: true }).then(
+        () => (text = 'Keep this.\nAnd this.\n'),
+        () => undefined,
+      );
+      await office.time.pass(3_000);
+      isInterrupted = ana.disk.isDead;
+      for (const laptop of office.laptops) laptop.cutPower();
+      await office.time.finish(Promise.all(office.laptops.map((laptop) => laptop.start())));
+      await office.gather();
+      if ((await emptied) === null) await call(ana, 'bin.empty', {});
+      await office.time.pass(purgeMs);
+      await expectPurged(text);
+      await office.close();
+    }
+    expect(operations).toBeGreaterThan(40);
+  },
+  120_000,
+);
+
+/** The note in the bin is in Ana's outbox, and in the log and a snapshot of every member. */
+async function groupWithDeletedNote(laptops: number, trailingEntries = 1_000, seed = 1): Promise<[Laptop, Laptop]> {
+  office = await Office.open({ laptops, seed, snapshots: { everyEntries: 1_000, everyBytes: 1e6, trailingEntries } });
+  const [ana, bo] = office.laptops as [Laptop, Laptop];
+  await office.createNote('Keep this.');
+  const note = await office.createNote('', `Exam ${secret}`);
+  await office.time.finish(ana.open(note));
+  await call(ana, 'notes.append', { note, text: `${secret}: 1b 2c` });
+  await office.gather();
+  for (const { member } of office.laptops) {
+    const { snapshots, consensus } = member.lifecycle.requireCluster().parts;
+    await office.time.finish(snapshots.cover(consensus.status().appliedIndex));
+  }
+  await call(office.laptops.at(-1)!, 'notes.delete', { note });
+  await office.time.pass(500);
+  return [ana, bo];
+}
+
+async function expectPurged(text: unknown = 'Keep this.'): Promise<void> {
+  expect(await office.gather()).toMatchObject([{ title: 'Plan', text }]);
+  for (const laptop of office.laptops) {
+    expect([laptop.name, await remainsOn(laptop), await purgeOf(laptop)]).toEqual([laptop.name, [], undefined]);
+    expect(JSON.stringify(await call(laptop, 'log', { limit: 200 }))).not.toContain(secret);
+  }
+}
+
+async function restart(laptop: Laptop): Promise<void> {
+  laptop.cutPower();
+  await office.time.finish(laptop.start());
+}
+
+const remainsOn = (laptop: Laptop) => foldersWith(secret, laptop.disk);
+const purgeOf = async (laptop: Laptop) => (await call(laptop, 'status', {})).cluster?.purge;
+const call = <M extends Method>(laptop: Laptop, method: M, params: Params<M>) =>
+  office.time.finish(laptop.call(method, params));
