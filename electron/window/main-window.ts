@@ -137,13 +137,18 @@ export class MainWindow {
       groups.shownMember.disconnect(page);
     });
     const restarts = new RestartPolicy();
+    const recover = (): void => {
+      if (window.isDestroyed()) return;
+      if (restarts.delayAfterCrash(performance.now()) === null) closing.begin('window');
+      else page.reload();
+    };
     page.on('render-process-gone', (_event, { reason }) => {
       closing.pageGone();
       groups.shownMember.disconnect(page);
       if (reason === 'clean-exit' || window.isDestroyed()) return;
       onCrash(reason === 'oom');
-      if (restarts.delayAfterCrash(performance.now()) === null) closing.begin('window');
-      else page.reload();
+      // Chromium is still cleaning up after the dead process. Navigating within this event crashes the main process.
+      setImmediate(recover);
     });
   }
 }

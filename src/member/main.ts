@@ -9,7 +9,7 @@ import { eventsTo, handlersFor } from './handlers.ts';
 import { Member } from './member.ts';
 import { ChosenFiles } from './server/chosen-files.ts';
 import { ControlSocketError, serveControlSocket, type ControlSocket } from './server/control-socket.ts';
-import { closePorts, parentPort, servePort } from './server/message-port.ts';
+import { parentPort, servePort } from './server/message-port.ts';
 import { serveMetrics } from './server/metrics-server.ts';
 import { withoutNetwork } from './server/without-network.ts';
 import { logCondition } from './service-log.ts';
@@ -49,7 +49,6 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
   limitHeapGrowth();
   collectGarbageAtRest();
   const parent = parentPort();
-  process.once('exit', closePorts);
   const chosen = new ChosenFiles();
   let member: Member | undefined;
   let socket: ControlSocket | undefined;

@@ -18,47 +18,43 @@ describe('the processes of the app', () => {
       expect(throwIfCrashed).toThrow('The process Raftpad member was killed');
     });
     await step('a window that crashes too late for an event of Electron', async () => {
-      await app.electron.evaluate(({ BrowserWindow }) => {
+      const crashed = await app.electron.evaluate(({ BrowserWindow }) => {
         const window = BrowserWindow.getAllWindows()[0]!;
         const [pid, destroy] = [window.webContents.getOSProcessId(), window.destroy.bind(window)];
         window.destroy = () => {
           // The script returns when the process is dead. Electron handles no event meanwhile.
           const crash = `kill -SEGV ${pid}; while grep -q '^State:.[^Z]' /proc/${pid}/status; do sleep 0.05; done`;
-          const main = Reflect.get(process, 'mainModule') as NodeJS.Module;
-          (main.require('node:child_process') as { execSync(script: string): void }).execSync(crash);
+          process.getBuiltinModule('node:child_process').execSync(crash);
           destroy();
         };
+        return pid;
       });
       await app.close();
-      expect(throwIfCrashed).toThrow(/renderer crashed with SIGSEGV.*last output.*member was killed/s);
+      expect(throwIfCrashed).toThrow(
+        new RegExp(`process ${crashed} .* crashed with SIGSEGV.*last output.*member was killed`, 's'),
+      );
     });
   });
 
-  it('start and end without a crash', async () => {
+  it('survive the death of the page, which loads again', { tags: 'posix' }, async () => {
+    const app = await desktop.start('Reloading', '--no-mdns');
+    await app.get('welcome').waitFor();
+    expect(await app.killPage()).toBe(app.page.url());
+    await app.close();
+  });
+
+  it('quit cleanly while the window and the main process still send messages to the member', async () => {
     const app = await desktop.start('Sound', '--no-mdns');
     await app.get('welcome').waitFor();
-    await step('a window keeps its first process, which could crash when it is discarded', async () => {
-      const processes = await app.electron.evaluate(async ({ BrowserWindow }, url) => {
-        const window = new BrowserWindow({ show: false });
-        const page = window.webContents;
-        const seen = new Set<number>();
-        page.once('did-start-navigation', () => seen.add(page.getProcessId()));
-        await window.loadURL(url);
-        seen.add(page.getProcessId());
-        window.destroy();
-        return [...seen];
-      }, app.page.url());
-      expect(processes).toHaveLength(1);
-    });
-    await step('the member ends while the window and the main process still send messages', async () => {
-      await app.page.evaluate(`new Promise((resolve) => {
-        addEventListener('message', ({ data, ports: [port] }) => {
-          if (data === '${memberPortMessage}') resolve(setInterval(() => port.postMessage({ method: 'trace' })));
-        });
-        raftpad.connectMember();
-      })`);
-      await app.electron.evaluate(({ powerMonitor }) => void setInterval(() => powerMonitor.emit('resume')).unref());
-      await app.close();
-    });
+    await app.page.evaluate(`new Promise((resolve) => {
+      addEventListener('message', ({ data, ports: [port] }) => {
+        if (data === '${memberPortMessage}') resolve(setInterval(() => port.postMessage({ method: 'trace' })));
+      });
+      raftpad.connectMember();
+    })`);
+    await app.electron.evaluate(({ powerMonitor }) => void setInterval(() => powerMonitor.emit('resume')).unref());
+    const main = app.electron.process();
+    await app.close();
+    expect(main.exitCode).toBe(0);
   });
 });

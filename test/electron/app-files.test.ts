@@ -1,7 +1,5 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { answerRequest, fileFor } from '../../electron/window/app-files.ts';
 import { diagramAddress } from '../../src/api/shell/diagram-address.ts';
 
@@ -35,19 +33,4 @@ it('the app scheme answers the address of a diagram with an image that can run n
     'x-content-type-options': 'nosniff',
   });
   expect((await answerRequest(`app://raftpad/${diagramAddress('%E0%A4%A')}`, folder, folder)).status).toBe(404);
-});
-
-it.each([
-  [25, 404],
-  [45, 200],
-])('on Electron %i, the answer for a WebP under any name is %i', async (version, status) => {
-  const data = await mkdtemp(path.join(tmpdir(), 'raftpad-webp-'));
-  onTestFinished(() => rm(data, { recursive: true }));
-  vi.stubGlobal('navigator', { userAgent: `Electron/${version}.1.1` });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  await mkdir(path.join(data, 'attachments'));
-  for (const address of ['webp', 'png'].map((type) => `attachments/${'a'.repeat(64)}.${type}`)) {
-    await writeFile(path.join(data, address), 'UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64');
-    expect((await answerRequest(`app://raftpad/${address}`, folder, data)).status).toBe(status);
-  }
 });

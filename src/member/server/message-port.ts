@@ -8,7 +8,6 @@ interface ElectronPort {
   on(event: 'message', listener: (event: { readonly data: unknown }) => void): unknown;
   on(event: 'close', listener: () => void): unknown;
   start(): void;
-  close(): void;
 }
 interface ParentPort {
   postMessage(message: unknown): void;
@@ -16,23 +15,11 @@ interface ParentPort {
     event: 'message',
     listener: (event: { readonly data: unknown; readonly ports: readonly ElectronPort[] }) => void,
   ): unknown;
-  removeAllListeners(event: 'message'): unknown;
 }
 
 /** Returns the port to the shell that started this process. Null without Electron. */
 export function parentPort(): ParentPort | null {
   return (process as { parentPort?: ParentPort }).parentPort ?? null;
-}
-
-const openPorts = new Set<ElectronPort>();
-
-/**
- * Must run before the process exits. Electron 25 still delivers messages after it has destroyed the JavaScript engine, and
- * crashes. The port to the shell cannot be closed, but pauses without a listener.
- */
-export function closePorts(): void {
-  parentPort()?.removeAllListeners('message');
-  for (const port of openPorts) port.close();
 }
 
 /** A window with this number of unconfirmed `trace` events gets no more. */
@@ -66,11 +53,7 @@ export function servePort(
       if (response !== null) port.postMessage(response);
     });
   });
-  openPorts.add(port);
-  port.on('close', () => {
-    openPorts.delete(port);
-    detach();
-  });
+  port.on('close', detach);
   port.start();
 }
 

@@ -13,25 +13,38 @@ export function takeCrashDumps(dataFolder: string): string[] {
     const file = join(dataFolder, name);
     const dump = readFileSync(file);
     rmSync(file);
-    return `a process of the type ${typeOf(dump)} crashed with ${causeOf(dump)}`;
+    return `process ${pidOf(dump)} (type ${typeOf(dump)}) crashed with ${causeOf(dump)}`;
   });
 }
 
-/** The value of an annotation follows its name, after padding and a length. */
+/**
+ * The value of an annotation follows its name, after padding and a length. Dumps of the fallback runtime have no annotations:
+ * conda-forge's patching moves the ELF note through which Crashpad finds them.
+ */
 function typeOf(dump: Buffer): string {
   return /\0ptype\0[^a-z]{1,8}([a-z-]+)/.exec(dump.toString('latin1'))?.[1] ?? 'unknown';
 }
 
 const directoryEntryBytes = 12;
 const exceptionStream = 6;
+const miscInfoStream = 15;
 
-/** Reads the code in the minidump's MINIDUMP_EXCEPTION_STREAM. On Linux, the code is a signal. */
-function causeOf(dump: Buffer): string {
+/** Reads a 32-bit field of one of the minidump's streams. Null: the stream is missing. */
+function readField(dump: Buffer, stream: number, offset: number): number | null {
   const [count, directory] = [dump.readUInt32LE(8), dump.readUInt32LE(12)];
   const entries = Array.from({ length: count }, (_, index) => directory + index * directoryEntryBytes);
-  const entry = entries.find((at) => dump.readUInt32LE(at) === exceptionStream);
-  if (entry === undefined) return 'an unknown cause';
-  const code = dump.readUInt32LE(dump.readUInt32LE(entry + 8) + 8);
+  const entry = entries.find((at) => dump.readUInt32LE(at) === stream);
+  return entry === undefined ? null : dump.readUInt32LE(dump.readUInt32LE(entry + 8) + offset);
+}
+
+function pidOf(dump: Buffer): number | null {
+  return readField(dump, miscInfoStream, 8);
+}
+
+/** On Linux, the exception code is a signal. */
+function causeOf(dump: Buffer): string {
+  const code = readField(dump, exceptionStream, 8);
+  if (code === null) return 'an unknown cause';
   const [signal] = Object.entries(constants.signals).find(([, number]) => number === code) ?? [];
   return process.platform === 'linux' && signal !== undefined ? signal : `the exception 0x${code.toString(16)}`;
 }
