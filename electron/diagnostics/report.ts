@@ -1,8 +1,9 @@
 import os from 'node:os';
 import path from 'node:path';
-import { app, dialog, type BrowserWindow } from 'electron';
+import { app, type BrowserWindow } from 'electron';
 import type { GroupFolder } from '../../src/api/shell/groups.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
+import { askWhereToSave } from '../files/save-dialog.ts';
 import { writeJsonFile } from '../json-file.ts';
 import type { Messages } from '../messages.ts';
 import type { LogFile } from './log-file.ts';
@@ -29,13 +30,9 @@ export async function saveReport(
   { groups, log }: ReportSources,
   messages: Messages,
 ): Promise<string | null> {
-  const { canceled, filePath } = await dialog.showSaveDialog(window, {
-    title: messages.saveReport,
-    defaultPath: path.join(app.getPath('documents'), `raftpad-report-${new Date().toISOString().slice(0, 10)}.json`),
-    filters: [{ name: 'JSON', extensions: ['json'] }],
-    properties: ['createDirectory', 'showOverwriteConfirmation'],
-  });
-  if (canceled || filePath === '') return null;
+  const fileName = `raftpad-report-${new Date().toISOString().slice(0, 10)}.json`;
+  const filePath = await askWhereToSave(window, { title: messages.saveReport, fileName, typeName: 'JSON' });
+  if (filePath === null) return null;
   const { electron, node, chrome } = process.versions;
   const { shownMember } = groups;
   const others = [...groups.running].filter(([, member]) => member !== shownMember);

@@ -9,7 +9,7 @@ import { isProgram } from '../../src/api/attachments/file-kinds.ts';
 import type { AttachedFile } from '../../src/api/shell/shell.ts';
 import { markOrigin } from '../../src/storage/files/origin-mark.ts';
 import type { Messages } from '../messages.ts';
-import { askWhereToSave } from './file-dialogs.ts';
+import { askWhereToSave } from './save-dialog.ts';
 import { replaceFile } from './replace-file.ts';
 
 /** Returns the name of the saved file, or null if the person cancels. Throws system errors. */
@@ -17,8 +17,13 @@ export async function saveAttachment(
   window: BrowserWindow,
   { name, label }: AttachedFile,
   dataFolder: string,
+  messages: Messages,
 ): Promise<string | null> {
-  const file = await askWhereToSave(window, savedFileName(name, label));
+  const file = await askWhereToSave(window, {
+    title: messages.saveAttachment,
+    fileName: savedFileName(name, label),
+    folder: 'downloads',
+  });
   if (file === null) return null;
   await copy(name, dataFolder, file);
   return path.basename(file);

@@ -1,10 +1,9 @@
 /** File dialogs of the system. The member gets the chosen path. The page gets only the file name. */
-import { existsSync } from 'node:fs';
-import path from 'node:path';
 import { app, dialog, type BrowserWindow, type FileFilter } from 'electron';
 import { proposedFileName } from '../../src/api/files/file-names.ts';
 import type { FileChoice, PageExport } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
+import { askWhereToSave } from './save-dialog.ts';
 
 export const backupExtension = 'raftpad';
 
@@ -17,15 +16,12 @@ export async function askForFile(
   const documents = app.getPath('documents');
   const backups: FileFilter = { name: messages.backupFiles, extensions: [backupExtension] };
   switch (purpose) {
-    case 'save-backup': {
-      const { canceled, filePath } = await dialog.showSaveDialog(window, {
+    case 'save-backup':
+      return await askWhereToSave(window, {
         title: messages.saveBackup,
-        defaultPath: unusedDocument(name, backupExtension),
-        filters: [backups],
-        properties: ['createDirectory', 'showOverwriteConfirmation'],
+        fileName: proposedFileName(name, backupExtension),
+        typeName: backups.name,
       });
-      return canceled || filePath === '' ? null : filePath;
-    }
     case 'open-backup':
       return firstOf(
         await dialog.showOpenDialog(window, {
@@ -62,34 +58,17 @@ export async function askForFile(
 }
 
 /** Asks where to save exported notes. Returns null if the user cancels. */
-export async function askForExportFile(
+export function askForExportFile(
   window: BrowserWindow,
   name: string,
   format: PageExport['format'] | 'docx',
+  messages: Messages,
 ): Promise<string | null> {
-  const { canceled, filePath } = await dialog.showSaveDialog(window, {
-    defaultPath: unusedDocument(name, format),
-    filters: [{ name: format.toUpperCase(), extensions: [format] }],
-    properties: ['createDirectory', 'showOverwriteConfirmation'],
+  return askWhereToSave(window, {
+    title: messages.saveExport,
+    fileName: proposedFileName(name, format),
+    typeName: format.toUpperCase(),
   });
-  return canceled || filePath === '' ? null : filePath;
-}
-
-/** Asks where to save an attached file. Returns null if the user cancels. */
-export async function askWhereToSave(window: BrowserWindow, fileName: string): Promise<string | null> {
-  const { canceled, filePath } = await dialog.showSaveDialog(window, {
-    defaultPath: path.join(app.getPath('downloads'), fileName),
-    properties: ['createDirectory', 'showOverwriteConfirmation'],
-  });
-  return canceled || filePath === '' ? null : filePath;
-}
-
-/** A file with the usual name may come from another group with the same name, so a dialog never proposes to replace it. */
-function unusedDocument(name: string, extension: string): string {
-  for (let count = 1; ; count += 1) {
-    const file = path.join(app.getPath('documents'), proposedFileName(name, extension, count));
-    if (!existsSync(file)) return file;
-  }
 }
 
 function firstOf({ canceled, filePaths }: { canceled: boolean; filePaths: string[] }): string | null {

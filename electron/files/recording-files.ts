@@ -11,6 +11,7 @@ import type { RecordingFile, ShellParams } from '../../src/api/shell/shell.ts';
 import { maxRecordingBytes } from '../../src/api/cluster/trace.ts';
 import type { Messages } from '../messages.ts';
 import { replaceFile } from './replace-file.ts';
+import { askWhereToSave } from './save-dialog.ts';
 
 export const recordingExtension = 'raftrec';
 
@@ -29,6 +30,7 @@ export class RecordingFiles {
 
   async choose(window: BrowserWindow, messages: Messages): Promise<void> {
     const { filePaths } = await dialog.showOpenDialog(window, {
+      title: messages.openRecording,
       defaultPath: app.getPath('documents'),
       filters: [
         { name: messages.recordingFiles, extensions: [recordingExtension, runFileExtension] },
@@ -52,13 +54,13 @@ export class RecordingFiles {
     { name, bytes }: ShellParams<'saveRecording'>,
     messages: Messages,
   ): Promise<boolean> {
-    const { canceled, filePath } = await dialog.showSaveDialog(window, {
-      defaultPath: path.join(app.getPath('documents'), proposedFileName(name, recordingExtension)),
-      filters: [{ name: messages.recordingFiles, extensions: [recordingExtension] }],
-      properties: ['createDirectory', 'showOverwriteConfirmation'],
+    const file = await askWhereToSave(window, {
+      title: messages.saveRecording,
+      fileName: proposedFileName(name, recordingExtension),
+      typeName: messages.recordingFiles,
     });
-    if (canceled || filePath === '') return false;
-    await replaceFile(filePath, new Uint8Array(bytes));
+    if (file === null) return false;
+    await replaceFile(file, new Uint8Array(bytes));
     return true;
   }
 }

@@ -150,6 +150,7 @@ export const filesEn = {
     lostIn: (titles: readonly string[], others: number): string =>
       `In ${titles.map((title) => `“${title}”`).join(', ')}${others === 0 ? '' : ` and ${count(others, 'other note', 'other notes')}`}`,
     printAll: 'Print all notes…',
+    exportPdf: 'Export PDF…',
     printFailed: 'Nothing was printed. Check the printer, or export a PDF.',
 
     mirror: 'Mirror',

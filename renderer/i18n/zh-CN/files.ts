@@ -141,6 +141,7 @@ export const filesZhCN: typeof filesEn = {
     lostIn: (titles, others) =>
       `见${titles.map((title) => `“${title}”`).join('、')}${others === 0 ? '' : `及另外 ${number(others)} 篇笔记`}`,
     printAll: '打印全部笔记…',
+    exportPdf: '导出 PDF…',
     printFailed: '未能打印。请检查打印机，或导出为 PDF。',
 
     mirror: '镜像',

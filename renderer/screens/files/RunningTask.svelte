@@ -21,5 +21,5 @@
 {#if task.type === 'import'}
   <FolderImport source={task.source} kind={task.kind} {onclose} />
 {:else if task.type === 'export'}
-  <ExportDialog notes={task.notes} {onclose} />
+  <ExportDialog notes={task.notes} format={task.format} {onclose} />
 {/if}

@@ -1,11 +1,13 @@
 import type { ChosenFile, Shell } from '../../../src/api/shell/shell.ts';
 
 export type ImportKind = 'folder' | 'archive';
+export type ExportFormat = 'markdown' | 'docx' | 'html' | 'pdf';
 
 /** `notes` null: all notes. */
 export type FileTask =
   | { readonly type: 'import'; readonly source: ChosenFile; readonly kind: ImportKind }
-  | { readonly type: 'export' | 'print'; readonly notes: readonly string[] | null };
+  | { readonly type: 'export'; readonly notes: readonly string[] | null; readonly format: ExportFormat }
+  | { readonly type: 'print'; readonly notes: readonly string[] | null };
 
 /** The import, export or print that the person has started. `RunningTask.svelte` carries it out. */
 export class FilesState {
@@ -30,8 +32,8 @@ export class FilesState {
     if (source !== null) this.#task = { type: 'import', source, kind };
   }
 
-  export(notes: readonly string[] | null): void {
-    this.#task = { type: 'export', notes };
+  export(notes: readonly string[] | null, format: ExportFormat = 'markdown'): void {
+    this.#task = { type: 'export', notes, format };
   }
 
   print(notes: readonly string[] | null): void {

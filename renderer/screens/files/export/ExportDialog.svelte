@@ -4,17 +4,18 @@
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { exportNotes, exportTitle, type ExportFormat, type ExportOutcome } from './exporting.ts';
+  import { exportNotes, exportTitle, type ExportOutcome } from './exporting.ts';
   import ExportReport from './ExportReport.svelte';
 
-  /** `notes` null: all notes. */
-  let { notes, onclose }: { notes: readonly string[] | null; onclose: () => void } = $props();
+  /** `notes` null: all notes. `format` is preselected. */
+  let { notes, format, onclose }: { notes: readonly string[] | null; format: ExportFormat; onclose: () => void } =
+    $props();
   const app = useApp();
   const t = $derived(i18n.messages.files);
   const exporting = new Action();
   const closed = new AbortController();
-  let format = $state<ExportFormat>('markdown');
   let hasComments = $state(false);
   let report = $state.raw<ExportOutcome | null>(null);
   const title = $derived.by(() => {

@@ -3,11 +3,10 @@ import { countDoubts, isUnsettled, type UnsettledNote } from '../../../../src/ap
 import { openQuestionsIn } from '../../../../src/notes/markdown/open-questions.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
+import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { MemberError } from '../../../client/rpc.ts';
 import { PageWriter } from './page-writer.ts';
-
-export type ExportFormat = 'markdown' | 'docx' | 'html' | 'pdf';
 
 export interface ExportOutcome {
   readonly sentence: string;
@@ -70,7 +69,8 @@ export async function printNotes(app: AppState, chosen: readonly string[] | null
     if (unsettled.length > 0) app.toast.show(t.files.unsettledNotes(unsettled.length));
     await app.shell.printPage(html);
   } catch (error) {
-    app.toast.show(error instanceof MemberError ? t.failures[error.code] : t.files.printFailed);
+    if (error instanceof MemberError) app.toast.show(t.failures[error.code]);
+    else app.toast.show(t.files.printFailed, { label: t.files.exportPdf, run: () => app.files.export(chosen, 'pdf') });
   }
 }
 
