@@ -166,7 +166,8 @@ module.exports = {
       from: { path: '^build/' },
       to: {
         path: '^(src|electron|renderer|test)/',
-        pathNot: '^src/(command/|wire/message-writer\\.ts$|simulation/(mutations/|lab/bugs\\.ts$))',
+        pathNot:
+          '^src/(command/|api/shell/app-usage\\.ts$|wire/message-writer\\.ts$|simulation/(mutations/|lab/bugs\\.ts$))',
       },
     },
     {

@@ -4,38 +4,34 @@
  * import at the top delays every subcommand.
  */
 import { createRequire } from 'node:module';
+import { appOptions, appUsage, intentOf } from '../src/api/shell/app-usage.ts';
 import { defaultDataDirectory } from '../src/command/members/data-directories.ts';
 import { exitStatus } from '../src/command/shared/failure.ts';
 import { subcommands } from '../src/command/subcommands.ts';
 
-const usage = `Usage: raftpad [OPTIONS] [LINK | FILE]  opens the app, with an invite link, a backup or a recording
+const usage = `${appUsage}
        raftpad COMMAND [ARGUMENTS]      see raftpad COMMAND --help
 
 Commands:
   member   runs a member without a window
 ${subcommands.map(({ name, summary }) => `  ${name.padEnd(8)} ${summary}`).join('\n')}
 
-Options of the app:
-  --profile NAME    use separate data, so that several apps can run side by side
-  --listen ADDR     host:port or multiaddr to listen on (default: all interfaces, first free port from 47101)
-  --no-mdns         neither announce this laptop on the network nor look for others
-  --metrics-port N  serve metrics for Prometheus at http://127.0.0.1:N/metrics
-  --version         print the version`;
+${appOptions}`;
 
 async function main(args: readonly string[]): Promise<void> {
   const [first = '', ...rest] = args;
   const listed = subcommands.find(({ name }) => name === first);
+  const intent = intentOf(args);
   if (listed !== undefined) {
     const run = await listed.load();
     process.exitCode = await run(first, rest);
   } else if (first === 'member') {
     runMemberProgram(rest);
-  } else if (first === 'help' || args.includes('--help') || args.includes('-h')) {
+  } else if (intent === 'help') {
     console.log(usage);
-  } else if (args.includes('--version')) {
+  } else if (intent === 'version') {
     console.log((await import('./project.ts')).appVersion);
-  } else if (/^[a-z]+$/i.test(first) || args.some((each) => /^--(join|create|data-dir|group|json)(=|$)/.test(each))) {
-    // The app ignores what it does not know, so a mistyped command would open a window without an explanation.
+  } else if (intent === 'subcommand') {
     console.error(`Raftpad does not know this command.\n\n${usage}`);
     process.exitCode = exitStatus.usage;
   } else {

@@ -43,16 +43,16 @@ describe('the window', () => {
     await expect.poll(isVisible).toBe(true);
   });
 
-  it('appears without the event ready-to-show, which Wayland may never send', async () => {
+  it('is never created hidden, because Wayland might then never show it', async () => {
     await app.page.evaluate('window.raftpad.setSettings({ keepRunning: true })');
     await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
-    await app.reopenWindow(() =>
-      app.electron.evaluate(({ app: electron, BrowserWindow }) => {
+    await app.reopenWindow(async () => {
+      const isVisibleAtOnce = await app.electron.evaluate(({ app: electron, BrowserWindow }) => {
         electron.emit('activate');
-        BrowserWindow.getAllWindows()[0]?.removeAllListeners('ready-to-show');
-      }),
-    );
-    await expect.poll(isVisible).toBe(true);
+        return BrowserWindow.getAllWindows()[0]?.isVisible();
+      });
+      expect(isVisibleAtOnce).toBe(true);
+    });
   });
 
   it('saves its text and quits at a start with --quit, which starts nothing otherwise', async () => {

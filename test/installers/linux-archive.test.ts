@@ -9,7 +9,7 @@ import { buildTarGz } from '../../build/installers/linux-packages.ts';
 it.each(['bin', 'share', 'share/icons'])(
   'The archive is installed, updated and removed if ~/.local/%s is a symbolic link',
   async (linked) => {
-    const home = mkdtempSync(path.join(tmpdir(), 'raftpad-archive-'));
+    const home = mkdtempSync(path.join(tmpdir(), 'raftpad R&D-'));
     onTestFinished(() => rmSync(home, { recursive: true }));
     const folder = (name: string): string => {
       mkdirSync(path.join(home, name), { recursive: true });
@@ -32,6 +32,9 @@ it.each(['bin', 'share', 'share/icons'])(
     run('tar -xzf raftpad-1.2.3-x64.tar.gz && ./raftpad-1.2.3-x64/install.sh && ./raftpad-1.2.3-x64/install.sh');
     expect(readdirSync(target)).not.toEqual([]);
     expect(run('.local/bin/raftpad')).toBe('started\n');
+    expect(run('grep Exec= .local/share/applications/raftpad.desktop')).toBe(
+      `Exec="${home}/.local/bin/raftpad" %U\nTryExec=${home}/.local/bin/raftpad\n`,
+    );
     run('.local/lib/raftpad/uninstall.sh');
     expect(readdirSync(target)).toEqual([]);
   },

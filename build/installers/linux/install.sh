@@ -14,8 +14,12 @@ mkdir -p "$prefix/bin" "$prefix/lib"
 cp -R "$here/lib/raftpad" "$prefix/lib/"
 ln -sf "$prefix/lib/raftpad/raftpad" "$prefix/bin/raftpad"
 (cd "$here" && find share -type f) | while read -r file; do install -D -m 644 "$here/$file" "$prefix/$file"; done
-# The folder may be missing in the PATH of the desktop.
-sed -i "s|Exec=raftpad|Exec=$prefix/bin/raftpad|" "$prefix/share/applications/raftpad.desktop"
+# The menu entry needs an absolute path, because the PATH may lack the app, or find the CLI first.
+app=$(printf '%s\n' "$prefix/bin/raftpad" | sed 's/[&|\\]/\\&/g')
+# xdg-open misreads quotes, so only a path that needs them gets them.
+case $app in *[\ \'\&\(\)]*) command="\"$app\"" ;; *) command=$app ;; esac
+sed -i -e "s|^Exec=/usr/bin/raftpad|Exec=$command|" -e "s|^TryExec=.*|TryExec=$app|" \
+  "$prefix/share/applications/raftpad.desktop"
 if [ "$(id -u)" = 0 ]; then
   # Chromium's sandbox needs this on systems that do not let ordinary programs create namespaces.
   chown root:root "$prefix/lib/raftpad/chrome-sandbox"

@@ -17,7 +17,7 @@ const otherSizes: readonly (readonly [number, number])[] = [
   [1920, 1080],
   ...(isReview
     ? ([
-        [480, 600],
+        [480, 440],
         [1280, 800],
       ] as const)
     : []),

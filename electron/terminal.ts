@@ -1,0 +1,41 @@
+/** How the executable behaves in a terminal. Nothing here needs a display. */
+import { appOptions, appUsage, intentOf } from '../src/api/shell/app-usage.ts';
+
+/** EX_USAGE, as in the CLI. */
+const usageStatus = 64;
+
+const howToGetCli = `Commands such as backup, list and member belong to the Raftpad CLI, which is installed separately
+and needs Node 20.19 or newer:
+
+  npm install -g --install-links git+URL    (URL: the address of Raftpad's repository)
+
+If you already have it, put npm's global folder earlier in your PATH.`;
+
+/** Answers a command line that does not ask for the app, and returns the exit status. Returns null if the app should start. */
+export function answerInTerminal(): number | null {
+  switch (intentOf(userArguments())) {
+    case 'app':
+      return null;
+    case 'help':
+      console.log(`${appUsage}\n\n${appOptions}\n\n${howToGetCli}`);
+      return 0;
+    case 'version':
+      console.log(__APP_VERSION__);
+      return 0;
+    case 'subcommand':
+      console.error(`Nothing was done: this is the desktop app, which does not run commands.\n\n${howToGetCli}`);
+      return usageStatus;
+  }
+}
+
+/** Once the terminal is closed, every write fails, and Electron would show an error box. The log file has the same output. */
+export function ignoreClosedTerminal(): void {
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+}
+
+function userArguments(): string[] {
+  const args = process.argv.slice(1);
+  if (!process.defaultApp) return args;
+  const appPathIndex = args.findIndex((each) => !each.startsWith('-'));
+  return args.toSpliced(appPathIndex, 1);
+}
