@@ -1,3 +1,4 @@
+import { rejoinOffers } from '../api/cluster/left-behind.ts';
 import type { ErrorCode } from '../api/contract.ts';
 import { inviteIdOf, inviteKey } from '../network/invite/invite-proof.ts';
 import { limits } from '../notes/types.ts';
@@ -63,7 +64,7 @@ export async function rejectInviteOfLaterEpoch(
     // A full table has dropped its oldest invites.
     return invites === undefined || invites.length >= limits.invites || invites.some((invite) => invite.id === id);
   };
-  const isLeftBehind = (): boolean => (lifecycle.readyCluster?.parts.recovery.elsewhere().length ?? 0) > 0;
+  const isLeftBehind = (): boolean => rejoinOffers(lifecycle.readyCluster?.status() ?? null).length > 0;
   await new Promise<void>((resolve) => {
     const check = (): void => {
       if (!isLeftBehind()) return;

@@ -138,6 +138,14 @@ function plainHandlers(member: Member): Handlers {
       await cluster.expel(peers, timeoutMs);
       return {};
     },
+    declineRemoval: async ({ member: kept }) => {
+      const cluster = lifecycle.requireFullMember();
+      requireMember(cluster, kept);
+      if (kept === member.self)
+        throw new ApiError('refused', 'Another laptop must decide about the removal of this one.');
+      await cluster.parts.admissions.rejoins.decided([asMemberId(kept)]);
+      return {};
+    },
     handOver: async ({ to, timeoutMs = defaultTimeoutMs }) => {
       const cluster = lifecycle.requireFullMember();
       if (to !== undefined) requireMember(cluster, to);
@@ -149,8 +157,8 @@ function plainHandlers(member: Member): Handlers {
       await lifecycle.recovery.recover(clusterName);
       return {};
     },
-    rejoin: async ({ epoch }) => {
-      await lifecycle.repair.rejoin(epoch);
+    rejoin: async ({ epoch, merge = true }) => {
+      await lifecycle.repair.rejoin(epoch, merge);
       return {};
     },
     cancelRejoin: async () => {
@@ -232,8 +240,11 @@ function plainHandlers(member: Member): Handlers {
       return { index: await documents.edit(note, [splice], committed ? limitOf(timeoutMs) : null, { shares: true }) };
     },
     'notes.open': ({ note }, client) => {
-      const state = soundParts().documents.open(note);
-      if (client.openNotes.has(note)) closeNote(note); // a client holds each note only once
+      const { documents } = soundParts();
+      // The client may have opened the note in a cluster that was replaced since.
+      const isHeld = client.openNotes.has(note) && documents.hasClient(note);
+      const state = documents.open(note);
+      if (isHeld) closeNote(note); // a client holds each note only once
       client.openNotes.add(note);
       return state;
     },
@@ -424,7 +435,8 @@ export function eventsTo(member: Member, client: Client): () => void {
       () => on('log') && client.notify('log', { entries: lifecycle.readyCluster?.log(logLinesInEvents) ?? [] }),
     ),
     member.events.documentChanged.listen((event) => {
-      if (lifecycle.readyCluster?.parts.divergence.hasDiverged === true) return;
+      // During a rejoin, an event would make the editor reopen its note too early.
+      if (lifecycle.readyCluster?.parts.divergence.hasDiverged !== false) return;
       if (on('document') && client.openNotes.has(event.note)) client.notify('document', event);
     }),
     member.events.imagesChanged.listen((changes) => on('images') && client.notify('images', changes)),

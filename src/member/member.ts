@@ -37,6 +37,7 @@ import type { OpenedMember } from './lifecycle/open-member.ts';
 import { StartCounters } from './disk/start-counters.ts';
 import { TraceWatches } from './monitoring/trace/trace-watches.ts';
 import { Visits } from './visitors/visits.ts';
+import { reopenEditorsWithCluster } from './lifecycle/reopen-editors.ts';
 
 export interface MemberOptions extends ClusterPolicies {
   readonly dataDirectory: string;
@@ -190,12 +191,7 @@ export class Member {
       events.presenceChanged.emit();
       events.updateStatus();
     });
-    lifecycle.current.reopened.listen((stopped) => {
-      // The empty epoch matches no open document, so editors open their notes again.
-      for (const note of stopped.parts.documents.openNotes()) {
-        events.documentChanged.emit({ type: 'pending', note, epoch: '', version: 0, pending: [] });
-      }
-    });
+    reopenEditorsWithCluster(lifecycle, events);
   }
 
   get self(): MemberId {

@@ -65,8 +65,11 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
 
   membershipOf(peer: MemberId, claimed: HelloInfo['cluster'] | undefined): MembershipStatus {
     const cluster = this.#cluster;
-    if (cluster === null || cluster.parts.recovery.isOtherEpoch(claimed)) return { type: 'stranger' };
-    return cluster.parts.admissions.membershipOf(peer, claimed);
+    if (cluster === null) return { type: 'stranger' };
+    const { recovery, trusted, admissions } = cluster.parts;
+    if (!recovery.isOtherEpoch(claimed)) return admissions.membershipOf(peer, claimed);
+    const mayReturn = trusted.isFullMember(peer) || admissions.former.mayReturn(peer);
+    return mayReturn ? { type: 'stranger' } : { type: 'stranger', needsApproval: true };
   }
 
   knows(peer: MemberId): boolean {
@@ -110,6 +113,7 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
   }
 
   async onJoinRequest(request: Omit<JoinRequest, 'via'>, clusterId: string, signal: AbortSignal): Promise<JoinAnswer> {
+    await this.#lifecycle?.repair.giveWayTo(request);
     const cluster = this.#lifecycle?.readyCluster;
     return (
       (await cluster?.parts.admissions.requested(request, clusterId, signal)) ?? {

@@ -75,7 +75,11 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies, visits }: Member, s
       laptopName: self.name,
     },
     hasNotes: phase.type === 'member',
-    needsPerson: phasesForPerson.includes(phase.type) || wasLeftBehind(status) || foundTexts > 0,
+    needsPerson:
+      phasesForPerson.includes(phase.type) ||
+      wasLeftBehind(status) ||
+      foundTexts > 0 ||
+      status.cluster?.proposedRemovals !== undefined,
     joinRequests: joinRequests.map(({ member, name }) => ({ member, name })),
     waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
     mention: lifecycle.cluster?.parts.arrivals.latest ?? undefined,

@@ -65,6 +65,8 @@ export interface HelloInfo {
     /** Changes at each recovery from a lost majority. Absent: not known yet. */
     readonly epoch?: number | undefined;
     readonly recovery?: ClusterRecovery | undefined;
+    /** The sender's epoch can commit. Absent up to release 0.6. */
+    readonly hasMajority?: boolean;
     /** Up to `networkLimits.shownPeople` members. `color`: see `MemberColors`. Absent: not known yet. */
     readonly people?: readonly { readonly name: string; readonly color?: number }[] | undefined;
     /** The sender admits nobody, so a newcomer should ask another member. */
@@ -96,7 +98,9 @@ export interface NearbyPeer extends HelloAnswer {
 }
 
 /** Membership of one laptop, as another laptop sees it. */
-export type MembershipStatus = { readonly type: 'stranger' } | { readonly type: 'member' } | Removed;
+export type MembershipStatus =
+  /** `needsApproval`: the laptop is in another epoch of the cluster, and cannot rejoin by itself. */
+  { readonly type: 'stranger'; readonly needsApproval?: true } | { readonly type: 'member' } | Removed;
 /**
  * The log entry at `index` removed the member. A member that was admitted again later, or that knows a later
  * configuration, ignores this.

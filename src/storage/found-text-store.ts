@@ -24,7 +24,7 @@ export interface FoundTextRecord {
   readonly removed?: readonly string[] | undefined;
 }
 
-export type FoundTextSummary = Omit<FoundTextRecord, 'text' | 'note'> & {
+export type FoundTextSummary = Omit<FoundTextRecord, 'text'> & {
   readonly length: number;
   /** The first characters. */
   readonly excerpt: string;
@@ -116,10 +116,10 @@ export class FoundTextStore {
     return fileSchema.parse(JSON.parse(body));
   }
 
-  #addSummary({ id, title, isWhole, clusterName, atMs, text, removed }: FoundTextRecord): void {
+  #addSummary({ id, note, title, isWhole, clusterName, atMs, text, removed }: FoundTextRecord): void {
     const authors = removed === undefined ? {} : { removed };
     const excerpt = text.slice(0, foundLimits.excerpt);
-    this.#summaries.set(id, { id, title, isWhole, clusterName, atMs, length: text.length, excerpt, ...authors });
+    this.#summaries.set(id, { id, note, title, isWhole, clusterName, atMs, length: text.length, excerpt, ...authors });
   }
 
   #pathOf(id: string): string {

@@ -256,7 +256,7 @@ export interface RepairRecord {
 }
 
 /** The change of a laptop to the epoch of a cluster that was recovered on another laptop. */
-export interface EpochSwitch {
+export interface EpochSwitch extends RejoinTerms {
   readonly epoch: number;
   /** The laptop that recovered the cluster. */
   readonly by: string;
@@ -264,6 +264,14 @@ export interface EpochSwitch {
   readonly from: string;
   /** True when the others have added this laptop: the change cannot be cancelled any more. */
   readonly decided: boolean;
+}
+
+/** Limits on what a rejoin carries over. */
+export interface RejoinTerms {
+  /** Changed texts become found texts instead of being merged. */
+  readonly skipsMerge?: true | undefined;
+  /** The other epoch had removed this laptop, or never knew it as a full member. Its revocations do not count there. */
+  readonly needsApproval?: true | undefined;
 }
 
 /** The process that holds the lock of a data directory. */

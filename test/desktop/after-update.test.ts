@@ -33,5 +33,13 @@ describe('after the update of a group from 3ccad12', () => {
     await checkScreen(app, 'update-4-join');
     await app.get('rejoin-button').click();
     await expect.poll(async () => (await client.call('status', {})).foundTexts).toBe(3);
+
+    await app.page.locator('[data-type=found]').getByTestId('recovery-banner-button').click();
+    const text = app.get('found-text').filter({ hasText: 'Newer news.' });
+    await text.getByTestId('found-compare').click();
+    await text.getByTestId('found-differences').waitFor();
+    await checkScreen(app, 'recovery-7-found');
+    await text.getByTestId('found-add').click();
+    await text.waitFor({ state: 'detached' });
   });
 });

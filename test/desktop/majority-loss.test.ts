@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { NoteLine } from '../../src/api/contract.ts';
 import type { MemberProcess } from '../member/support/harness.ts';
 import { notesOf } from '../member/support/notes.ts';
 import { step, story } from '../story.ts';
@@ -84,10 +85,12 @@ describe('after the loss of a majority', () => {
       await ana.until('its majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
       await ana.call('recover', { clusterName });
       await ana.until('it leads', (status) => status.cluster?.writable === true);
+      const [{ note }] = (await ana.call('notes.list', {})).notes as [NoteLine];
+      await ana.call('notes.edit', { note, splices: [{ from: 0, to: 6, insert: 'Written' }], committed: true });
       await app.start();
     });
 
-    await step('the window offers to rejoin, and then offers the text that only this laptop has', async () => {
+    await step('the window offers to rejoin, and then shows the merged note', async () => {
       await app.get('elsewhere').waitFor();
       await checkScreen(app, 'recovery-5-elsewhere');
       await app.get('not-now').click();
@@ -97,17 +100,9 @@ describe('after the loss of a majority', () => {
       await app.get('rejoining').waitFor();
       await checkScreen(app, 'recovery-6-rejoining');
       ana = await desktop.members.restart(ana);
-      await banner('found').waitFor();
-      await banner('found').getByTestId('recovery-banner-button').click();
-      await app.get('found-text').filter({ hasText: 'Only here.' }).waitFor();
-      await checkScreen(app, 'recovery-7-found');
-      await app.get('found-add').click();
-      await app.get('found-none').waitFor();
-      await app.get('to-notes').click();
-      await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
-      expect((await notesOf(ana)).map(([, text]) => text)).toContain(
-        'Shared before it happened. Typed without a majority. Only here.',
-      );
+      const merged = 'Written before it happened. Typed without a majority. Only here.';
+      await app.untilText(merged);
+      await expect.poll(() => notesOf(ana)).toEqual([['Field trip', merged]]);
     });
   });
 });

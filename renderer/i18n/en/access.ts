@@ -29,7 +29,7 @@ export const accessEn = {
     approval: 'This laptop needs an approval or a new invite to join again.',
     refused: (by: string): string => `${by} said no. This laptop keeps its old notes.`,
     invited: (inviter: string): string =>
-      `The group went on without this laptop, and ${inviter} invites it back. Afterwards, you decide about each text that only you have.`,
+      `The group went on without this laptop, and ${inviter} invites it back. Your changes will be merged.`,
   },
   withheld: {
     notice: (title: string): string => `Changes to “${title}” were kept out`,

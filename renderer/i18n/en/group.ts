@@ -265,8 +265,11 @@ export const groupEn = {
       missing.length === 0
         ? 'All other laptops are left out. Changes that only they have will be missing here.'
         : `${verb(missing, 'is', 'are')} left out. Changes that only ${missing.length === 1 ? 'that laptop has' : 'they have'} will be missing here.`,
-    recoverTwo: 'If others are still together somewhere, there will be two groups. They can never be merged.',
-    recoverReturn: 'A laptop that comes back can join again, and keeps its own texts.',
+    recoverNotNeeded: 'You don’t need this to work offline.',
+    recoverOnlyIfLost:
+      'Just keep writing: your changes merge when you reconnect. Continue only if the other laptops are lost or broken.',
+    recoverTwo: 'If the others are still working somewhere, there will be two groups until one side rejoins.',
+    recoverReturn: 'A laptop that comes back can rejoin, and its changes are merged.',
     recoverType: (group: string): string => `To confirm, type the name of the group: ${group}`,
     recoverAction: 'Go on alone',
     /** Replaces these texts if other laptops are here. */
@@ -287,12 +290,15 @@ export const groupEn = {
     elsewhere: {
       behind: (by: string): string => `${by} went on without this laptop`,
       apart: (by: string): string => `${by} went on separately`,
+      original: (by: string): string => `Your group is still working with ${by}`,
     },
     elsewhereText: {
       behind: (laptops: readonly string[], time: string): string =>
         `${verb(laptops, 'has', 'have')} newer notes since ${time}. Join again to get them.`,
       apart: (laptops: readonly string[], time: string): string =>
-        `There are two groups since ${time}, and they can never be merged. ${verb(laptops, 'is', 'are')} in the other one.`,
+        `There are two groups since ${time}. ${verb(laptops, 'is', 'are')} in the other one.`,
+      original: (laptops: readonly string[], time: string): string =>
+        `This laptop has been working separately since ${time}. Rejoin to write with ${list(laptops)} again.`,
     },
     update: {
       banner: 'Raftpad was updated',
@@ -318,15 +324,24 @@ export const groupEn = {
     },
     goOver: 'Join again',
     goOverTo: (by: string): string => `Join ${by} again`,
-    goOverText: 'Your notes from here are kept. Afterwards, you decide about each text that only you have.',
-    stillWorks: 'This laptop’s group still works too. Talk to each other about which one to keep.',
+    goOverText: 'Your changes are merged with theirs. Anything that can’t be merged is kept for you to review.',
+    stillWorks: 'This laptop’s group still works too. Agree on which side rejoins the other.',
     notNow: 'Not now',
     decide: 'Decide',
     rejoining: {
       title: (group: string): string => `Joining ${group} again`,
-      text: 'Afterwards, you decide about each text that only this laptop has.',
+      text: 'Your changes will be merged with the group’s notes.',
       takeBack: 'Stay with the old notes',
       keptIn: 'Notes from before',
+    },
+    proposedRemoval: {
+      title: (name: string): string => `Remove ${name} from the group?`,
+      text: (name: string, by: string): string =>
+        `${name} was removed on ${by}’s side while the group was split. ${by} can rejoin once you decide.`,
+      remove: 'Remove',
+      keep: 'Keep',
+      waiting: (names: readonly string[]): string =>
+        `${verb(names, 'was', 'were')} removed on this side. Ask someone in the group to confirm or decline that on their laptop. Your changes stay here until then.`,
     },
     rejoined: 'This laptop has joined again',
     rejoinedText: 'Your notes from before are kept in the data folder.',
@@ -340,6 +355,8 @@ export const groupEn = {
     foundFailed: 'The texts could not be read.',
     foundWhole: (group: string, time: string): string => `Whole note from ${group}, found ${time}`,
     foundPart: (group: string, time: string): string => `Written in a note of ${group}, found ${time}`,
+    foundCompare: 'Compare with the note',
+    foundHideChanges: 'Hide differences',
     foundAll: 'Show all',
     foundAdd: 'Add as a note',
     foundAddNamed: (title: string): string => `Add as a note: ${title}`,

@@ -26,8 +26,7 @@ export const accessZhCN: Messages['access'] = {
   rejoin: {
     approval: '这台电脑需要批准或新的邀请才能重新加入。',
     refused: (by) => `${by} 拒绝了。这台电脑保留原有的笔记。`,
-    invited: (inviter) =>
-      `小组已在没有这台电脑的情况下继续，${inviter} 邀请它回来。之后，由你决定如何处理只有你才有的文字。`,
+    invited: (inviter) => `小组已在没有这台电脑的情况下继续，${inviter} 邀请它回来。你的修改会自动合并。`,
   },
   withheld: {
     notice: (title) => `对“${title}”的一些修改未被采纳`,

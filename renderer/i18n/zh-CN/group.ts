@@ -220,8 +220,10 @@ export const groupZhCN: typeof groupEn = {
     recoverTitle: (group) => `只用这台电脑继续${group}？`,
     recoverWarning: (missing) =>
       `${missing.length === 0 ? '其他所有电脑' : list(missing)}会被留在外面。只有那边才有的修改，这里将不再有。`,
-    recoverTwo: '如果其他电脑还在别处一起使用，就会有两个小组，而且永远无法合并。',
-    recoverReturn: '以后回来的电脑可以重新加入，并保留自己的文字。',
+    recoverNotNeeded: '离线工作不需要这一步。',
+    recoverOnlyIfLost: '照常书写即可，重新连接后修改会自动合并。仅在其他电脑丢失或损坏时才继续。',
+    recoverTwo: '如果其他电脑仍在别处使用，就会有两个小组，直到一方重新加入。',
+    recoverReturn: '以后回来的电脑可以重新加入，其修改会自动合并。',
     recoverType: (group) => `请输入小组名称以确认：${group}`,
     recoverAction: '单独继续',
     together: {
@@ -241,10 +243,12 @@ export const groupZhCN: typeof groupEn = {
     elsewhere: {
       behind: (by) => `${by}没有等这台电脑，继续了`,
       apart: (by) => `${by}在别处单独继续了`,
+      original: (by) => `${by}所在的原小组仍在使用`,
     },
     elsewhereText: {
       behind: (laptops, time) => `从${time}起，${list(laptops)}有较新的笔记。重新加入就能得到。`,
-      apart: (laptops, time) => `从${time}起有两个小组，而且永远无法合并。${list(laptops)}在另一个小组里。`,
+      apart: (laptops, time) => `从${time}起有两个小组。${list(laptops)}在另一个小组里。`,
+      original: (laptops, time) => `这台电脑从${time}起单独使用。重新加入即可继续与${list(laptops)}协作。`,
     },
     update: {
       banner: 'Raftpad 已更新',
@@ -270,15 +274,23 @@ export const groupZhCN: typeof groupEn = {
     },
     goOver: '重新加入',
     goOverTo: (by) => `重新加入${by}`,
-    goOverText: '这里的笔记会保留。只有你才有的每段文字，之后由你决定去留。',
-    stillWorks: '这台电脑所在的小组也仍在使用。请大家商量保留哪一个。',
+    goOverText: '双方的修改会自动合并。无法合并的内容会保留下来，供你查看。',
+    stillWorks: '这台电脑所在的小组也仍在使用。请商量由哪一方重新加入。',
     notNow: '以后再说',
     decide: '去决定',
     rejoining: {
       title: (group) => `正在重新加入${group}`,
-      text: '只有这台电脑才有的每段文字，之后由你决定去留。',
+      text: '你的修改将合并到小组的笔记中。',
       takeBack: '留着原来的笔记',
       keptIn: '之前的笔记',
+    },
+    proposedRemoval: {
+      title: (name) => `要将${name}移出小组吗？`,
+      text: (name, by) => `小组分开期间，${by}一方已移除${name}。你做出决定后，${by}即可重新加入。`,
+      remove: '移除',
+      keep: '保留',
+      waiting: (names) =>
+        `这一方已移除${list(names)}。请让小组成员在自己的电脑上确认或拒绝。在此之前，你的修改只保存在本机。`,
     },
     rejoined: '这台电脑已重新加入',
     rejoinedText: '之前的笔记保存在数据文件夹里。',
@@ -292,6 +304,8 @@ export const groupZhCN: typeof groupEn = {
     foundFailed: '没能读出这些文字。',
     foundWhole: (group, time) => `来自${group}的整篇笔记，${time}发现`,
     foundPart: (group, time) => `写在${group}的一篇笔记里，${time}发现`,
+    foundCompare: '与笔记对比',
+    foundHideChanges: '隐藏差异',
     foundAll: '显示全文',
     foundAdd: '添加为笔记',
     foundAddNamed: (title) => `添加为笔记：${title}`,

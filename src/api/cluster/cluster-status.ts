@@ -44,6 +44,8 @@ export interface ClusterStatus {
    * `disk-full`: there is no space to rewrite the files, and the member keeps trying.
    */
   readonly purge?: 'running' | 'disk-full';
+  /** Absent: none. */
+  readonly proposedRemovals?: readonly ProposedRemoval[];
   readonly featureLevel: FeatureLevelStatus;
   /**
    * The rule for the votes of absent members.
@@ -98,15 +100,26 @@ export interface RecoveryLine {
   readonly returned: readonly { readonly member: string; readonly fingerprint: string; readonly name: string }[];
 }
 
-/** Another epoch of this cluster, which began with a recovery on another laptop. */
+/** A member that was removed in the epoch from which the laptop `by` is rejoining. Answer with `remove` or `declineRemoval`. */
+export interface ProposedRemoval {
+  readonly member: string;
+  readonly fingerprint: string;
+  readonly name: string;
+  readonly by: string;
+}
+
+/** Another epoch of this cluster, which this laptop can rejoin. */
 export interface RecoveredElsewhere {
   /**
    * - `behind`: the other epoch began while this laptop was away, and continues the notes of this one.
    * - `apart`: the cluster was recovered on both sides, so two separate clusters exist now.
+   * - `original`: this side has recovered, but the epoch that it left still has a majority.
    */
-  readonly type: 'behind' | 'apart';
+  readonly type: 'behind' | 'apart' | 'original';
+  /** Set if this side still has its majority. The other side is then asked to rejoin, and nobody here needs to act. */
+  readonly returning?: true;
   readonly epoch: number;
-  /** The name of the laptop on which the cluster was recovered. */
+  /** The name of the laptop on which the cluster was recovered. For `original`: of one of the `laptops`. */
   readonly by: string;
   readonly atMs: number;
   /** The members of that epoch that are nearby now. */

@@ -81,6 +81,8 @@ export interface InvitationLine {
 /** A text that exists only on this laptop. */
 export interface FoundTextLine {
   readonly id: string;
+  /** The note that the text comes from, which may no longer exist. */
+  readonly note: string;
   /** The title of its note. Empty: not known. */
   readonly title: string;
   /** True: the whole text of the note. False: only the text that was typed into it. */

@@ -87,11 +87,14 @@ export const membershipMethods = {
   recover: z.object({ clusterName: z.string().max(200) }).strict(),
   /**
    * Joins another epoch of this cluster: one from `cluster.elsewhere`, or from the step `recovered` of a repair. The
-   * files of this laptop are archived. `found.list` then contains the texts that exist only here.
+   * files of this laptop are archived, and its work is merged. `found.list` then contains the texts that could not be merged.
+   * With `merge: false`, it contains every text that exists only here, and only revocations and permanent deletions carry over.
    */
-  rejoin: z.object({ epoch: z.number().int().min(0) }).strict(),
+  rejoin: z.object({ epoch: z.number().int().min(0), merge: z.boolean().optional() }).strict(),
   /** Cancels `rejoin`. Fails with `refused` if the other members have already admitted this laptop. */
   cancelRejoin: none,
+  /** Keeps a member from `cluster.proposedRemovals`. */
+  declineRemoval: z.object({ member: memberId }).strict(),
   /** Lists texts that exist only on this laptop: after `rejoin`, or after its removal while edits were waiting. */
   'found.list': none,
   'found.read': z.object({ id: noteId }).strict(),
@@ -120,6 +123,7 @@ export interface MembershipResults {
   recover: Record<string, never>;
   rejoin: Record<string, never>;
   cancelRejoin: Record<string, never>;
+  declineRemoval: Record<string, never>;
   'found.list': { texts: FoundTextLine[] };
   'found.read': { text: string };
   'found.add': { note: string } & NewlyShared;

@@ -13,8 +13,7 @@ const patienceMs = 60_000;
 const pollMs = 200;
 
 const rejoinConsequence =
-  'This member replaces its notes with those of the group that went on. Text that only this member has leaves the notes, ' +
-  'and is kept as found text.';
+  'This member joins the group that went on, and merges its notes into theirs. Text that cannot be merged is kept as found text.';
 
 export const join = subcommand({
   operands: 'LINK',

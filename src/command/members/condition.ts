@@ -1,4 +1,5 @@
 /** Describes a member in plain words, for `raftpad status` and for the log of a member without a window. */
+import { rejoinOffers } from '../../api/cluster/left-behind.ts';
 import type { ClusterStatus, MemberStatus, Phase, RepairStep } from '../../api/contract.ts';
 import { protectionsLevel } from '../../api/visits/visitor.ts';
 import { counted } from '../shared/terminal.ts';
@@ -78,10 +79,12 @@ export function problemsOf(status: MemberStatus): MemberProblem[] {
   return [groupProblem(cluster), diskProblem(cluster), agreementProblem(cluster)].filter((each) => each !== null);
 }
 
-function groupProblem({ elsewhere: [other], lostMajority, leader }: ClusterStatus): MemberProblem | null {
+function groupProblem(cluster: ClusterStatus): MemberProblem | null {
+  const { lostMajority, leader } = cluster;
+  const [other] = rejoinOffers(cluster);
   if (other !== undefined) {
     const what =
-      other.type === 'behind'
+      other.type !== 'apart'
         ? `The group went on with ${other.by}, without this member, which receives no changes any more.`
         : `The group went on twice: here, and with ${other.by}. The two parts share no changes.`;
     return { kind: 'left-behind', text: `${what} Run “raftpad rejoin” to join ${other.by} again.` };
@@ -130,6 +133,11 @@ export function warningsOf({ cluster, foundTexts }: MemberStatus): string[] {
   if (outdated.length > 0 && (cluster?.featureLevel.current ?? 0) < protectionsLevel)
     warnings.push(
       'Until then, older laptops share notes with browsers unasked, guests can empty the bin with them, and old invites admit removed laptops.',
+    );
+  for (const { member, name, by } of cluster?.proposedRemovals ?? [])
+    warnings.push(
+      `${name} was removed on the side of ${by}, whose rejoin waits for a decision. On another member, run ` +
+        `“raftpad remove ${member}”, or “raftpad call declineRemoval” with that member.`,
     );
   if (foundTexts > 0)
     warnings.push(`This member keeps ${counted(foundTexts, 'text')} that no note has. See “raftpad call found.list”.`);

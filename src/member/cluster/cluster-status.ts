@@ -15,6 +15,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
   const versionOf = appVersions(parts.network.nearby());
   const members = membersOf(raft.configuration).map((member) => memberLine(parts, raft, versionOf, member));
   const isLeaderReachable = raft.leader !== null && (raft.leader === raft.self || connected.has(raft.leader));
+  const proposedRemovals = parts.admissions.rejoins.proposals();
   return {
     id: identity.id,
     name: directory.clusterName,
@@ -37,6 +38,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     lostMajority: recovery.lostMajority(parts.clock.dateMs()),
     recovery: parts.admissions.former.line(),
     elsewhere: recovery.elsewhere(),
+    ...(proposedRemovals.length > 0 && { proposedRemovals }),
     snapshotTransfers: snapshots.transfers().map(({ peer, ...transfer }) => ({ ...transfer, member: peer })),
     featureLevel: featureLevel(parts),
     votes: raft.configuration.votes ?? null,

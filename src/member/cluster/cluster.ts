@@ -82,8 +82,9 @@ export class Cluster {
     startParts(this.parts);
   }
 
+  /** Reads the outbox unless that is done, and lets clients load the notes again. */
   restoreEdits(): void {
-    this.parts.documents.restore();
+    if (!this.parts.documents.isRestored) this.parts.documents.restore();
     this.parts.noteListChanges.replaced();
     this.parts.logChanges.ask();
   }
@@ -125,12 +126,13 @@ export class Cluster {
 
   /** Removes or bars other laptops. Only an approval or a later invite lets them in again. */
   expel(laptops: readonly MemberId[], timeoutMs: number): Promise<void> {
-    const { removals, former } = this.parts.admissions;
+    const { removals, former, rejoins } = this.parts.admissions;
     return removals.around(laptops, timeoutMs, async () => {
       await former.bar(laptops, timeoutMs);
       // A barred laptop may have returned in the last moment.
       const present = laptops.filter((laptop) => this.members().includes(laptop));
       if (present.length > 0) await this.remove(present, timeoutMs);
+      await rejoins.decided(laptops);
     });
   }
 

@@ -171,6 +171,7 @@ export class LogApplier implements Replica {
         return invitations.changed();
       case 'register-changed':
         if (event.name === ownRegisters.refusal) admissions.approvals.refusalCommitted(by);
+        if (event.name === ownRegisters.admissions) events.updateStatus();
         return;
       case 'note-created':
       case 'note-renamed':
@@ -292,7 +293,7 @@ export class LogApplier implements Replica {
 }
 
 /** Null: no member can read these bytes, or no member may read them yet. Every member skips them. */
-function readCommand(payload: Uint8Array, featureLevel: number): ReturnType<typeof decodeCommand> | null {
+export function readCommand(payload: Uint8Array, featureLevel: number): ReturnType<typeof decodeCommand> | null {
   try {
     return decodeCommand(payload, featureLevel);
   } catch {

@@ -12,7 +12,8 @@ import {
 } from '../../raft/types.ts';
 import type { SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
-import { systemClock } from '../../system/clock.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { nextTurn, systemClock, type LaptopClock } from '../../system/clock.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { noteRecovery } from '../raft/note-recovery.ts';
 import { messageOf } from '../errors.ts';
@@ -31,6 +32,10 @@ export interface ReadableNotes {
   readonly missing: readonly string[];
 }
 
+export interface SalvagePorts extends Pick<DataDirectory, 'files' | 'compression'> {
+  readonly clock: LaptopClock;
+}
+
 /**
  * Restores notes from the newest readable snapshot and the log after it. Changes no files.
  *
@@ -38,15 +43,21 @@ export interface ReadableNotes {
  * earlier state still apply: new notes and their edits, titles, deletions, names and registers.
  *
  * @param upTo the last entry to use. Later entries may never have been committed.
+ * @param ports absent: those of the operating system
  */
-export async function readNotes(snapshotsPath: string, log: SalvagedLog, upTo = Infinity): Promise<ReadableNotes> {
+export async function readNotes(
+  snapshotsPath: string,
+  log: SalvagedLog,
+  upTo = Infinity,
+  ports?: SalvagePorts,
+): Promise<ReadableNotes> {
   const missing = log.problems.slice(0, mostProblems).map(shortened);
-  const { snapshot, notes } = await newestReadable(snapshotsPath, missing);
+  const { snapshot, notes } = await newestReadable(snapshotsPath, missing, upTo, ports);
   const replay = new LogReplay(notes, snapshot);
   for (const [count, entry] of log.entries.entries()) {
     if (entry.index > upTo) break;
     replay.take(entry);
-    if (count % entriesAtOnce === 0) await new Promise((resolve) => setImmediate(resolve));
+    if (count % entriesAtOnce === 0) await nextTurn(ports?.clock ?? systemClock);
   }
   const { completeUpTo, lastIndex, unusable } = replay;
   const reached = asLogIndex(Math.max(Math.min(log.reachedIndex, upTo), lastIndex));
@@ -66,15 +77,17 @@ const shortened = (problem: string): string => problem.slice(0, 500);
 async function newestReadable(
   path: string,
   missing: string[],
+  upTo: number,
+  ports: SalvagePorts | undefined,
 ): Promise<{ readonly snapshot: SnapshotMetadata | null; readonly notes: NotesState }> {
   try {
-    const { store, damaged } = await openSnapshotStore(path);
+    const { store, damaged } = await openSnapshotStore(path, ports);
     for (const error of damaged) missing.push(shortened(error.message));
-    for (const stored of store.all) {
+    for (const stored of store.all.filter(({ id }) => id.index <= upTo)) {
       try {
         return {
           snapshot: decodeSnapshotMetadata(stored.metadata),
-          notes: await restoreState(systemClock, store, stored),
+          notes: await restoreState(ports?.clock ?? systemClock, store, stored),
         };
       } catch (error) {
         missing.push(shortened(`The snapshot of entry ${stored.id.index} cannot be read: ${messageOf(error)}`));

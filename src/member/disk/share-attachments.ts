@@ -1,10 +1,9 @@
-import { copyFile, link } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isAttachmentName } from '../../api/attachments/attachments.ts';
 import { listIfPresent } from '../../storage/archive.ts';
 import { errorCode } from '../../storage/errors.ts';
-import { makeDirectoryDurably } from '../../storage/files/durable-file.ts';
-import { nodeFiles } from '../../storage/files/file-layer.ts';
+import { makeDirectoryDurably, writeFileDurably } from '../../storage/files/durable-file.ts';
+import { readWhole, type FileLayer } from '../../storage/files/file-layer.ts';
 import { messageOf } from '../errors.ts';
 
 /**
@@ -13,25 +12,30 @@ import { messageOf } from '../errors.ts';
  *
  * @param only absent: all attachments
  */
-export async function shareAttachments(from: string, to: string, only?: ReadonlySet<string>): Promise<void> {
+export async function shareAttachments(
+  files: FileLayer,
+  from: string,
+  to: string,
+  only?: ReadonlySet<string>,
+): Promise<void> {
   if (only?.size === 0) return;
   const [source, target] = [join(from, 'attachments'), join(to, 'attachments')];
   try {
-    const present = await listIfPresent(source, nodeFiles);
+    const present = await listIfPresent(source, files);
     const names = present.filter((name) => only?.has(name) ?? isAttachmentName(name));
     if (names.length === 0) return;
-    await makeDirectoryDurably(target);
-    for (const name of names) await linkOrCopy(join(source, name), join(target, name));
-    await nodeFiles.syncDirectory(target);
+    await makeDirectoryDurably(target, files);
+    for (const name of names) await linkOrCopy(files, join(source, name), join(target, name));
+    await files.syncDirectory(target);
   } catch (error) {
     console.error(`raftpad: some images of ${source} are missing in ${target}: ${messageOf(error)}`);
   }
 }
 
-async function linkOrCopy(from: string, to: string): Promise<void> {
-  try {
-    await link(from, to);
-  } catch (error) {
-    if (errorCode(error) !== 'EEXIST') await copyFile(from, to);
-  }
+async function linkOrCopy(files: FileLayer, from: string, to: string): Promise<void> {
+  const isLinked = await files.link?.(from, to).then(
+    () => true,
+    (error: unknown) => errorCode(error) === 'EEXIST',
+  );
+  if (isLinked !== true) await writeFileDurably(to, await readWhole(from, files), files);
 }

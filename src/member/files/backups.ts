@@ -91,7 +91,7 @@ export class Backups {
       await work.run('saving', async () => {
         const notes = await keptCopies.copiedNotes(folder, clusterName);
         await saveBackup(notes.source(), path, record.file.name);
-        await saveFoundTexts(this.#options, keptIn, clusterName, null).catch((error: unknown) => {
+        await saveFoundTexts(this.#options, keptIn, clusterName).catch((error: unknown) => {
           throw unchangedError(error);
         });
       });

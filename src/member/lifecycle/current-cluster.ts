@@ -58,8 +58,8 @@ export class CurrentCluster {
   readonly entered = new Emitter<Cluster>();
   /** Emitted after an exit. */
   readonly left = new Emitter<void>();
-  /** Emitted after `reopen`, with the stopped cluster. */
-  readonly reopened = new Emitter<Cluster>();
+  /** Emitted when `exit` or `reopen` has stopped a cluster. */
+  readonly stopped = new Emitter<Cluster>();
   /** The readable notes of a damaged cluster without other members. */
   readOnly: ReadOnlyNotes | null = null;
 
@@ -160,6 +160,7 @@ export class CurrentCluster {
     this.#cluster = null;
     this.#memberThrottle?.stop();
     await cluster.stop();
+    this.stopped.emit(cluster);
   }
 
   /**
@@ -169,10 +170,9 @@ export class CurrentCluster {
   async reopen(cluster: Cluster, changeFiles: () => Promise<void>): Promise<Cluster> {
     this.#parts.network.setMembers(new Map());
     await cluster.stop();
+    this.stopped.emit(cluster);
     await changeFiles();
-    const next = await this.enter();
-    this.reopened.emit(cluster);
-    return next;
+    return await this.enter();
   }
 
   async stop(): Promise<void> {

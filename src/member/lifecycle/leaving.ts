@@ -187,7 +187,7 @@ export class Leaving {
     if (copy === undefined) return;
     const keptIn = join(directory.leftPath, copy.folder);
     await moveToArchive(directory, [join(directory.path, originalsName), ...clusterPaths(directory)], keptIn);
-    await saveFoundTexts(this.#parts, keptIn, copy.clusterName, null, copy.appliedIndex);
+    await saveFoundTexts(this.#parts, keptIn, copy.clusterName, copy.appliedIndex);
     await record.save({ leaving: undefined });
   }
 }

@@ -7,7 +7,7 @@ import type { Approval } from './joining/join-by-request.ts';
 import type { OpenOrRepair } from './open-or-repair.ts';
 import type { RejoinTarget, SelfRepair } from './repair/self-repair.ts';
 
-/** Uses an invite of the cluster that has gone on without this laptop. As after `rejoin`, its own texts become found texts. */
+/** Uses an invite of the cluster that has gone on without this laptop. As after `rejoin`, its own work is merged. */
 export class RejoinByInvite {
   readonly #parts: MemberParts;
   readonly #current: CurrentCluster;
@@ -38,13 +38,14 @@ export class RejoinByInvite {
       if (target === null)
         throw new ApiError('already-a-member', 'This laptop is in the cluster of the invite already.');
       await requireRoom(this.#parts.directory);
+      const needsApproval = this.#needsApproval(target);
       // A request that waits for a person could admit this laptop a second time.
       this.#selfRepair.cancel();
       const approval = await this.#ask(invitation, target).catch(async (error: unknown) => {
         if (this.#selfRepair.awaitsAdmission) await this.#repair.open();
         throw error;
       });
-      await this.#repair.beginRejoin(target);
+      await this.#repair.beginRejoin(needsApproval ? { ...target, needsApproval } : target);
       await this.#repair.enterAdmitted(approval).catch((error: unknown) => {
         // The next start continues the rejoin.
         if (!(error instanceof ApiError)) this.#parts.events.halt(error);
@@ -55,6 +56,14 @@ export class RejoinByInvite {
 
   cancel(): void {
     this.#attempt?.cancel();
+  }
+
+  /** An invite admits any laptop, so only the hellos from before tell whether the other epoch had excluded this one. */
+  #needsApproval({ laptops }: RejoinTarget): boolean {
+    return this.#parts.network
+      .nearby()
+      .filter(({ peer }) => laptops.some(({ member }) => member === peer))
+      .some(({ membership }) => membership.type === 'stranger' && membership.needsApproval === true);
   }
 
   async #ask(invitation: Invitation, { epoch, laptops }: RejoinTarget): Promise<Approval> {

@@ -59,6 +59,7 @@ const statusChanges: ReadonlySet<Method> = new Set<Method>([
   'recover',
   'rejoin',
   'cancelRejoin',
+  'declineRemoval',
   'sleep',
   'wake',
   'unplug',

@@ -268,6 +268,7 @@ function clusterToWire(cluster: NonNullable<HelloInfo['cluster']>) {
     ...level,
     ...epochToWire(epoch),
     ...said,
+    ...majorityFlag(cluster),
     ...observerFlag(cluster),
   };
 }
@@ -288,11 +289,18 @@ function clusterFromWire(wire: raftpad.HelloInfo.Cluster): NonNullable<HelloInfo
     ...epochFromWire(wire),
     ...(wire.recovery === undefined ? {} : { recovery: recoveryFromWire(wire.recovery) }),
     ...(wire.people.length === 0 ? {} : { people: wire.people.map(personFromWire) }),
+    ...majorityFlag(wire),
     ...observerFlag(wire),
   };
 }
 function observerFlag({ isObserver }: { readonly isObserver?: boolean | undefined }): { isObserver?: true } {
   return isObserver === true ? { isObserver } : {};
+}
+function majorityFlag({ hasMajority }: { readonly hasMajority?: boolean }): { hasMajority?: boolean } {
+  return hasMajority === undefined ? {} : { hasMajority };
+}
+function approvalFlag({ needsApproval }: { readonly needsApproval?: boolean }): { needsApproval?: true } {
+  return needsApproval === true ? { needsApproval } : {};
 }
 function personFromWire({ name, color }: raftpad.HelloInfo.Person): { readonly name: string; readonly color?: number } {
   return {
@@ -314,7 +322,7 @@ function epochFromWire({ epoch }: { readonly epoch?: number }): { epoch?: number
 function statusToWire(membership: MembershipStatus): Pick<raftpad.HelloInfo, 'stranger' | 'member' | 'removed'> {
   switch (membership.type) {
     case 'stranger':
-      return { stranger: {} };
+      return { stranger: approvalFlag(membership) };
     case 'member':
       return { member: {} };
     case 'removed':
@@ -324,7 +332,7 @@ function statusToWire(membership: MembershipStatus): Pick<raftpad.HelloInfo, 'st
   }
 }
 function statusFromWire(wire: raftpad.HelloInfo): MembershipStatus {
-  if (wire.stranger) return { type: 'stranger' };
+  if (wire.stranger) return { type: 'stranger', ...approvalFlag(wire.stranger) };
   if (wire.member) return { type: 'member' };
   if (wire.removed) return removalFromWire(wire.removed);
   throw new DecodeError('unknown membership status');

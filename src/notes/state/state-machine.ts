@@ -279,6 +279,11 @@ export class NotesState {
     return this.#registers.get(name);
   }
 
+  /** The members of the committed configuration. */
+  get members(): readonly string[] {
+    return this.#members;
+  }
+
   roster(): RosterEntry[] {
     return this.#roster.entries();
   }

@@ -15,6 +15,8 @@ export interface FileLayer {
   open(path: string, access: FileAccess): Promise<OpenFile>;
   /** Replaces the file at `to`. Durable after `syncDirectory` on both directories. */
   rename(from: string, to: string): Promise<void>;
+  /** Creates a hard link. Absent in layers that have none. */
+  link?(from: string, to: string): Promise<void>;
   remove(path: string): Promise<void>;
   /** Removes a file or directory with its content, if present. Does not follow links. */
   removeTree(path: string): Promise<void>;
@@ -63,6 +65,7 @@ export const nodeFiles: FileLayer = {
     return new NodeFile(await open(path, flagsOf(access), 0o600), syncsOnWrite && access === 'write');
   },
   rename: renameFile,
+  link: (from, to) => fs.promises.link(from, to),
   remove: (path) => whileBusy(() => unlink(path)),
   removeTree: (path) => rm(path, { recursive: true, force: true, maxRetries: 3 }),
   async syncDirectory(path) {

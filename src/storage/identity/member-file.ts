@@ -123,7 +123,16 @@ const repair = z.strictObject({
       detail: z.string(),
     })
     .nullable(),
-  over: z.strictObject({ epoch: z.int().min(0), by: z.string(), from: z.string(), decided: z.boolean() }).optional(),
+  over: z
+    .strictObject({
+      epoch: z.int().min(0),
+      by: z.string(),
+      from: z.string(),
+      decided: z.boolean(),
+      needsApproval: z.literal(true).optional(),
+      skipsMerge: z.literal(true).optional(),
+    })
+    .optional(),
   keptIn: z.string(),
   sinceMs: z.int(),
   members: memberAddresses,

@@ -705,6 +705,8 @@ export declare namespace raftpad {
         admissions: raftpad.SignedAdmission[];
         guests: raftpad.SignedAdmissions.Guest[];
         removals: string[];
+        mergedEpochs: raftpad.SignedAdmissions.MergedEpoch[];
+        carriedRemovals: raftpad.SignedAdmissions.CarriedRemoval[];
     }
     namespace SignedAdmissions {
         interface Guest {
@@ -718,6 +720,25 @@ export declare namespace raftpad {
             const codec: () => Codec<Guest>;
             function encode(obj: Partial<Guest>): Uint8Array;
             function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Guest>): Guest;
+        }
+        interface MergedEpoch {
+            epoch?: number;
+            index?: number;
+        }
+        namespace MergedEpoch {
+            const codec: () => Codec<MergedEpoch>;
+            function encode(obj: Partial<MergedEpoch>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<MergedEpoch>): MergedEpoch;
+        }
+        interface CarriedRemoval {
+            epoch?: number;
+            member?: string;
+            proposedBy?: string;
+        }
+        namespace CarriedRemoval {
+            const codec: () => Codec<CarriedRemoval>;
+            function encode(obj: Partial<CarriedRemoval>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<CarriedRemoval>): CarriedRemoval;
         }
         const codec: () => Codec<SignedAdmissions>;
         function encode(obj: Partial<SignedAdmissions>): Uint8Array;
@@ -887,6 +908,7 @@ export declare namespace raftpad {
             featureLevel?: number;
             people: raftpad.HelloInfo.Person[];
             isObserver?: boolean;
+            hasMajority?: boolean;
         }
         namespace Cluster {
             const codec: () => Codec<Cluster>;
@@ -913,6 +935,7 @@ export declare namespace raftpad {
             function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Recovery>): Recovery;
         }
         interface Stranger {
+            needsApproval?: boolean;
         }
         namespace Stranger {
             const codec: () => Codec<Stranger>;

@@ -4614,6 +4614,122 @@ export var raftpad;
             }
             Guest.decode = decode;
         })(Guest = SignedAdmissions.Guest || (SignedAdmissions.Guest = {}));
+        let MergedEpoch;
+        (function (MergedEpoch) {
+            let _codec;
+            MergedEpoch.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.epoch != null) {
+                            w.uint32(8);
+                            w.uint64Number(obj.epoch);
+                        }
+                        if (obj.index != null) {
+                            w.uint32(16);
+                            w.uint64Number(obj.index);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.epoch = reader.uint64Number();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.index = reader.uint64Number();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, MergedEpoch.codec());
+            }
+            MergedEpoch.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, MergedEpoch.codec(), opts);
+            }
+            MergedEpoch.decode = decode;
+        })(MergedEpoch = SignedAdmissions.MergedEpoch || (SignedAdmissions.MergedEpoch = {}));
+        let CarriedRemoval;
+        (function (CarriedRemoval) {
+            let _codec;
+            CarriedRemoval.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.epoch != null) {
+                            w.uint32(8);
+                            w.uint64Number(obj.epoch);
+                        }
+                        if (obj.member != null) {
+                            w.uint32(18);
+                            w.string(obj.member);
+                        }
+                        if (obj.proposedBy != null) {
+                            w.uint32(26);
+                            w.string(obj.proposedBy);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.epoch = reader.uint64Number();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.member = reader.string();
+                                    break;
+                                }
+                                case 3: {
+                                    obj.proposedBy = reader.string();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, CarriedRemoval.codec());
+            }
+            CarriedRemoval.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, CarriedRemoval.codec(), opts);
+            }
+            CarriedRemoval.decode = decode;
+        })(CarriedRemoval = SignedAdmissions.CarriedRemoval || (SignedAdmissions.CarriedRemoval = {}));
         let _codec;
         SignedAdmissions.codec = () => {
             if (_codec == null) {
@@ -4639,6 +4755,18 @@ export var raftpad;
                             w.string(value);
                         }
                     }
+                    if (obj.mergedEpochs != null && obj.mergedEpochs.length > 0) {
+                        for (const value of obj.mergedEpochs) {
+                            w.uint32(34);
+                            raftpad.SignedAdmissions.MergedEpoch.codec().encode(value, w);
+                        }
+                    }
+                    if (obj.carriedRemovals != null && obj.carriedRemovals.length > 0) {
+                        for (const value of obj.carriedRemovals) {
+                            w.uint32(42);
+                            raftpad.SignedAdmissions.CarriedRemoval.codec().encode(value, w);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -4646,7 +4774,9 @@ export var raftpad;
                     const obj = {
                         admissions: [],
                         guests: [],
-                        removals: []
+                        removals: [],
+                        mergedEpochs: [],
+                        carriedRemovals: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -4675,6 +4805,24 @@ export var raftpad;
                                     throw new MaxLengthError('Decode error - repeated field "removals" had too many elements');
                                 }
                                 obj.removals.push(reader.string());
+                                break;
+                            }
+                            case 4: {
+                                if (opts.limits?.mergedEpochs != null && obj.mergedEpochs.length === opts.limits.mergedEpochs) {
+                                    throw new MaxLengthError('Decode error - repeated field "mergedEpochs" had too many elements');
+                                }
+                                obj.mergedEpochs.push(raftpad.SignedAdmissions.MergedEpoch.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.mergedEpochs$
+                                }));
+                                break;
+                            }
+                            case 5: {
+                                if (opts.limits?.carriedRemovals != null && obj.carriedRemovals.length === opts.limits.carriedRemovals) {
+                                    throw new MaxLengthError('Decode error - repeated field "carriedRemovals" had too many elements');
+                                }
+                                obj.carriedRemovals.push(raftpad.SignedAdmissions.CarriedRemoval.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.carriedRemovals$
+                                }));
                                 break;
                             }
                             default: {
@@ -5678,6 +5826,10 @@ export var raftpad;
                             w.uint32(64);
                             w.bool(obj.isObserver);
                         }
+                        if (obj.hasMajority != null) {
+                            w.uint32(72);
+                            w.bool(obj.hasMajority);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -5726,6 +5878,10 @@ export var raftpad;
                                 }
                                 case 8: {
                                     obj.isObserver = reader.bool();
+                                    break;
+                                }
+                                case 9: {
+                                    obj.hasMajority = reader.bool();
                                     break;
                                 }
                                 default: {
@@ -5880,6 +6036,10 @@ export var raftpad;
                         if (opts.lengthDelimited !== false) {
                             w.fork();
                         }
+                        if (obj.needsApproval != null) {
+                            w.uint32(8);
+                            w.bool(obj.needsApproval);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -5889,6 +6049,10 @@ export var raftpad;
                         while (reader.pos < end) {
                             const tag = reader.uint32();
                             switch (tag >>> 3) {
+                                case 1: {
+                                    obj.needsApproval = reader.bool();
+                                    break;
+                                }
                                 default: {
                                     reader.skipType(tag & 7);
                                     break;

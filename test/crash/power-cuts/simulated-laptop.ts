@@ -109,11 +109,11 @@ export class SimulatedLaptop {
     events.addNoticeReader({}); // later notices are emitted
     events.noticed.listen((notice) => {
       if (notice.type === 'edit-lost') fail(new Error(`an edit was lost: ${JSON.stringify(notice)}`));
+      if (notice.type === 'own-notes-reloaded') fail(new Error('the notes differed from those of the majority'));
       if (['set-aside', 'repaired', 'rejoined'].includes(notice.type))
         fail(new Error(`the member mistook a crash for damage: ${JSON.stringify(notice)}`));
     });
     events.halted.listen((error) => fail(error.cause ?? error));
-    lifecycle.current.reopened.listen(() => fail(new Error('the notes differed from those of the majority')));
     await lifecycle.resume();
     const phase = lifecycle.phase();
     if (phase.type === 'repairing') fail(new Error(`the member mistook a crash for damage: ${JSON.stringify(phase)}`));

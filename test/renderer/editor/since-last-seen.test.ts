@@ -1,6 +1,6 @@
 import { EditorState, Transaction, type TransactionSpec } from '@codemirror/state';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ChangesOfOthers, wordDifferences } from '../../../renderer/screens/notes/history/changes-of-others.ts';
+import { ChangesOfOthers, wordDifferences } from '../../../renderer/screens/shared/differences/changes-of-others.ts';
 import { forgetSeenTexts, keepSeenText, seenTextOf } from '../../../renderer/state/notes/seen-texts.ts';
 
 const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(false)];

@@ -3,6 +3,7 @@ import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import type { Member } from '../../../src/member/member.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
+import type { Endpoint } from './endpoint.ts';
 import type { Hardware } from './hardware.ts';
 import { disconnectedError, MemberProcess, type ProcessListener } from './member-process.ts';
 import type { MemoryNetwork } from './memory-network.ts';
@@ -19,6 +20,7 @@ export interface Surroundings {
   readonly trace: Trace;
   readonly snapshots: SnapshotPolicy;
   readonly awayMs: number;
+  readonly endpoint?: typeof Endpoint;
 }
 
 /** A laptop with its disk, its member and its windows. No method moves the time: pass promises to `VirtualTime.finish`. */

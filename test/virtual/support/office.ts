@@ -5,6 +5,7 @@ import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { lanTiming, type VoteRule } from '../../../src/raft/types.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { diskFrom, imageOf, type DiskImage } from './disk-image.ts';
+import { Endpoint } from './endpoint.ts';
 import { Laptop } from './laptop.ts';
 import { MemoryNetwork } from './memory-network.ts';
 import { Trace } from './trace.ts';
@@ -15,6 +16,7 @@ export interface OfficeOptions {
   readonly laptops: number;
   readonly seed?: number;
   readonly network?: typeof MemoryNetwork;
+  readonly endpoint?: typeof Endpoint;
   /** By default, absent laptops keep their votes. */
   readonly votes?: VoteRule;
   readonly awayMs?: number;
@@ -166,9 +168,9 @@ export class Office {
   }
 
   async #startLaptops(images: readonly DiskImage[], firstDateMs: number, options: OfficeOptions): Promise<void> {
-    const { snapshots = defaultSnapshotPolicy, awayMs = lanTiming.awayMs } = options;
+    const { snapshots = defaultSnapshotPolicy, awayMs = lanTiming.awayMs, endpoint = Endpoint } = options;
     const { time, network, trace } = this;
-    const surroundings = { time, firstDateMs, network, trace, snapshots, awayMs };
+    const surroundings = { time, firstDateMs, network, trace, snapshots, awayMs, endpoint };
     for (const image of images) {
       const disk = await diskFrom(image, this.#random.fork().next);
       this.laptops.push(new Laptop(names[this.laptops.length]!, disk, this.#random.fork(), surroundings));

@@ -25,7 +25,9 @@
       <p class="lead">{words.elsewhereText[elsewhere.type](names, i18n.shortTime(elsewhere.atMs))}</p>
     {/if}
     <p class="lead">{words.goOverText}</p>
-    {#if cluster.leader !== null}<p class="warn" data-testid="still-works">{words.stillWorks}</p>{/if}
+    {#if cluster.leader !== null && elsewhere.type !== 'original'}<p class="warn" data-testid="still-works">
+        {words.stillWorks}
+      </p>{/if}
     {#if i18n.isTechnical}
       <dl class="facts">
         {#each elsewhere.laptops as laptop (laptop.member)}

@@ -2,6 +2,7 @@
   import type { FoundTextLine } from '../../../../src/api/contract.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import CopyButton from '../../shared/CopyButton.svelte';
+  import FoundDifferences from './FoundDifferences.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -21,12 +22,23 @@
   const reading = new Action();
   const discarding = new Action();
   let whole = $state<string | null>(null);
+  /** The text of the same note in the group, while the differences are shown. */
+  let present = $state<string | null>(null);
+  const isComparable = $derived(text.isWhole && app.notes.find(text.note) !== null);
   let isAsked = $state(false);
   const failure = $derived(adding.failure ?? reading.failure);
 
   function readAll(): void {
     void reading.run(async () => {
       whole = (await app.connection.call('found.read', { id: text.id })).text;
+    });
+  }
+
+  function toggleDifferences(): void {
+    void reading.run(async () => {
+      whole ??= (await app.connection.call('found.read', { id: text.id })).text;
+      present =
+        present === null ? (await app.connection.call('notes.read', { note: text.note, local: true })).text : null;
     });
   }
 
@@ -53,7 +65,11 @@
   <!-- Keyboard users must be able to scroll the text. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="text" role="region" aria-label={title} tabindex="0">
-    {whole ?? text.excerpt}{whole === null && isCut ? '…' : ''}
+    {#if whole !== null && present !== null}
+      <FoundDifferences {title} recovered={whole} {present} />
+    {:else}
+      {whole ?? text.excerpt}{whole === null && isCut ? '…' : ''}
+    {/if}
   </div>
   {#if failure !== null}<p class="error" role="alert">{t.failures[failure]}</p>{/if}
   <div class="actions">
@@ -67,6 +83,11 @@
         onclick={add}
       >
         {adding.busy ? words.foundAdding : words.foundAdd}
+      </button>
+    {/if}
+    {#if isComparable}
+      <button type="button" class="button" data-testid="found-compare" onclick={toggleDifferences}>
+        {present === null ? words.foundCompare : words.foundHideChanges}
       </button>
     {/if}
     {#if isCut && whole === null}

@@ -38,6 +38,7 @@
   {onclose}
 >
   {#if !isAfterUpdate}
+    <p data-testid="offline-needs-no-recovery"><b>{t.recoverNotNeeded}</b> {t.recoverOnlyIfLost}</p>
     {#if here.length > 0}<p>{t.together.follow(here)} {t.together.once}</p>{/if}
     <p>{t.recoverWarning(names)}</p>
   {/if}

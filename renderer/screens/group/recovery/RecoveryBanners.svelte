@@ -1,5 +1,7 @@
 <!-- Leads to a decision about missing laptops, a recovered group or found texts. Shows only the most serious one. -->
 <script lang="ts">
+  import { rejoinOffers } from '../../../../src/api/cluster/left-behind.ts';
+  import ProposedRemoval from './ProposedRemoval.svelte';
   import Banner from '../../../ui/feedback/Banner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -9,7 +11,9 @@
   const app = useApp();
   const t = $derived(i18n.messages.recovery);
   const cluster = $derived(app.member.cluster);
-  const [elsewhere] = $derived(cluster?.elsewhere ?? []);
+  const [elsewhere] = $derived(rejoinOffers(cluster));
+  const [removal] = $derived(cluster?.proposedRemovals ?? []);
+  const isObserver = $derived(cluster?.members.some(({ self, observer }) => self && observer) === true);
   const found = $derived(app.member.status?.foundTexts ?? 0);
   // A person who disconnects the laptop as an experiment must not be led to a recovery.
   const isLost = $derived((cluster?.lostMajority ?? null) !== null && app.member.status?.unpluggedUntilMs === null);
@@ -58,7 +62,9 @@
 </script>
 
 <div role="status">
-  {#if decision !== null}
+  {#if removal !== undefined && !isLost && !isObserver}
+    <ProposedRemoval {removal} />
+  {:else if decision !== null}
     <Banner
       title={decision.title}
       text={decision.text}

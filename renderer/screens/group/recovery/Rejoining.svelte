@@ -16,13 +16,18 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.recovery.rejoining);
+  const undecided = $derived(cluster?.proposedRemovals?.map(({ name }) => name) ?? []);
   const cancelling = new Action();
 </script>
 
 <section data-testid="rejoining" data-step={phase.step.type}>
   <h1 class="title">{words.title(phase.clusterName)}</h1>
   <p class="lead">{words.text}</p>
-  <Receiving step={phase.step} {cluster} />
+  {#if undecided.length > 0}
+    <p role="status" data-testid="awaits-removal">{t.recovery.proposedRemoval.waiting(undecided)}</p>
+  {:else}
+    <Receiving step={phase.step} {cluster} />
+  {/if}
   {#if phase.step.type === 'catching-up'}
     <Details>
       <dl class="facts">

@@ -10,7 +10,7 @@
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { Steady } from '../../../ui/steady.svelte.ts';
-  import type { Difference } from './changes-of-others.ts';
+  import type { Difference } from '../../shared/differences/changes-of-others.ts';
   import { HistoryState } from './history-state.svelte.ts';
   import { changedSinceSeen } from './last-seen.svelte.ts';
   import { versionName } from './version-words.ts';

@@ -9,8 +9,8 @@
   import { noteImages } from '../images/note-images.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { Difference } from './changes-of-others.ts';
-  import { differences } from './differences.ts';
+  import type { Difference } from '../../shared/differences/changes-of-others.ts';
+  import { differences } from '../../shared/differences/differences.ts';
   import type { ShownVersion } from './history-state.svelte.ts';
 
   interface Props {

@@ -13,7 +13,7 @@ import type { ClusterEvents } from '../../shared/cluster-events.ts';
 /** The folder `found/`, and the data directory around it. */
 export interface FoundFolder {
   readonly texts: Pick<FoundTextStore, 'put' | 'size' | 'has' | 'remove'>;
-  readonly directory: Pick<DataDirectory, 'path' | 'foundPath'>;
+  readonly directory: Pick<DataDirectory, 'path' | 'foundPath' | 'files'>;
 }
 
 export interface RejectedTextsOptions {
@@ -38,7 +38,12 @@ export class RejectedTexts {
     const { found, directory, events } = this.#options;
     const { note, text } = kept;
     const id = foundIdOf(note, text);
-    await shareAttachments(found.directory.path, found.directory.foundPath, new Set(attachmentsIn(text)));
+    await shareAttachments(
+      found.directory.files,
+      found.directory.path,
+      found.directory.foundPath,
+      new Set(attachmentsIn(text)),
+    );
     const { clusterName } = directory;
     if (!(await this.#put({ ...kept, id, isWhole: false, clusterName, atMs: this.#options.clock.dateMs() })))
       console.error(`raftpad: too many texts exist only on this laptop. A rejected edit of ${note} is not kept.`);

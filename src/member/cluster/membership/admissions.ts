@@ -30,6 +30,7 @@ import type { Newcomers } from './peers/newcomers.ts';
 import { FormerMembers } from './recovery/former-members.ts';
 import { Readmissions } from './recovery/readmissions.ts';
 import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './joining/signed-admissions.ts';
+import { RejoinRecord } from './joining/rejoin-record.ts';
 
 export interface AdmissionsOptions {
   readonly clock: LaptopClock;
@@ -65,6 +66,7 @@ export class Admissions {
   readonly guests: Guests;
   readonly former: FormerMembers;
   readonly removals: Removals;
+  readonly rejoins: RejoinRecord;
   /** This laptop was removed. */
   readonly removed = new Emitter<Removal>();
 
@@ -78,6 +80,7 @@ export class Admissions {
     const { self } = options.network;
     this.#record = new AdmissionRecord(options.notes, options.consensus);
     this.removals = new Removals({ ...options, record: this.#record });
+    this.rejoins = new RejoinRecord({ ...options, self, record: this.#record });
     this.guests = new Guests({ ...options, self, record: this.#record, removals: this.removals });
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
     this.former = new FormerMembers({ ...options, guests: this.guests });
@@ -195,6 +198,7 @@ export class Admissions {
     const { consensus, trusted, newcomers, streams } = this.#options;
     if (trusted.led(consensus.status().leader)) streams.update();
     newcomers.update();
+    this.#options.network.announce();
   }
 
   /** @param isReplay the entry was committed before this start, or before this laptop's admission */

@@ -30,10 +30,18 @@ export interface SavedHolds {
 /** Laptops below this feature level find fewer tags in properties. */
 const levelOfReading = 4;
 
+const heldPrefix = 'de1e7ed0';
+
+/** Returns the ID of a note that no existing link shares unasked. The mark is in the ID, so it reaches each host with the text. */
+export function heldNoteId(seed: string): NoteId {
+  return heldPrefix + derivedNoteId(seed).slice(heldPrefix.length);
+}
+
 /**
  * Finds the notes that a link of this laptop gets only when a person shares them, because nobody could expect them there:
  *
  * - The note was deleted before the link was made, and the late change of a colleague has brought it back, perhaps as a new note.
+ * - One side of a recovery deleted the note permanently, and the rejoin has rescued a change of the other side (`heldNoteId`).
  * - An older laptop does not see the tag: it reads `tags: client complaints` as `#client-complaints`.
  */
 export class HeldNotes {
@@ -53,11 +61,13 @@ export class HeldNotes {
   }
 
   linkMade(visit: string): void {
-    const { notes, documents, tagged } = this.#options;
+    const { notes, documents, tagged, links, decisions } = this.#options;
     const inBin = [...notes.deletedNotes().map(({ note }) => note), ...documents.deletedNotes()];
     const rescued = [...inBin, ...notes.purgedNotes()].map(derivedNoteId);
     const absent = [...inBin, ...rescued].filter((note) => tagged.textsOf([note]).length === 0);
     this.#binned.set(visit, new Set(absent));
+    const rescuedBefore = tagged.textsOf().flatMap(({ note }) => (note.startsWith(heldPrefix) ? note : []));
+    for (const link of links.forAllNotes()) if (link.visit === visit) decisions.share(link, rescuedBefore);
     this.changed.emit();
   }
 
@@ -67,7 +77,23 @@ export class HeldNotes {
   }
 
   wasInBin(visit: string, note: NoteId): boolean {
-    return this.#binned.get(visit)?.has(note) === true;
+    const binned = this.#binned.get(visit);
+    if (binned === undefined) return false;
+    return (
+      binned.has(note) ||
+      (note.startsWith(heldPrefix) && !this.#options.decisions.isShared({ visit, waits: true }, note))
+    );
+  }
+
+  /** A rejoin could not merge these notes, so they may again have a tag that was removed on this side. */
+  keepWithdrawn(notes: readonly NoteId[]): void {
+    const { self, links, decisions } = this.#options;
+    for (const link of links.forTags().filter(({ host }) => host === self)) {
+      for (const note of notes.filter((each) => decisions.roundOf(link, each) > 0)) {
+        this.#binned.get(link.visit)?.add(note);
+        decisions.close(link, note);
+      }
+    }
   }
 
   /** Updates `GroupLinks.heldBy` on all laptops. */
@@ -90,7 +116,11 @@ export class HeldNotes {
   async #heldBy({ visit, scope }: KeptLink, byTag: ReadonlyMap<string, readonly SearchableNote[]>): Promise<NoteId[]> {
     const { notes, decisions, earlier, tagged } = this.#options;
     if (scope.type === 'note') return [];
-    if (scope.type === 'all') return tagged.textsOf([...(this.#binned.get(visit) ?? [])]).map(({ note }) => note);
+    if (scope.type === 'all')
+      return tagged
+        .textsOf()
+        .flatMap(({ note }) => (this.wasInBin(visit, note) ? note : []))
+        .sort();
     if (notes.featureLevel < levelOfReading && !this.#mixed.has(visit)) {
       this.#mixed.add(visit);
       this.changed.emit();

@@ -62,11 +62,7 @@ export class FoundTexts {
     const { text, title: own } = await this.#found(id);
     const cluster = this.#options.lifecycle.requireNotes();
     const images = new AttachmentStore(this.#imagesPath, this.#options.directory.files);
-    for (const name of attachmentsIn(text)) {
-      const content = await images.read(name);
-      if (content !== null)
-        await cluster.parts.attachments.add(content, await identifyAs(content, typeOfAttachment(name)));
-    }
+    await copyAttachments(text, images, cluster.parts.attachments);
     const chosen = title ?? own;
     const fitting = chosen.slice(0, wholePairsLength(chosen, Math.min(limits.titleLength, chosen.length)));
     const create = { type: 'create-note', note: id, title: fitting, atMs: this.#options.clock.dateMs() } as const;
@@ -95,5 +91,13 @@ export class FoundTexts {
     const found = await this.#options.texts.read(id);
     if (found === null) throw new ApiError('unknown-note', 'This text was added or discarded already.');
     return found;
+  }
+}
+
+/** Copies the attachments of a text, as far as `from` has them. Throws ApiError. */
+export async function copyAttachments(text: string, from: AttachmentStore, to: AttachmentStore): Promise<void> {
+  for (const name of attachmentsIn(text)) {
+    const content = await from.read(name);
+    if (content !== null) await to.add(content, await identifyAs(content, typeOfAttachment(name)));
   }
 }

@@ -4,7 +4,7 @@ import type { Network } from '../../../network/network.ts';
 import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../storage/archive.ts';
-import type { KeptCopyRecord, MemberAddress, MemberFile, RepairRecord } from '../../../storage/types.ts';
+import type { KeptCopyRecord, MemberAddress, MemberFile, RejoinTerms, RepairRecord } from '../../../storage/types.ts';
 import { requireRoom } from '../../disk/disk-trial.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import { ApiError } from '../../errors.ts';
@@ -17,7 +17,7 @@ import { ApprovalRequest, type ApprovalRequestOptions, type TargetEpoch } from '
 import { RepairRequest, type RepairOutcome } from './repair-request.ts';
 
 /** Another epoch of the cluster. `by`: the name of the laptop that recovered it. */
-export interface RejoinTarget {
+export interface RejoinTarget extends RejoinTerms {
   readonly epoch: number;
   readonly by: string;
   readonly laptops: readonly { readonly member: string; readonly name: string }[];
@@ -75,7 +75,8 @@ export class SelfRepair {
     return recoveredElsewhere(network.nearby(), {
       clusterId: cluster.id,
       epoch: repair.over?.epoch ?? epoch ?? null,
-      before: [],
+      facts: null,
+      hasMajority: false,
       isKnown: (peer) => known.has(peer),
     });
   }
@@ -94,7 +95,7 @@ export class SelfRepair {
   }
 
   /** Records that this laptop joins another epoch of the cluster. Otherwise like `begin`. */
-  async beginRejoin({ epoch, by, laptops }: RejoinTarget): Promise<void> {
+  async beginRejoin({ epoch, by, laptops, needsApproval, skipsMerge }: RejoinTarget): Promise<void> {
     const { directory, record, network } = this.#options;
     const { cluster, repair, members = [] } = record.file;
     if (cluster === null) throw new Error('a rejoin needs a cluster');
@@ -106,7 +107,7 @@ export class SelfRepair {
     const sinceMs = this.#options.clock.dateMs();
     const keptIn = repair?.keptIn ?? (await unusedLeftPath(directory, cluster.id, sinceMs));
     const damage = repair?.damage ?? null;
-    const over = { epoch, by, from: cluster.name, decided: false };
+    const over = { epoch, by, from: cluster.name, decided: false, needsApproval, skipsMerge };
     await record.save({ repair: { damage, over, keptIn, sinceMs, members: targets, letIn: false } });
     this.cancel();
   }
@@ -149,6 +150,10 @@ export class SelfRepair {
     if (repair.damage !== null) await this.#archiveFiles(repair);
     const outcome = await request.run();
     if (outcome.type !== 'removed' || repair.over === undefined) return outcome;
+    await record.save(({ repair: now }) => ({
+      repair: now?.over ? { ...now, over: { ...now.over, needsApproval: true } } : now,
+    }));
+    if (this.#request !== request) return { type: 'cancelled' };
     return await this.#requestApproval({ cluster, epoch: repair.over.epoch, laptops: repair.members });
   }
 
@@ -203,7 +208,7 @@ export class SelfRepair {
     const edits = over?.decided === true ? [outboxPath] : [];
     await moveToArchive(directory, [...edits, snapshotsPath, logPath], keptIn);
     // The images stay, because the other members may lack them. The notes of the earlier epoch need them too.
-    if (over?.decided === true) await shareAttachments(directory.path, keptIn);
+    if (over?.decided === true) await shareAttachments(directory.files, directory.path, keptIn);
   }
 }
 

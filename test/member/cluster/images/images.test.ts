@@ -126,7 +126,8 @@ it('files travel in a draft, and come along in exports and backups', async () =>
   await expectFilesIn(eve.dataDirectory);
 });
 
-it('after a recovery, the kept copy and the texts of a returning laptop keep their images', async () => {
+/** Bo adds an image offline, while Ana recovers the group. Then he rejoins. */
+async function rejoinWithImage(merge: boolean) {
   const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as Members;
   const shared = await addImage(ana);
   const note = await writeNote(ana, 'Plan', shared.markdown);
@@ -142,7 +143,18 @@ it('after a recovery, the kept copy and the texts of a returning laptop keep the
 
   const back = await laptops.restart(bo);
   const { cluster } = await back.until('it hears of the recovery', (status) => status.cluster?.elsewhere.length === 1);
-  await back.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
+  await back.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch, merge });
+  return { alone, back, shared, own };
+}
+
+it('the new image of a rejoining laptop reaches the group', async () => {
+  const { alone, shared, own } = await rejoinWithImage(true);
+  await untilImage(alone, own);
+  expect(await imageFiles(alone.dataDirectory)).toEqual(namesOf(shared, own));
+});
+
+it('after a recovery, the kept copy and the texts of a returning laptop keep their images', async () => {
+  const { back, shared, own } = await rejoinWithImage(false);
   await back.until('it is back', ({ phase, foundTexts }) => phase.type === 'member' && foundTexts === 1);
   const path = join(await laptops.folder(), 'before.raftpad');
   await back.call('backup.save', { path, copy: (await back.call('copies.list', {})).copies[0]!.copy });

@@ -17,6 +17,17 @@ export interface RecordedAdmissions {
   readonly guests: readonly Guest[];
   /** See removals.ts. */
   readonly removals: readonly string[];
+  /** For both, see rejoin-record.ts. */
+  readonly mergedEpochs: readonly { readonly epoch: number; readonly index: number }[];
+  readonly carriedRemovals: readonly CarriedRemoval[];
+}
+
+/** A laptop that was removed in an abandoned epoch. */
+export interface CarriedRemoval {
+  readonly epoch: number;
+  readonly member: MemberId;
+  /** The rejoining laptop, while the removal awaits a confirmation. */
+  readonly proposedBy?: MemberId;
 }
 
 export interface Guest {
@@ -33,7 +44,7 @@ export interface Guest {
 type RecordEdit = (before: RecordedAdmissions) => RecordedAdmissions;
 
 const name = ownRegisters.admissions;
-const empty: RecordedAdmissions = { signed: [], guests: [], removals: [] };
+const empty: RecordedAdmissions = { signed: [], guests: [], removals: [], mergedEpochs: [], carriedRemovals: [] };
 const writeTimeoutMs = 15_000;
 
 /** The register in which the log records how each laptop was admitted, and which ones were removed. */
@@ -82,7 +93,7 @@ export class AdmissionRecord {
   }
 }
 
-function encode({ signed, guests, removals }: RecordedAdmissions): Uint8Array {
+function encode({ signed, guests, removals, mergedEpochs, carriedRemovals }: RecordedAdmissions): Uint8Array {
   const wire = guests.map((guest) => ({
     ...guest,
     invite: Buffer.from(guest.invite, 'hex'),
@@ -91,7 +102,13 @@ function encode({ signed, guests, removals }: RecordedAdmissions): Uint8Array {
   // Two messages in a row are one message with the fields of both.
   return Buffer.concat([
     encodeAdmissions(signed),
-    raftpad.SignedAdmissions.encode({ admissions: [], guests: wire, removals: [...removals] }),
+    raftpad.SignedAdmissions.encode({
+      admissions: [],
+      guests: wire,
+      removals: [...removals],
+      mergedEpochs: [...mergedEpochs],
+      carriedRemovals: [...carriedRemovals],
+    }),
   ]);
 }
 
@@ -105,7 +122,13 @@ function decode(bytes: Uint8Array): RecordedAdmissions {
       usedInvites: usedInvites.map((used) => Buffer.from(used).toString('hex')),
       ...(isObserver === true ? { isObserver } : {}),
     }));
-    return { signed: decodeAdmissions(bytes), guests, removals: wire.removals };
+    const mergedEpochs = wire.mergedEpochs.map(({ epoch = 0, index = 0 }) => ({ epoch, index }));
+    const carriedRemovals = wire.carriedRemovals.map(({ epoch = 0, member, proposedBy }) => ({
+      epoch,
+      member: memberId(member, 'removal.member'),
+      ...(proposedBy !== undefined && { proposedBy: memberId(proposedBy, 'removal.proposedBy') }),
+    }));
+    return { signed: decodeAdmissions(bytes), guests, removals: wire.removals, mergedEpochs, carriedRemovals };
   } catch {
     return empty; // any member can write to a register
   }

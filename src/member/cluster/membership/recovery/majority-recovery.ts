@@ -60,17 +60,14 @@ export class MajorityRecovery {
 
   /** Null: there is a leader, or enough members are connected to elect one. */
   lostMajority(nowMs: number): LostMajority | null {
-    const { network, consensus, connected, directory, absences, ledNeighbours } = this.#options;
-    const { configuration, leader } = consensus.status();
-    const isHere = (member: MemberId): boolean => member === network.self || connected.has(member);
-    // After a conversion from an earlier release, nobody votes until one laptop recovers the cluster.
-    const hasQuorum = configuration.voters.length > 0 && quorumOf(configuration).outcome(isHere) === 'won';
-    if (leader !== null || hasQuorum || !isMember(configuration, network.self)) {
+    const { network, consensus, directory, absences, ledNeighbours } = this.#options;
+    const { configuration } = consensus.status();
+    if (this.#hasMajority() || !isMember(configuration, network.self)) {
       this.#lostSinceMs = null;
       return null;
     }
     this.#lostSinceMs ??= nowMs;
-    const missing = fullMembersOf(configuration).filter((member) => !isHere(member));
+    const missing = fullMembersOf(configuration).filter((member) => !this.#isHere(member));
     const led = ledNeighbours.any();
     return {
       sinceMs: this.#lostSinceMs,
@@ -82,6 +79,17 @@ export class MajorityRecovery {
       })),
       ...(led !== null && { neighbourWithLeader: directory.nameOf(led) }),
     };
+  }
+
+  #hasMajority(): boolean {
+    const { configuration, leader } = this.#options.consensus.status();
+    // After a conversion from an earlier release, nobody votes until one laptop recovers the cluster.
+    if (leader !== null || configuration.voters.length === 0) return leader !== null;
+    return quorumOf(configuration).outcome((member) => this.#isHere(member)) === 'won';
+  }
+
+  #isHere(member: MemberId): boolean {
+    return member === this.#options.network.self || this.#options.connected.has(member);
   }
 
   /**
@@ -144,13 +152,18 @@ export class MajorityRecovery {
   }
 
   /** The epoch, as this laptop tells it to others at hello. */
-  claim(): Pick<ClaimedCluster, 'epoch' | 'recovery'> {
+  claim(): Pick<ClaimedCluster, 'epoch' | 'recovery' | 'hasMajority'> {
     const { epoch, lastIndex } = this.#options.consensus.status();
-    // A newcomer without a log does not know its epoch.
-    if (epoch === 0 && lastIndex === 0) return {};
+    // A newcomer without a log knows its epoch only from its admission.
+    if (epoch === 0 && lastIndex === 0 && this.#options.identity.introduction?.epoch === undefined) return {};
+    const hasMajority = this.#hasMajority();
     const facts = this.facts();
-    if (facts === null) return { epoch };
-    return { epoch, recovery: { before: facts.forks.map(({ from }) => from), by: facts.byName, atMs: facts.atMs } };
+    if (facts === null) return { epoch, hasMajority };
+    return {
+      epoch,
+      hasMajority,
+      recovery: { before: facts.forks.map(({ from }) => from), by: facts.byName, atMs: facts.atMs },
+    };
   }
 
   /** True if `claimed` is this cluster in another epoch. */
@@ -166,7 +179,8 @@ export class MajorityRecovery {
     return recoveredElsewhere(this.#options.network.nearby(), {
       clusterId: this.#options.identity.id,
       epoch: this.claim().epoch ?? null,
-      before: this.#earlierEpochs(),
+      facts: this.facts(),
+      hasMajority: this.#hasMajority() || this.#options.ledNeighbours.any() !== null,
       isKnown: (peer) => this.#isKnown(peer) && !isObserver(configuration, peer),
     });
   }
@@ -200,26 +214,43 @@ export interface OwnEpoch {
   readonly clusterId: string;
   /** Null: unknown, because the data is damaged. */
   readonly epoch: number | null;
-  /** The epochs that this one continues. */
-  readonly before: readonly number[];
+  /** The recovery that began this epoch, if any is known. */
+  readonly facts: RecoveryFacts | null;
+  readonly hasMajority: boolean;
   /** True for laptops that are or were members. Claims of other laptops are ignored. */
   readonly isKnown: (peer: MemberId) => boolean;
 }
 
 /** Returns the other epochs of a cluster, as known laptops claim them at hello. */
-export function recoveredElsewhere(
-  nearby: readonly NearbyPeer[],
-  { clusterId, epoch, before, isKnown }: OwnEpoch,
-): readonly RecoveredElsewhere[] {
+export function recoveredElsewhere(nearby: readonly NearbyPeer[], own: OwnEpoch): readonly RecoveredElsewhere[] {
   const found = new Map<number, RecoveredElsewhere>();
   for (const { peer, name, cluster } of nearby) {
-    if (cluster?.id !== clusterId || cluster.epoch === undefined || cluster.recovery === undefined) continue;
-    if (!isKnown(peer) || cluster.epoch === epoch || before.includes(cluster.epoch)) continue;
-    const { by, atMs, before: theirs } = cluster.recovery;
+    if (cluster?.id !== own.clusterId || !own.isKnown(peer)) continue;
+    const { epoch } = cluster;
+    if (epoch === undefined || epoch === own.epoch) continue;
     const laptop = { member: peer, fingerprint: fingerprint(peer), name: fitName(name, fingerprint(peer)) };
-    const laptops = [...(found.get(cluster.epoch)?.laptops ?? []), laptop];
-    const type = epoch === null || theirs.includes(epoch) ? 'behind' : 'apart';
-    found.set(cluster.epoch, { type, epoch: cluster.epoch, by: fitName(by, '?'), atMs, laptops });
+    const relation = relationTo(cluster, laptop.name, own);
+    if (relation !== null)
+      found.set(epoch, { ...relation, epoch, laptops: [...(found.get(epoch)?.laptops ?? []), laptop] });
   }
   return [...found.values()];
+}
+
+/** Decides which side is asked to rejoin: the recovered one if the original still has a majority, and otherwise the original. */
+function relationTo(
+  theirs: ClaimedCluster,
+  name: string,
+  own: OwnEpoch,
+): Omit<RecoveredElsewhere, 'epoch' | 'laptops'> | null {
+  if (own.facts?.forks.some(({ from }) => from === theirs.epoch) === true) {
+    const canAdmit = theirs.hasMajority === true && theirs.isObserver !== true;
+    return canAdmit ? { type: 'original', by: name, atMs: own.facts.atMs } : null;
+  }
+  if (theirs.recovery === undefined) return null;
+  const { by, atMs, before } = theirs.recovery;
+  const recovery = { by: fitName(by, '?'), atMs };
+  if (own.epoch !== null && !before.includes(own.epoch)) return { type: 'apart', ...recovery };
+  // Up to release 0.6, the recovered side has no way back.
+  const isReturning = own.hasMajority && theirs.hasMajority !== undefined;
+  return { type: 'behind', ...recovery, ...(isReturning && { returning: true }) };
 }

@@ -1,0 +1,35 @@
+<!-- A recovered text, with its differences from the note as the group has it. -->
+<script lang="ts">
+  import { EditorState, Text } from '@codemirror/state';
+  import { EditorView } from '@codemirror/view';
+  import { differences } from '../../shared/differences/differences.ts';
+
+  let { title, recovered, present }: { title: string; recovered: string; present: string } = $props();
+  let parent: HTMLDivElement;
+
+  $effect(() => {
+    const doc = Text.of(recovered.split('\n'));
+    const view = new EditorView({
+      parent,
+      doc,
+      extensions: [
+        differences(present, doc).marks,
+        EditorView.lineWrapping,
+        EditorState.readOnly.of(true),
+        EditorView.contentAttributes.of({ 'aria-label': title, tabindex: '0' }),
+      ],
+    });
+    return () => view.destroy();
+  });
+</script>
+
+<div bind:this={parent} data-testid="found-differences"></div>
+
+<style>
+  div :global(.cm-editor .cm-scroller) {
+    font: inherit;
+  }
+  div :global(.cm-editor .cm-line) {
+    padding: 0;
+  }
+</style>

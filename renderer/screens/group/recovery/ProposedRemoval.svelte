@@ -1,0 +1,41 @@
+<!-- A rejoining laptop had removed a voter. Its changes wait until someone on this side decides. -->
+<script lang="ts">
+  import type { ProposedRemoval } from '../../../../src/api/contract.ts';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+
+  let { removal }: { removal: ProposedRemoval } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.recovery.proposedRemoval);
+  const { member, name, by } = $derived(removal);
+  const deciding = new Action();
+</script>
+
+<Banner
+  title={words.title(name)}
+  text={deciding.failure === null ? words.text(name, by) : t.failures[deciding.failure]}
+  testId="proposed-removal"
+  type="removal"
+>
+  <button
+    type="button"
+    class="button"
+    disabled={deciding.busy}
+    data-testid="confirm-removal"
+    onclick={() => void deciding.run(() => app.connection.call('remove', { members: [member] }))}
+  >
+    {words.remove}
+  </button>
+  <button
+    type="button"
+    class="button"
+    disabled={deciding.busy}
+    data-testid="decline-removal"
+    onclick={() => void deciding.run(() => app.connection.call('declineRemoval', { member }))}
+  >
+    {words.keep}
+  </button>
+</Banner>

@@ -1,0 +1,112 @@
+import type { ProposedRemoval } from '../../../../api/contract.ts';
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import type { MemberId } from '../../../../raft/types.ts';
+import { fingerprint } from '../../../shared/names.ts';
+import type { AdmissionRecord, CarriedRemoval } from './admission-record.ts';
+import type { MemberDirectory } from '../peers/member-directory.ts';
+import type { TrustedPeers } from '../peers/trusted-peers.ts';
+
+export interface RejoinRecordOptions {
+  readonly self: MemberId;
+  readonly record: AdmissionRecord;
+  readonly notes: Pick<NotesState, 'membersBelow'>;
+  readonly trusted: Pick<TrustedPeers, 'named' | 'isNamed' | 'isFullMember'>;
+  readonly directory: Pick<MemberDirectory, 'nameOf'>;
+}
+
+/** The record must fit into a register. The oldest entries go first. */
+const maxEpochs = 16;
+const maxRemovals = 64;
+/** Laptops below this feature level do not show proposed removals. */
+const levelWithProposals = 6;
+
+/** Records what rejoining laptops have carried over from each abandoned epoch, so that the next one from there does not repeat it. */
+export class RejoinRecord {
+  readonly #options: RejoinRecordOptions;
+
+  constructor(options: RejoinRecordOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the index up to which the log of `epoch` has been merged, or 0. */
+  mergedIndex(epoch: number): number {
+    return this.#options.record.read().mergedEpochs.find((each) => each.epoch === epoch)?.index ?? 0;
+  }
+
+  /** Throws ApiError. */
+  merged(epoch: number, index: number): Promise<void> {
+    return this.#options.record.change((record) => {
+      const others = record.mergedEpochs.filter((each) => each.epoch !== epoch);
+      const latest = { epoch, index: Math.max(index, this.mergedIndex(epoch)) };
+      return { ...record, mergedEpochs: [...others, latest].slice(-maxEpochs) };
+    });
+  }
+
+  /** Returns the log index of a laptop's latest signed admission, or 0. */
+  admittedIndex(laptop: MemberId): number {
+    return this.#options.record.read().signed.find(({ member }) => member === laptop)?.index ?? 0;
+  }
+
+  wasCarried(epoch: number, laptop: MemberId): boolean {
+    return this.#options.record.read().carriedRemovals.some((each) => each.epoch === epoch && each.member === laptop);
+  }
+
+  /** Records the removals of `epoch`. Those in `proposed` await a confirmation. Throws ApiError. */
+  carried(epoch: number, laptops: readonly MemberId[], proposed: readonly MemberId[]): Promise<void> {
+    const { self, record } = this.#options;
+    return record.change((before) => {
+      const added = laptops
+        .filter((member) => !this.wasCarried(epoch, member))
+        .map((member) => ({ epoch, member, ...(proposed.includes(member) && { proposedBy: self }) }));
+      const all = [...before.carriedRemovals, ...added];
+      const forgotten = all.filter(({ proposedBy }) => proposedBy === undefined).slice(0, -maxRemovals);
+      return { ...before, carriedRemovals: all.filter((each) => !forgotten.includes(each)) };
+    });
+  }
+
+  /** A person has removed these laptops, or has chosen to keep them. Throws ApiError. */
+  async decided(laptops: readonly MemberId[]): Promise<void> {
+    const { record } = this.#options;
+    const isOpen = ({ member, proposedBy }: CarriedRemoval): boolean =>
+      proposedBy !== undefined && laptops.includes(member);
+    if (!record.read().carriedRemovals.some(isOpen)) return;
+    await record.change((before) => ({
+      ...before,
+      carriedRemovals: before.carriedRemovals.map((each) =>
+        isOpen(each) ? { epoch: each.epoch, member: each.member } : each,
+      ),
+    }));
+  }
+
+  /** True while a removal from `epoch` awaits a confirmation that another laptop is able to give. */
+  awaitsDecision(epoch: number): boolean {
+    const { self, notes, trusted } = this.#options;
+    const outdated = notes.membersBelow(levelWithProposals);
+    const deciders = trusted
+      .named()
+      .filter((each) => each !== self && trusted.isFullMember(each) && !outdated.includes(each));
+    return this.#open().some((open) => open.epoch === epoch && deciders.some((each) => each !== open.member));
+  }
+
+  /** A laptop has no say in its own removal, so its list leaves that out. */
+  proposals(): ProposedRemoval[] {
+    const { self, directory } = this.#options;
+    return this.#open()
+      .filter(({ member }) => member !== self)
+      .map(({ member, proposedBy }) => ({
+        member,
+        fingerprint: fingerprint(member),
+        name: directory.nameOf(member),
+        by: directory.nameOf(proposedBy),
+      }));
+  }
+
+  #open(): Required<CarriedRemoval>[] {
+    const { record, trusted } = this.#options;
+    return record
+      .read()
+      .carriedRemovals.flatMap(({ epoch, member, proposedBy }) =>
+        proposedBy !== undefined && trusted.isNamed(member) ? { epoch, member, proposedBy } : [],
+      );
+  }
+}

@@ -1,0 +1,64 @@
+import { isOpen, type Invite } from '../../../notes/state/invite-table.ts';
+import { ownRegisters } from '../../../notes/state/registers.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { asMemberId, type MemberId } from '../../../raft/types.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { decodeFacts } from '../../cluster/membership/recovery/recovery-facts.ts';
+import type { AbandonedEpoch } from './abandoned-epoch.ts';
+import { waitUntil } from './wait-until.ts';
+
+const stepTimeoutMs = 15_000;
+
+/**
+ * Ends the invites and removes the laptops that the abandoned epoch had revoked. Nothing that it granted is carried over. Resolves
+ * when all of that is committed, and the surviving side has decided about the removal of each voter.
+ *
+ * @throws ApiError
+ */
+export async function carryRevocations(abandoned: AbandonedEpoch, cluster: Cluster): Promise<void> {
+  const { self, notes, invitations, admissions } = cluster.parts;
+  const { rejoins } = admissions;
+  // Without its facts, a recovery looks like the removal of everyone else.
+  if (abandoned.epoch !== 0 && abandoned.facts === null) return;
+
+  const excludedAtFork = abandoned.base === null ? [] : excludedIn(abandoned.base);
+  const alreadyOut = excludedIn(notes);
+  const revoked = excludedIn(abandoned.notes).filter(
+    (laptop) =>
+      laptop !== self &&
+      !excludedAtFork.includes(laptop) &&
+      !alreadyOut.includes(laptop) &&
+      !rejoins.wasCarried(abandoned.epoch, laptop),
+  );
+  const needsConfirmation = (laptop: MemberId): boolean =>
+    cluster.voters().includes(laptop) ||
+    // The removal may be older than the fork, and the surviving side may have admitted the laptop again on purpose.
+    (abandoned.base === null &&
+      cluster.members().includes(laptop) &&
+      rejoins.admittedIndex(laptop) > abandoned.commonIndex);
+  const proposed = revoked.filter(needsConfirmation);
+  const expelled = revoked.filter((laptop) => !proposed.includes(laptop));
+  if (expelled.length > 0) await cluster.expel(expelled, stepTimeoutMs);
+  for (const { id } of notes.invites().filter(isOpen)) {
+    if (wasEnded(abandoned.notes.invite(id), abandoned)) await invitations.revoke(id, stepTimeoutMs);
+  }
+  if (revoked.length > 0) await rejoins.carried(abandoned.epoch, revoked, proposed);
+  await waitUntil(cluster.parts, () => !rejoins.awaitsDecision(abandoned.epoch));
+}
+
+/** Returns the laptops that were members once, and now need an approval to return. */
+export function excludedIn(notes: NotesState): MemberId[] {
+  const { former = [] } = decodeFacts(notes.register(ownRegisters.recovery)) ?? {};
+  return notes
+    .roster()
+    .map(({ member }) => asMemberId(member))
+    .filter((laptop) => !notes.members.includes(laptop) && !former.includes(laptop));
+}
+
+/** A recovery ends the invites of all laptops that it leaves out. No person has decided that, so it does not count. */
+function wasEnded(invite: Invite | null, { facts }: AbandonedEpoch): boolean {
+  if (invite === null || invite.state.type === 'open') return false;
+  const { inviter, state } = invite;
+  const isByRecovery = facts !== null && inviter !== facts.by && state.type === 'revoked' && state.member === inviter;
+  return !isOpen(invite) && !isByRecovery;
+}

@@ -1,0 +1,65 @@
+import type { RejoinTerms } from '../../../storage/types.ts';
+import { backgroundDelay } from '../../../system/clock.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { ApiError } from '../../errors.ts';
+import type { MemberParts } from '../current-cluster.ts';
+import { textsOnlyIn } from '../found/find-texts.ts';
+import { storeFoundTexts } from '../found/save-found-texts.ts';
+import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
+import { NoteCarrier } from './carry-notes.ts';
+import { carryRevocations } from './carry-revocations.ts';
+
+const retryMs = 1_000;
+
+/**
+ * Merges the archived epoch in `folder` into the cluster that this laptop has rejoined. Revocations come first, so that no text
+ * reaches a laptop that its authors had removed. Keeps trying while the cluster has no majority.
+ *
+ * @returns the number of recovered texts, which could not be merged. Null: the cluster has stopped
+ */
+export async function mergeAbandonedEpoch(
+  parts: MemberParts,
+  cluster: Cluster,
+  folder: string,
+  terms: RejoinTerms,
+): Promise<number | null> {
+  const { clock, directory } = parts;
+  const { events } = cluster.parts;
+  const { files, compression } = directory;
+  let abandoned: AbandonedEpoch | undefined;
+  while (!events.isOver) {
+    try {
+      abandoned ??= await readAbandonedEpoch(folder, cluster.parts, { clock, files, compression });
+      return await merge(parts, cluster, abandoned, terms);
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      await backgroundDelay(clock, retryMs);
+    }
+  }
+  return null;
+}
+
+async function merge(
+  parts: MemberParts,
+  cluster: Cluster,
+  abandoned: AbandonedEpoch,
+  { needsApproval, skipsMerge }: RejoinTerms,
+): Promise<number> {
+  const { notes, consensus, commitProgress, admissions, sharing } = cluster.parts;
+  const isTrusted = needsApproval !== true && !cluster.isObserver();
+  await consensus.read(commitProgress.stallLimit());
+  if (isTrusted) await carryRevocations(abandoned, cluster);
+  cluster.restoreEdits();
+  const carrier = new NoteCarrier(abandoned, cluster.parts, parts.directory.files);
+  await carrier.carryPermanentDeletions(isTrusted);
+  const unmerged = skipsMerge ? null : await carrier.carryChanges();
+
+  const origin = { clusterName: cluster.name, nowMs: parts.clock.dateMs() };
+  const present = { notes, commonIndex: abandoned.commonIndex };
+  const texts = textsOnlyIn(abandoned, present, origin).filter(({ note }) => unmerged?.has(note) ?? true);
+  sharing.held.keepWithdrawn(texts.map(({ note }) => note));
+  await sharing.exchange.save();
+  const count = await storeFoundTexts(parts, abandoned.folder, texts);
+  if (unmerged !== null && abandoned.isIntact) await admissions.rejoins.merged(abandoned.epoch, abandoned.committed);
+  return count;
+}

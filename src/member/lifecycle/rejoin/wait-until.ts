@@ -1,0 +1,12 @@
+import { backgroundDelay, nextTurn } from '../../../system/clock.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { noClusterError } from '../../errors.ts';
+
+const checkIntervalMs = 50;
+
+/** Waits without a time limit, and always lets heartbeats run first. Throws ApiError when the cluster stops. */
+export async function waitUntil({ clock, events }: ClusterParts, holds: () => boolean): Promise<void> {
+  await nextTurn(clock);
+  while (!events.isOver && !holds()) await backgroundDelay(clock, checkIntervalMs);
+  if (events.isOver) throw noClusterError();
+}

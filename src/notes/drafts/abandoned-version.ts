@@ -1,0 +1,76 @@
+/** Turns a note from an abandoned log into a draft that merges like offline work. */
+import { hasSeen, newestStamp, type Stamp, type Writer } from '../stamps/clock.ts';
+import { joinEarlier } from '../stamps/earlier-lines.ts';
+import { LineRuns } from '../stamps/line-runs.ts';
+import type { EditName, Stamped } from '../stamps/lines.ts';
+import { alignLines, replacedLines } from '../stamps/merge.ts';
+import { fromLines, linesOf, type StampedNote } from '../stamps/stamped-note.ts';
+
+/**
+ * Adds the lines that the version has replaced since `base`. A three-way merge by word needs them, and a committed note keeps none.
+ *
+ * @param deleter is credited with the deleted lines, whose real deleter is not recorded
+ */
+export function withMergeBase(version: StampedNote, base: StampedNote, deleter: EditName): StampedNote {
+  const lines = linesOf(version);
+  const edits = new Map(lines.map(({ id, edit }) => [id, edit]));
+  const recorded = new Set(version.earlier.filter(({ stamp }) => hasSeen(base.clock, stamp)).map(({ id }) => id));
+  const replaced = replacedLines([base], lines, newestStamp(version.clock))
+    .filter(({ id, stamp }) => !recorded.has(id) && hasSeen(version.clock, stamp))
+    .map((line) => ({ ...line, replacedBy: edits.get(line.id) ?? deleter }));
+  return { ...version, earlier: joinEarlier(replaced, version.earlier) };
+}
+
+/**
+ * Reconstructs a merge base after the log was compacted: where only one side has changed a line, the other side still has the
+ * original. Returns null if both sides have changed the same line, or adjacent ones.
+ */
+export function inferredBase(theirs: StampedNote, own: StampedNote): StampedNote | null {
+  const stamp = newestStamp(own.clock);
+  let previous: 'theirs' | 'own' | null = null;
+  for (const each of alignLines(theirs, own, stamp)) {
+    if (each.type === 'conflict') return null;
+    const changer = each.type === 'deleted' ? opposite[each.side] : each.side;
+    if (changer !== null && previous === opposite[changer]) return null;
+    previous = changer;
+  }
+  const originals = linesOf(theirs).filter((line) => hasSeen(own.clock, line.stamp));
+  return { ...theirs, ...fromLines(originals, stamp) };
+}
+
+const opposite = { theirs: 'own', own: 'theirs' } as const;
+
+/**
+ * Credits the steps that `shared.writer` made after `shared.step` to the writer `alias`. Two logs that fork within an epoch use the
+ * same stamps for different edits, and each would take the other's lines for ones that it has deleted.
+ */
+export function withForkedWriter(version: StampedNote, shared: Stamp, alias: Writer): StampedNote {
+  const isForked = ({ writer, step }: Stamp): boolean => writer === shared.writer && step > shared.step;
+  const renamed = (stamp: Stamp): Stamp => ({
+    writer: isForked(stamp) ? alias : stamp.writer,
+    step: stamp.step,
+    ...(stamp.logged && { logged: renamed(stamp.logged) }),
+  });
+  const restamped = <Part extends Pick<Stamped, 'stamp'>>(part: Part): Part => ({
+    ...part,
+    stamp: renamed(part.stamp),
+  });
+  const clock = new Map<Writer, number>();
+  for (const [writer, step] of version.clock) {
+    if (isForked({ writer, step }) && shared.step > 0) clock.set(writer, shared.step);
+    clock.set(renamed({ writer, step }).writer, step);
+  }
+  return {
+    ...version,
+    clock,
+    title: restamped(version.title),
+    runs: LineRuns.of(version.runs.slice().map(restamped)),
+    earlier: version.earlier.map((line) => ({ ...restamped(line), until: renamed(line.until) })),
+    doubts: version.doubts.map(restamped),
+  };
+}
+
+/** The sequence numbers of unanswered edits belong to the abandoned log. In another log, they name other edits. */
+export function withoutProposals(version: StampedNote): StampedNote {
+  return { ...version, repeated: version.repeated.map((each) => ({ ...each, wasProposed: false })) };
+}

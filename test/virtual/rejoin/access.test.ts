@@ -1,0 +1,161 @@
+import { expect, it } from 'vitest';
+import { wasLeftBehind } from '../../../src/api/cluster/left-behind.ts';
+import type { Laptop } from '../support/laptop.ts';
+import { clusterOf, membersOn, notesOn, phaseOf, SplitGroup, textsOn } from './split-group.ts';
+
+const stepOf = (laptop: Laptop) => {
+  const phase = laptop.member.lifecycle.phase();
+  return 'step' in phase ? phase.step.type : null;
+};
+
+/** Chen recovers alone, while the others keep their majority. */
+async function hotel(laptops = 3) {
+  const group = await SplitGroup.open({ laptops });
+  const note = await group.office.createNote('The code is 1234.');
+  await group.arrange('ABD');
+  await group.recover(group.laptops[2]);
+  return { group, note };
+}
+
+it('only the traveller is asked to rejoin, and he is removed and added as a learner before he votes again', async () => {
+  const { group } = await hotel();
+  const [ana, , chen] = group.laptops;
+  await group.arrange('ABC');
+  expect(group.laptops.map(({ member }) => wasLeftBehind(member.status()))).toEqual([false, false, true]);
+  expect(clusterOf(ana).elsewhere).toMatchObject([{ type: 'behind', returning: true }]);
+  const { consensus } = ana.member.lifecycle.requireCluster().parts;
+  const before = consensus.status().lastIndex;
+  await group.rejoin(chen);
+  const changes = consensus
+    .entries(before, consensus.status().lastIndex)
+    .flatMap((entry) => (entry.kind === 'configuration' ? entry.changes : []))
+    .filter(({ member }) => member === chen.member.self);
+  expect([...new Set(changes.map(({ type }) => type))]).toEqual(['remove', 'add-learner', 'promote']);
+});
+
+it('the traveller gives the team no majority while he waits, even after a crash', async () => {
+  const { group } = await hotel();
+  const [ana, bo, chen] = group.laptops;
+  await group.arrange('ABC');
+  bo.closeLid();
+  await group.beginRejoin(chen);
+  chen.cutPower();
+  await group.office.time.finish(chen.start());
+  await group.arrange('ABC');
+  expect([clusterOf(ana).leader, phaseOf(chen)]).toEqual([null, 'rejoining']);
+  bo.openLid();
+  await group.rejoined(chen);
+});
+
+it('if both sides rejoin at the same moment, all end up in the team’s epoch', async () => {
+  const { group } = await hotel();
+  await group.arrange('ABC');
+  const calls = group.laptops.map((laptop) => laptop.call('rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch }));
+  await group.office.time.finish(Promise.all(calls));
+  for (const laptop of group.laptops) await group.rejoined(laptop);
+  for (const laptop of group.laptops) expect(clusterOf(laptop)).toMatchObject({ recovery: null, reachable: 3 });
+});
+
+it('a laptop that the team removed stays out when the team follows the traveller', async () => {
+  const { group } = await hotel(5);
+  const [ana, , , , eva] = group.laptops;
+  await group.remove(ana, eva);
+  await group.arrange('ABCD');
+  await group.rejoin(ana);
+  await group.arrange('ACE');
+  await group.beginRejoin(eva);
+  await group.until('Eva needs an approval', () => stepOf(eva) === 'approval');
+  expect(membersOn(ana)).toEqual(['Ana', 'Chen']);
+});
+
+it.each(['remove', 'keep'])(
+  'the traveller’s text waits until the team decides to %s a voter that he blocked',
+  async (choice) => {
+    const { group, note } = await hotel();
+    const [ana, bo, chen] = group.laptops;
+    const member = bo.member.self;
+    await group.remove(chen, bo);
+    await group.replace(chen, note, '1234', '4711');
+    await group.arrange('ABC');
+    await group.beginRejoin(chen);
+    await group.arrange('ABC');
+    expect(clusterOf(ana).proposedRemovals).toMatchObject([{ name: 'Bo', by: 'Chen' }]);
+    expect(textsOn(bo)).toEqual(['The code is 1234.']);
+    await expect(group.call(bo, 'declineRemoval', { member })).rejects.toMatchObject({ code: 'refused' });
+
+    await (choice === 'remove' ? group.remove(ana, bo) : group.call(ana, 'declineRemoval', { member }));
+    await group.rejoined(chen);
+    expect(textsOn(ana)).toEqual(['The code is 4711.']);
+    expect([membersOn(ana).includes('Bo'), clusterOf(ana).proposedRemovals]).toEqual([choice === 'keep', undefined]);
+  },
+);
+
+it('no side is offered a rejoin on the word of a laptop that it has excluded', async () => {
+  const { group } = await hotel();
+  const [ana, bo, chen] = group.laptops;
+  for (const laptop of [ana, bo]) await group.remove(chen, laptop);
+  await group.remove(ana, chen);
+  await group.arrange('ABC');
+  expect(group.laptops.flatMap((laptop) => clusterOf(laptop).elsewhere)).toEqual([]);
+});
+
+it.each(['approval', 'invite'])('a removed laptop that returns by %s revokes and purges nothing', async (way) => {
+  const { group, note } = await hotel();
+  const [ana, bo, chen] = group.laptops;
+  await group.remove(chen, bo);
+  await group.purge(chen, note);
+  await group.remove(ana, chen);
+  await group.arrange('ABC');
+  if (way === 'invite') {
+    const { link } = await group.call(ana, 'createInvite', {});
+    await group.call(chen, 'joinByInvite', { link });
+  } else {
+    await group.beginRejoin(chen);
+    await group.arrange('ABC');
+    await group.call(ana, 'approve', { members: [chen.member.self] });
+  }
+  await group.rejoined(chen);
+  expect([membersOn(ana), clusterOf(ana).proposedRemovals]).toEqual([['Ana', 'Bo', 'Chen'], undefined]);
+  expect(notesOn(ana).deletedNotes()).toMatchObject([{ note }]);
+});
+
+it('lines that a removed laptop wrote in the abandoned epoch are only offered', async () => {
+  const { group, note } = await hotel(5);
+  const [ana, , chen, , eva] = group.laptops;
+  await group.remove(ana, eva);
+  await group.arrange('ABD', 'CE');
+  await group.rejoin(eva);
+  await group.replace(eva, note, '1234', '0000');
+  await group.arrange('ABCD');
+  await group.rejoin(chen);
+  expect([textsOn(ana), group.copies(), membersOn(ana).includes('Eva')]).toEqual([
+    ['The code is 1234.'],
+    ['Plan'],
+    false,
+  ]);
+});
+
+it('an invite that the abandoned epoch revoked stays revoked, and one that it created does not carry over', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const { invite } = await group.call(chen, 'createInvite', {});
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.call(ana, 'revokeInvite', { invite });
+  const created = await group.call(ana, 'createInvite', {});
+  await group.arrange('ABC');
+  await group.rejoin(ana);
+  expect([notesOn(chen).invite(invite)?.state.type, notesOn(chen).invite(created.invite)]).toEqual(['revoked', null]);
+});
+
+it('the traveller’s recovery does not end the team’s invites', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const { invite } = await group.call(ana, 'createInvite', {});
+  await group.office.gather();
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+  expect(notesOn(ana).invite(invite)?.state.type).toBe('open');
+});

@@ -1,0 +1,103 @@
+import { onTestFinished } from 'vitest';
+import type { Method, Params, Results } from '../../../src/api/contract.ts';
+import { GreetingEndpoint } from '../support/greeting-endpoint.ts';
+import type { Laptop } from '../support/laptop.ts';
+import { Office, type OfficeOptions } from '../support/office.ts';
+
+/** An office whose laptops recover and rejoin. Each method lets the time pass until it is done. */
+export class SplitGroup {
+  readonly office: Office;
+
+  static async open(options: OfficeOptions): Promise<SplitGroup> {
+    const office = await Office.open({ ...options, endpoint: GreetingEndpoint });
+    onTestFinished(() => office.close());
+    return new SplitGroup(office);
+  }
+
+  private constructor(office: Office) {
+    this.office = office;
+  }
+
+  get laptops() {
+    return this.office.laptops as [Laptop, Laptop, Laptop, Laptop, Laptop];
+  }
+
+  call<M extends Method>(laptop: Laptop, method: M, params: Params<M>): Promise<Results[M]> {
+    return this.office.time.finish(laptop.call(method, params));
+  }
+
+  /** Like `Office.arrange`, and waits until all laptops have noticed. */
+  async arrange(...rooms: string[]): Promise<void> {
+    this.office.arrange(...rooms);
+    await this.office.time.pass(15_000);
+  }
+
+  async until(what: string, holds: () => boolean, stepMs = 100): Promise<void> {
+    const { time, laptops } = this.office;
+    for (const endMs = time.nowMs + 120_000; !holds(); await time.pass(stepMs)) {
+      const [halt] = laptops.flatMap(({ halts }) => halts);
+      if (halt !== undefined) throw halt;
+      if (time.nowMs > endMs) throw new Error(`Timed out: ${what}`);
+    }
+  }
+
+  async recover(laptop: Laptop): Promise<void> {
+    await this.call(laptop, 'recover', { clusterName: 'Office' });
+    await this.until('the recovery is logged', () => clusterOf(laptop).recovery !== null);
+  }
+
+  async beginRejoin(laptop: Laptop): Promise<void> {
+    await this.until(`${laptop.name} sees another epoch`, () => clusterOf(laptop).elsewhere.length > 0);
+    await this.call(laptop, 'rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch });
+  }
+
+  async rejoined(laptop: Laptop): Promise<void> {
+    await this.until(
+      `${laptop.name} is back`,
+      () => phaseOf(laptop) === 'member' && laptop.member.status().waitingEdits === 0,
+    );
+    await this.office.time.pass(1_000);
+  }
+
+  async rejoin(laptop: Laptop): Promise<void> {
+    await this.beginRejoin(laptop);
+    await this.rejoined(laptop);
+  }
+
+  async read(laptop: Laptop, note: string): Promise<string> {
+    return (await this.call(laptop, 'notes.read', { note, local: true })).text;
+  }
+
+  async replace(laptop: Laptop, note: string, old: string, insert: string): Promise<void> {
+    const from = (await this.read(laptop, note)).indexOf(old);
+    await this.call(laptop, 'notes.edit', { note, splices: [{ from, to: from + old.length, insert }] });
+    await this.office.time.pass(200);
+  }
+
+  async purge(laptop: Laptop, note: string): Promise<void> {
+    await this.call(laptop, 'notes.delete', { note });
+    await this.call(laptop, 'bin.empty', {});
+  }
+
+  async remove(laptop: Laptop, removed: Laptop): Promise<void> {
+    await this.call(laptop, 'remove', { members: [removed.member.self] });
+  }
+
+  /** The titles of the recovered texts on all laptops. */
+  copies(): string[] {
+    return this.laptops.flatMap(({ member }) => member.foundTexts.list().map(({ title }) => title));
+  }
+}
+
+export const phaseOf = (laptop: Laptop) => laptop.member.lifecycle.phase().type;
+export const clusterOf = (laptop: Laptop) => laptop.member.status().cluster!;
+export const notesOn = (laptop: Laptop) => laptop.member.lifecycle.cluster!.parts.notes;
+export const textsOn = (laptop: Laptop) =>
+  notesOn(laptop)
+    .texts()
+    .map(({ text }) => text.toString())
+    .sort();
+export const membersOn = (laptop: Laptop) =>
+  clusterOf(laptop)
+    .members.map(({ name }) => name)
+    .sort();

@@ -1,0 +1,182 @@
+import { describe, expect, it } from 'vitest';
+import { Reader } from '../visitors/reader.ts';
+import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
+
+const plan = 'We leave on Monday.\n\nThe bus costs 10 euros.\n';
+
+describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
+  /** Chen recovers alone. `leaver` is on the side that will rejoin, and `stayer` on the other. */
+  async function split(texts: readonly string[]) {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, bo, chen] = group.laptops;
+    const notes: string[] = [];
+    for (const text of texts) notes.push(await group.office.createNote(text));
+    await group.arrange('AB');
+    await group.recover(chen);
+    const [leaver, stayer] = side === 'the team' ? ([ana, chen] as const) : ([chen, ana] as const);
+    const reunite = async () => {
+      await group.arrange('ABC');
+      for (const laptop of side === 'the team' ? [ana, bo] : [chen]) await group.rejoin(laptop);
+      return await group.office.gather();
+    };
+    return { group, notes: notes as [string, string, string], leaver, stayer, reunite };
+  }
+
+  it('text, titles and pins of both sides are merged, and an open editor follows', async () => {
+    const {
+      group,
+      notes: [note, other],
+      leaver,
+      stayer,
+      reunite,
+    } = await split([plan, 'other']);
+    const window = await group.office.time.finish(leaver.open(note));
+    await group.replace(leaver, note, 'We', 'They');
+    await group.replace(stayer, note, 'Monday', 'Friday');
+    await group.call(leaver, 'notes.rename', { note, title: 'Trip' });
+    await group.call(leaver, 'notes.pin', { note, pinned: true });
+    await group.call(stayer, 'notes.pin', { note: other, pinned: true });
+    await group.call(leaver, 'notes.create', { title: 'Empty' });
+    await reunite();
+    expect(window.text).toBe('They leave on Friday.\n\nThe bus costs 10 euros.\n');
+    expect(
+      Object.fromEntries(
+        notesOn(stayer)
+          .notes()
+          .map(({ title, pinned }) => [title, pinned]),
+      ),
+    ).toEqual({ Trip: true, Plan: true, Empty: false });
+    expect(group.copies()).toEqual([]);
+  });
+
+  it('a deletion holds unless the other side has changed the note', async () => {
+    const {
+      group,
+      notes: [first, second, third],
+      leaver,
+      stayer,
+      reunite,
+    } = await split(['one', 'two', 'three']);
+    await group.replace(leaver, first, 'one', 'last words');
+    for (const note of [first, second]) await group.call(leaver, 'notes.delete', { note });
+    await group.replace(stayer, second, 'two', 'needed');
+    await group.call(stayer, 'notes.delete', { note: third });
+    await reunite();
+    expect(textsOn(stayer)).toEqual(['needed']);
+    expect(
+      notesOn(stayer)
+        .deletedNotes()
+        .map(({ preview }) => preview),
+    ).toEqual(['last words', 'three']);
+  });
+
+  it('permanent deletions of both sides hold, and leave the rest of the bin alone', async () => {
+    const {
+      group,
+      notes: [first, second, third],
+      leaver,
+      stayer,
+      reunite,
+    } = await split(['one', 'two', 'three']);
+    await group.purge(leaver, first);
+    await group.purge(stayer, second);
+    await group.call(stayer, 'notes.delete', { note: third });
+    expect(await reunite()).toEqual([]);
+    expect(notesOn(stayer).deletedNotes()).toMatchObject([{ note: third }]);
+    expect(group.copies()).toEqual([]);
+  });
+
+  it('a change to a permanently deleted note survives as a new note, which visitors do not get', async () => {
+    const {
+      group,
+      notes: [first, second],
+      leaver,
+      stayer,
+      reunite,
+    } = await split(['one', 'two', 'public']);
+    const { visit } = await group.call(stayer, 'visits.create', { scope: { type: 'all' }, access: 'read' });
+    await group.purge(leaver, first);
+    await group.replace(stayer, first, 'one', 'salary one');
+    await group.purge(stayer, second);
+    await group.replace(leaver, second, 'two', 'salary two');
+    await reunite();
+    expect(textsOn(stayer)).toEqual(['public', 'salary one', 'salary two']);
+    expect(notesOn(stayer).purgedNotes()).toEqual([second, first]);
+    const mia = new Reader(stayer, visit);
+    await group.office.time.finish(mia.connect());
+    await group.office.time.pass(15_000);
+    expect([mia.hasSeen('public'), mia.hasSeen('salary')]).toEqual([true, false]);
+  });
+
+  it('after a purge has dropped the merge base, only a note whose line both sides changed becomes a recovered text', async () => {
+    const {
+      group,
+      notes: [apart, sameLine, other],
+      leaver,
+      stayer,
+      reunite,
+    } = await split([plan, plan, 'other']);
+    await group.replace(leaver, apart, '10', '15');
+    await group.replace(leaver, sameLine, 'We', 'They');
+    for (const note of [apart, sameLine]) await group.replace(stayer, note, 'Monday', 'Friday');
+    await group.purge(leaver, other);
+    await reunite();
+    expect(await group.read(stayer, apart)).toBe('We leave on Friday.\n\nThe bus costs 15 euros.\n');
+    expect(leaver.member.foundTexts.list()).toMatchObject([
+      { note: sameLine, excerpt: expect.stringContaining('They') },
+    ]);
+  });
+});
+
+it('unsent edits, titles, pins, deletions and restored notes of a laptop that was left behind are merged', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, bo] = group.laptops;
+  const note = await group.office.createNote(plan);
+  const [deleted, restored] = [await group.office.createNote('deleted'), await group.office.createNote('restored')];
+  await group.call(ana, 'notes.delete', { note: restored });
+  await group.office.gather();
+  await group.arrange();
+  await group.replace(bo, note, '10', '15');
+  await group.call(bo, 'notes.rename', { note, title: 'Trip' });
+  await group.call(bo, 'notes.pin', { note, pinned: true });
+  await group.call(bo, 'notes.delete', { note: deleted });
+  await group.call(bo, 'bin.restore', { note: restored });
+  await group.recover(ana);
+  await group.replace(ana, note, 'Monday', 'Friday');
+  await group.arrange('AB');
+  await group.rejoin(bo);
+  expect(textsOn(ana)).toEqual(['We leave on Friday.\n\nThe bus costs 15 euros.\n', 'restored']);
+  expect(notesOn(ana).summary(note)).toMatchObject({ title: 'Trip', pinned: true });
+});
+
+it('an entry that only the recovering leader had is not mistaken for the team’s entry at the same index', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote(plan);
+  if (clusterOf(chen).role !== 'leader') await group.call(chen, 'handOver', { to: chen.member.self });
+  await group.office.gather();
+  group.office.arrange('AB');
+  await group.replace(chen, note, '10', '15');
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.replace(ana, note, 'Monday', 'Friday');
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+  expect(textsOn(ana)).toEqual(['We leave on Friday.\n\nThe bus costs 15 euros.\n']);
+});
+
+it('the second laptop from an epoch does not undo what people did after the first one had rejoined', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, bo, chen] = group.laptops;
+  const [kept, purged] = [await group.office.createNote('kept'), await group.office.createNote('draft')];
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.call(ana, 'notes.delete', { note: kept });
+  await group.replace(ana, purged, 'draft', 'secret');
+  await group.arrange('ABC');
+  await group.rejoin(ana);
+  await group.call(chen, 'bin.restore', { note: kept });
+  await group.purge(chen, purged);
+  await group.rejoin(bo);
+  expect([textsOn(chen), group.copies()]).toEqual([['kept'], []]);
+});
