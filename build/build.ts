@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { copyFile, mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { BuildRecord } from './bundles/build-record.ts';
-import { writeLicences } from './bundles/licences.ts';
+import { collectPackages, writeLicences } from './bundles/licences.ts';
 import { outputDirectory, projectDirectory, runScript } from './project.ts';
 import type { Bundle } from './bundles/vite-config.ts';
 
@@ -45,11 +45,12 @@ async function buildBundle(name: Bundle): Promise<void> {
   const startedMs = Date.now();
   await mkdir(outputDirectory, { recursive: true });
   await recordOf(name).track(async (tracking) => {
-    await inProduction(() => build(mergeConfig(bundleConfigs[name](), tracking)));
+    const packages = new Set<string>();
+    const observers = mergeConfig(tracking, collectPackages(packages));
+    await inProduction(() => build(mergeConfig(bundleConfigs[name](), observers)));
+    writeLicences(name, packages);
     if (name === 'main')
       await copyFile(path.join(projectDirectory, 'build', 'icons', 'icon.png'), path.join(outputDirectory, 'icon.png'));
-    // Only the complete app needs the licences of all bundles.
-    if (appBundles.every(isBuilt)) await writeLicences();
   });
   console.log(`Built out/${name} in ${((Date.now() - startedMs) / 1000).toFixed(1)} s`);
 }

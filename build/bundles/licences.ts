@@ -1,59 +1,96 @@
-/** Lists the packages in the bundles, for the licences in the app and for the check of known vulnerabilities. */
-import { readFile, writeFile } from 'node:fs/promises';
+/** Lists the packages in the bundles with their licence texts, for the About page and the vulnerability check. */
+import { globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { InlineConfig, Plugin } from 'vite';
 import { z } from 'zod';
-import { outputDirectory, projectDirectory } from '../project.ts';
-
-/** The list that Vite writes into the folder of each bundle. */
-export const bundleLicences = (bundle: string): string => `.licences-${bundle}.json`;
+import { outputDirectory, projectDirectory, ScriptError } from '../project.ts';
 
 const packageSchema = z.object({
   name: z.string(),
   version: z.string(),
-  /** The short name of the licence, such as `MIT`. */
+  /** The SPDX expression, such as `MIT`. */
   identifier: z.string().optional(),
-  text: z.string().optional(),
+  text: z.string(),
 });
 export type LicensedPackage = z.output<typeof packageSchema>;
 
-const manifestSchema = z.object({ name: z.string(), version: z.string(), license: z.string() });
+const manifestSchema = z.object({ name: z.string(), version: z.string(), license: z.string().optional() });
 
-/** The folders of the packages in the app that Vite does not list, with the files of their licences and notices. */
-const unbundledPackages = {
-  electron: ['LICENSE'],
-  mermaid: ['LICENSE', 'THIRD_PARTY_NOTICES'],
-  // A worker loads docx, which contains the next two.
-  docx: ['LICENSE'],
-  fflate: ['LICENSE'],
-  'docx/node_modules/nanoid': ['LICENSE'],
-  '@cspell/dict-en_us': ['LICENSE', 'src/hunspell/README_en_US-large.txt'],
-  '@cspell/dict-en-gb-mit': ['LICENSE'],
+/** Shipped packages that the bundler never sees: the runtime, two that docx embeds, and the word lists. */
+const unbundledPackages = [
+  'electron',
+  'fflate',
+  'docx/node_modules/nanoid',
+  '@cspell/dict-en_us',
+  '@cspell/dict-en-gb-mit',
+];
+/** Notices that are not at the top level of their package. */
+const nestedNotices: Readonly<Record<string, readonly string[]>> = {
+  '@cspell/dict-en_us': ['src/hunspell/README_en_US-large.txt'],
 };
+/** A shorter file only names or links to a licence. Even 0BSD has 600 characters. */
+const minLicenceLength = 500;
 
 export const licencesFile = path.join(outputDirectory, 'licences.json');
 
-/** Writes `out/licences.json`, an array of `LicensedPackage` that is sorted by name. All bundles must exist. */
-export async function writeLicences(): Promise<void> {
-  const files = ['main', 'preload', 'member', 'renderer/renderer'].map((bundle) =>
-    path.join(outputDirectory, path.dirname(bundle), bundleLicences(path.basename(bundle))),
-  );
-  const lists = await Promise.all(files.map(readLicences));
-  const others = await Promise.all(
-    Object.entries(unbundledPackages).map(([folder, texts]) => licenceOf(folder, texts)),
-  );
-  const packages = new Map([...others, ...lists.flat()].map((each) => [`${each.name}@${each.version}`, each]));
-  const sorted = [...packages.values()].sort((a, b) => a.name.localeCompare(b.name, 'en'));
-  await writeFile(licencesFile, JSON.stringify(sorted));
+/** Returns a configuration that adds the folder of each bundled package to `folders`. Vite's own list omits workers. */
+export function collectPackages(folders: Set<string>): InlineConfig {
+  const plugin: Plugin = {
+    name: 'collect-packages',
+    renderChunk(_code, { moduleIds }) {
+      for (const id of moduleIds) {
+        const [folder] = /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(id.replaceAll(path.sep, '/')) ?? [];
+        if (folder !== undefined) folders.add(folder);
+      }
+    },
+  };
+  return { plugins: [plugin], worker: { plugins: () => [plugin] } };
 }
 
-async function licenceOf(folder: string, files: readonly string[]): Promise<LicensedPackage> {
-  const read = (file: string): Promise<string> =>
-    readFile(path.join(projectDirectory, 'node_modules', folder, file), 'utf8');
-  const { name, version, license } = manifestSchema.parse(JSON.parse(await read('package.json')));
-  const texts = await Promise.all(files.map(read));
-  return { name, version, identifier: license, text: texts.join('\n\n') };
+/**
+ * Saves the licences of one bundle, and merges those of all built bundles into `licencesFile`, sorted by name.
+ *
+ * @throws ScriptError if a package has no licence text
+ */
+export function writeLicences(bundle: string, folders: ReadonlySet<string>): void {
+  writeFileSync(path.join(outputDirectory, `.packages-${bundle}.json`), JSON.stringify([...folders].map(licenceOf)));
+  const lists = globSync('.packages-*.json', { cwd: outputDirectory });
+  const packages = [
+    ...lists.flatMap((list) => readLicences(path.join(outputDirectory, list))),
+    ...unbundledPackages.map((name) => licenceOf(path.join(projectDirectory, 'node_modules', name))),
+  ];
+  const unique = new Map(packages.map((each) => [`${each.name} ${each.version}`, each]));
+  const sorted = [...unique].sort(([a], [b]) => a.localeCompare(b, 'en')).map(([, each]) => each);
+  writeFileSync(licencesFile, JSON.stringify(sorted));
 }
 
-export async function readLicences(file: string): Promise<LicensedPackage[]> {
-  return z.array(packageSchema).parse(JSON.parse(await readFile(file, 'utf8')));
+export function readLicences(file: string): LicensedPackage[] {
+  return z.array(packageSchema).parse(JSON.parse(readFileSync(file, 'utf8')));
+}
+
+/**
+ * Reads the licences and notices of the package in a folder.
+ *
+ * @throws ScriptError if it has no licence text
+ */
+export function licenceOf(folder: string): LicensedPackage {
+  const read = (file: string): string => readFileSync(path.resolve(folder, file), 'utf8').trim();
+  const { name, version, license: identifier } = manifestSchema.parse(JSON.parse(read('package.json')));
+  const files = readdirSync(folder).sort();
+  const licences = files.filter((file) => /^(licen[cs]e|copying)/i.test(file)).map(read);
+  const notices = [...files.filter((file) => /notice/i.test(file)), ...(nestedNotices[name] ?? [])].map(read);
+  if (!licences.some((text) => text.length >= minLicenceLength)) {
+    if (!offersApacheLicence(identifier))
+      throw new ScriptError(
+        `${name} ${version} (${identifier ?? 'no licence'}) contains no licence text, so it cannot be shipped.\n` +
+          'Replace the package, or supply its text in build/bundles/licences.ts.',
+      );
+    licences.push(read(path.join(import.meta.dirname, 'apache-2.0.txt')));
+  }
+  return { name, version, identifier, text: [...licences, ...notices].join('\n\n') };
+}
+
+/** Most libp2p packages offer Apache-2.0 or MIT but include neither. Only the Apache text is complete without a copyright line. */
+function offersApacheLicence(identifier = ''): boolean {
+  return !identifier.includes(' AND ') && identifier.replaceAll(/[()]/g, '').split(' OR ').includes('Apache-2.0');
 }

@@ -29,7 +29,7 @@ await runScript(async () => {
     return skippedStatus;
   }
   await buildIfNeeded();
-  const shipped = new Set((await readLicences(licencesFile)).map(({ name }) => name));
+  const shipped = new Set(readLicences(licencesFile).map(({ name }) => name));
   const serious: string[] = [];
   for (const [name, { severity, via }] of Object.entries(report.data.vulnerabilities)) {
     const reasons = via.map((each) => (typeof each === 'string' ? `through ${each}` : `${each.title} ${each.url}`));

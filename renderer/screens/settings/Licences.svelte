@@ -26,9 +26,7 @@
                 size={16}
               /></summary
             >
-            {#if text === undefined}<p class="text">{t.licences.noText}</p>{:else}<p class="text" lang="en">
-                {text}
-              </p>{/if}
+            <p class="text" lang="en">{text}</p>
           </details>
         {/each}
       {:catch}
