@@ -1,6 +1,7 @@
 /**
  * `npm run build`: builds the bundles of the app in `out/`. `--lab` builds only the web page of the practice lab in `out/lab/`.
- * `--command` adds the command `raftpad` of the npm package. `--if-needed` skips bundles whose inputs have not changed.
+ * `--command` adds the command `raftpad` of the npm package. `--dev` builds only the bundles for `npm run dev`.
+ * `--if-needed` skips bundles whose inputs have not changed.
  */
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir } from 'node:fs/promises';
@@ -14,6 +15,8 @@ import type { Bundle } from './bundles/vite-config.ts';
 export const appBundles: readonly Bundle[] = ['start', 'main', 'preload', 'member', 'renderer'];
 /** The web pages that a member serves to visitors. */
 export const servedPages: readonly Bundle[] = ['visitor-page', 'lab'];
+/** The bundles that `npm run dev` keeps up to date. Vite serves the renderer. */
+export const devBundles: readonly Bundle[] = ['start', '.dev-main', 'preload', 'member'];
 const allBundles = [...appBundles, ...servedPages];
 
 /** Inputs of every bundle. npm rewrites its hidden lock file whenever it installs packages. */
@@ -49,7 +52,7 @@ async function buildBundle(name: Bundle): Promise<void> {
     const observers = mergeConfig(tracking, collectPackages(packages));
     await inProduction(() => build(mergeConfig(bundleConfigs[name](), observers)));
     writeLicences(name, packages);
-    if (name === 'main')
+    if (name === 'start')
       await copyFile(path.join(projectDirectory, 'build', 'icons', 'icon.png'), path.join(outputDirectory, 'icon.png'));
   });
   console.log(`Built out/${name} in ${((Date.now() - startedMs) / 1000).toFixed(1)} s`);
@@ -84,10 +87,15 @@ function isPage(name: Bundle): boolean {
   return name === 'renderer' || servedPages.includes(name);
 }
 
+function chosenBundles(args: readonly string[]): readonly Bundle[] {
+  if (args.includes('--lab')) return ['lab'];
+  if (args.includes('--dev')) return devBundles;
+  return args.includes('--command') ? [...allBundles, 'command'] : allBundles;
+}
+
 if (import.meta.main) {
   await runScript(async () => {
-    const app: readonly Bundle[] = process.argv.includes('--command') ? [...allBundles, 'command'] : allBundles;
-    const names = process.argv.includes('--lab') ? (['lab'] as const) : app;
+    const names = chosenBundles(process.argv);
     if (process.argv.includes('--if-needed')) await buildIfNeeded(names);
     else for (const name of names) await buildBundle(name);
     return 0;

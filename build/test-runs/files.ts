@@ -60,6 +60,13 @@ export const slowUnitPaths = [
 export const thoroughUnitPaths = ['test/bench/bench', 'test/notes/laptop/years'];
 /** Needs Firefox and WebKit, whose installation takes longer than the test. */
 export const otherBrowsersFile = 'test/desktop/visitor-browsers.test.ts';
+/** CI covers storage problems and network diagnosis without a window. Development mode is not part of the product. */
+export const thoroughDesktopFiles = [
+  otherBrowsersFile,
+  'test/desktop/development-mode.test.ts',
+  'test/desktop/network-page.test.ts',
+  'test/desktop/storage-problems.test.ts',
+];
 export const updatesFolder = 'test/releases/updates/';
 export const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/writing-together.test.ts'];
 /** These also run in Chromium, where a page can pretend to be on a Mac. */

@@ -6,13 +6,13 @@ import {
   editorFiles,
   filesWith,
   macFiles,
-  otherBrowsersFile,
   quickDesktopFiles,
   quickLanFiles,
   sampledUnitFiles,
   seededUnitFiles,
   slowUnitPaths,
   testFiles,
+  thoroughDesktopFiles,
   thoroughLanFiles,
   thoroughUnitPaths,
   updatesFolder,
@@ -67,7 +67,7 @@ function quickPlan(): Plan {
 function slowPlan(): Plan {
   const unitFilters = [...slowUnitPaths, ...seededUnitFiles(), ...thoroughUnitPaths.map(excluding)];
   const lanFiles = without(testFiles('test/lan/**'), [...quickLanFiles, ...thoroughLanFiles]);
-  const desktopFiles = without(testFiles('test/desktop'), [...quickDesktopFiles, otherBrowsersFile]);
+  const desktopFiles = without(testFiles('test/desktop'), [...quickDesktopFiles, ...thoroughDesktopFiles]);
   return {
     steps: [
       build,
@@ -106,7 +106,7 @@ function thoroughPlan(): Plan {
       { title: 'A laptop of 0.4 in a LAN', script: 'test:lan', args: thoroughLanFiles, obstacle: lanObstacle },
       { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
       {
-        title: 'Every appearance on a busier desktop, and Firefox and WebKit',
+        title: 'The desktop tests that CI leaves out, and every appearance on a busier desktop',
         script: 'test:desktop',
         args: desktopFiles,
         variables,

@@ -41,6 +41,6 @@ export function isOwn(url: string): boolean {
   return url.startsWith(`${appOrigin}/`);
 }
 
-function isDeveloperTools(url: string): boolean {
+export function isDeveloperTools(url: string): boolean {
   return url.startsWith('devtools://');
 }

@@ -1,11 +1,12 @@
 import type { Drawing } from './drawing.ts';
 import { DiagramPainter, type DrawingThread } from './painter.ts';
+import DiagramWorker from './worker.ts?worker';
 
 /** The editor and the export share one worker. */
 export const painter = new DiagramPainter(startWorker);
 
 function startWorker(): DrawingThread {
-  const worker = new Worker(new URL('./worker.ts', import.meta.url));
+  const worker = new DiagramWorker();
   return {
     draw: (request) =>
       new Promise((resolve) => {

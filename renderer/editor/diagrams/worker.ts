@@ -7,7 +7,8 @@ import { drawWith, type DiagramRequest } from './drawing.ts';
 declare const mermaid: Mermaid;
 declare function importScripts(address: string): void;
 
-importScripts(library);
+// The development server runs workers as modules, which have no `importScripts`.
+const loaded = import.meta.env.DEV ? import(/* @vite-ignore */ library) : Promise.resolve(importScripts(library));
 addEventListener('message', ({ data }: MessageEvent<DiagramRequest>) => {
-  void drawWith(mermaid, data).then((drawing) => self.postMessage(drawing));
+  void loaded.then(() => drawWith(mermaid, data)).then((drawing) => self.postMessage(drawing));
 });

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { dirname, join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { countingServer } from '../support/counting-server.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const desktop = setUpDesktop();
@@ -24,4 +25,22 @@ it('the main process and the member of the packaged app start from their code ca
   // Each process reports a problem with its cache before the member runs.
   await expect.poll(log).toMatch(/member \S+ is running/);
   expect((await log()).match(/.*code cache.*/g)).toBeNull();
+});
+
+it('the packaged app ignores the development server, and keeps its strict policy', async () => {
+  const server = await countingServer();
+  vi.stubEnv('RAFTPAD_DEV_PORT', new URL(server.remote).port);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const app = await desktop.start('Production', '--no-mdns');
+  const policy = (await app.page.reload())?.headers()['content-security-policy'];
+  expect(policy).toContain("default-src 'none'");
+  expect(policy).not.toContain('connect-src');
+  expect(server.connections()).toBe(0);
+});
+
+it('the packaged app contains no development code', async () => {
+  const resources = process.platform === 'darwin' ? '../Resources' : 'resources';
+  const archive = await readFile(join(dirname(process.env['RAFTPAD_EXECUTABLE']!), resources, 'app.asar'));
+  const traces = ['RAFTPAD_DEV_', '.dev-main', 'restart-members', '@vite/client'];
+  expect(traces.filter((trace) => archive.includes(trace))).toEqual([]);
 });

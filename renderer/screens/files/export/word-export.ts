@@ -19,6 +19,7 @@ import { painter } from '../../../editor/diagrams/window-painter.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import type { WordWorkerAnswer } from './word-worker.ts';
+import WordWorker from './word-worker.ts?worker';
 
 interface WordChoice {
   readonly title: string;
@@ -91,7 +92,7 @@ async function pixelsOf(
 }
 
 async function inWorker(source: WordSource, signal: AbortSignal): Promise<WordFile | null> {
-  const worker = new Worker(new URL('./word-worker.ts', import.meta.url));
+  const worker = new WordWorker();
   const answer = await new Promise<WordWorkerAnswer | null>((resolve) => {
     worker.onmessage = ({ data }: MessageEvent<WordWorkerAnswer>) => resolve(data);
     worker.onerror = () => resolve('failed');
