@@ -1,6 +1,6 @@
 /**
  * `npm run lint` and `npm run typecheck`: run the static checks, two at a time, and stop at the first failure. With
- * `quick` or `slow`, either script runs the checks of that test run instead.
+ * `quick`, `slow` or `thorough`, either script runs the checks of that test run instead.
  */
 import path from 'node:path';
 import { projectDirectory, runScript, ScriptError } from './project.ts';
@@ -37,7 +37,13 @@ const checks: readonly Check[] = [
   { title: 'Dead code', kind: 'lint', run: 'slow', command: 'knip' },
   { title: 'Names', kind: 'lint', run: 'slow', command: 'node build/checks/check-names.ts' },
   { title: 'Generated files', kind: 'lint', run: 'slow', command: 'node build/generate-wire.ts --check' },
-  { title: 'Known vulnerabilities', kind: 'lint', run: 'slow', command: 'node build/checks/check-vulnerabilities.ts' },
+  // Not in CI, where a new advisory would fail an unchanged commit.
+  {
+    title: 'Known vulnerabilities',
+    kind: 'lint',
+    run: 'thorough',
+    command: 'node build/checks/check-vulnerabilities.ts',
+  },
   { title: 'Node.js for every platform', kind: 'lint', run: 'slow', command: 'node build/checks/check-platforms.ts' },
 ];
 
@@ -57,6 +63,6 @@ function jobOf({ title, command }: Check): Job {
 await runScript(() => {
   const ofRun = checks.filter(({ run }) => process.argv.includes(run));
   const chosen = ofRun.length > 0 ? ofRun : checks.filter(({ kind }) => process.argv.includes(kind));
-  if (chosen.length === 0) throw new ScriptError('Usage: node build/checks.ts lint|typecheck|quick|slow …');
+  if (chosen.length === 0) throw new ScriptError('Usage: node build/checks.ts lint|typecheck|quick|slow|thorough …');
   return runSideBySide(chosen.map(jobOf), { atOnce, stopAtFirst: true });
 });

@@ -20,8 +20,9 @@ await runScript(async () => {
   const runtime = await findRuntimeForTests();
   await ensureSystemPackages(runtime?.executable ?? null, 'tests');
   if (name === 'slow' && process.platform === 'linux') await provideProgram(powerShell);
-  if (name !== 'quick') {
-    await findBrowser();
+  if (name !== 'quick') await findBrowser();
+  // CI keeps the default seeds, so that the same tree gives the same result.
+  if (name === 'thorough') {
     process.env['RAFTPAD_SEED'] ??= `${randomInt(1_000_000, 2 ** 30)}..`;
     console.log(`RAFTPAD_SEED=${process.env['RAFTPAD_SEED']}`);
   }

@@ -1,8 +1,8 @@
 /**
- * The seeds of all tests. Without RAFTPAD_SEED they are fixed, so that the quick run never fails by chance.
+ * The seeds of all tests. Without RAFTPAD_SEED they are fixed, so that CI runs the same cases every time.
  *
  *     RAFTPAD_SEED=7,12     only these seeds, to repeat a failure
- *     RAFTPAD_SEED=5000..   as many seeds as each test needs, from this one on. The slow run draws a fresh start
+ *     RAFTPAD_SEED=5000..   as many seeds as each test needs, from this one on. The thorough run draws a fresh start
  */
 export { seededRandom } from '../src/simulation/shared/random.ts';
 
@@ -18,7 +18,7 @@ export function oneSeed(): number {
   return seeds(1)[0]!;
 }
 
-/** Returns `usual` unless seeds are listed, for a test that keeps its seed in the slow run too. */
+/** Returns `usual` unless seeds are listed, for a test that keeps its seed in the thorough run too. */
 export function fixedSeeds(usual: number): number[] {
   return (process.env['RAFTPAD_SEED'] ?? '..').endsWith('..') ? [usual] : seeds(1);
 }

@@ -1,21 +1,12 @@
-import { oneSeed } from './seeded-random.ts';
-
-/** True in the run before a release. Tests that check a sample in CI then check everything. */
+/** True in the thorough run. Tests that check a sample in CI then check everything. */
 export const isThorough = process.env['RAFTPAD_THOROUGH'] === 'true';
 
-const samplesPerWhole = 3;
-
-/** Returns a third of `count`, and all in a thorough run. For fresh seeds, of which each run of CI tries others. */
+/** Returns how many of `count` random cases to run: a third in CI, and all in the thorough run. Scale thresholds with the result. */
 export function sampleSize(count: number): number {
-  return isThorough ? count : Math.ceil(count / samplesPerWhole);
+  return isThorough ? count : Math.ceil(count / 3);
 }
 
-/** Returns every third case, and all in a thorough run. The seed chooses the first one. */
-export function sampleOf<Case>(cases: readonly Case[]): Case[] {
-  return cases.filter((_, position) => isThorough || (position + oneSeed()) % samplesPerWhole === 0);
-}
-
-/** Returns the variant that the seed chooses, and all in a thorough run. For a long story whose variants share most steps. */
-export function oneVariantOf<Variant>(variants: readonly Variant[]): Variant[] {
-  return variants.filter((_, position) => isThorough || (position + oneSeed()) % variants.length === 0);
+/** Leaves named cases to the thorough run: `[inEveryRun, ...thoroughOnly(slowCase, otherSlowCase)]`. */
+export function thoroughOnly<const Case>(...cases: readonly Case[]): readonly Case[] {
+  return isThorough ? cases : [];
 }

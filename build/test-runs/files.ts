@@ -99,6 +99,11 @@ export function seededUnitFiles(): string[] {
   return filesWith(/\b(seeds|oneSeed)\(|'fast-check'/, unitFiles());
 }
 
+/** Returns the LAN tests that take a seed, directly or through their random clients. */
+export function seededLanFiles(): string[] {
+  return filesWith(/\b(oneSeed|Clients\.start)\(/, testFiles('test/lan/**'));
+}
+
 /** Returns the unit tests of which CI runs only a sample. */
 export function sampledUnitFiles(): string[] {
   return filesWith(/\/thorough\.ts'/, unitFiles());

@@ -9,6 +9,7 @@ import {
   quickDesktopFiles,
   quickLanFiles,
   sampledUnitFiles,
+  seededLanFiles,
   seededUnitFiles,
   slowUnitPaths,
   testFiles,
@@ -65,13 +66,13 @@ function quickPlan(): Plan {
 }
 
 function slowPlan(): Plan {
-  const unitFilters = [...slowUnitPaths, ...seededUnitFiles(), ...thoroughUnitPaths.map(excluding)];
+  const unitFilters = [...slowUnitPaths, ...thoroughUnitPaths.map(excluding)];
   const lanFiles = without(testFiles('test/lan/**'), [...quickLanFiles, ...thoroughLanFiles]);
   const desktopFiles = without(testFiles('test/desktop'), [...quickDesktopFiles, ...thoroughDesktopFiles]);
   return {
     steps: [
       build,
-      { title: 'Slow unit tests, and all seeded ones with fresh seeds', script: 'test:unit', args: unitFilters },
+      { title: 'Slow unit tests', script: 'test:unit', args: unitFilters },
       { title: 'Build the previous release and 0.2', script: 'build-releases' },
       { title: 'Rolling updates from the previous release and from 0.2', script: 'test:unit', args: [updatesFolder] },
       { title: 'All other LAN tests', script: 'test:lan', args: lanFiles, obstacle: lanObstacle },
@@ -88,6 +89,7 @@ function slowPlan(): Plan {
 
 function thoroughPlan(): Plan {
   const variables = { RAFTPAD_THOROUGH: 'true', RAFTPAD_RELEASES: 'all' };
+  const seed = Number.parseInt(process.env['RAFTPAD_SEED'] ?? '1');
   const desktopFiles = [
     ...without(testFiles('test/desktop'), editorFiles),
     ...filesWith(/\bcheckScreen\(/, editorFiles),
@@ -96,14 +98,16 @@ function thoroughPlan(): Plan {
     steps: [
       build,
       {
-        title: 'Long unit tests, and all cases of the sampled ones',
+        title: 'Long unit tests, all cases of the sampled ones, and the seeded ones with new seeds',
         script: 'test:unit',
-        args: [...thoroughUnitPaths, ...sampledUnitFiles()],
+        args: [...thoroughUnitPaths, ...sampledUnitFiles(), ...seededUnitFiles()],
         variables,
       },
+      { title: 'Known vulnerabilities', script: 'lint', args: ['thorough'] },
       { title: 'Build every release', script: 'build-releases', variables },
       { title: 'Rolling updates from every release', script: 'test:unit', args: [updatesFolder], variables },
       { title: 'A laptop of 0.4 in a LAN', script: 'test:lan', args: thoroughLanFiles, obstacle: lanObstacle },
+      { title: 'Seeded LAN tests with new seeds', script: 'test:lan', args: seededLanFiles(), obstacle: lanObstacle },
       { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
       {
         title: 'The desktop tests that CI leaves out, and every appearance on a busier desktop',
@@ -116,11 +120,21 @@ function thoroughPlan(): Plan {
         script: 'test:desktop',
         args: ['--mac', ...without(editorFiles, macFiles)],
       },
-      { title: 'Simulated clusters', script: 'simulate' },
+      { title: 'Simulated clusters', script: 'simulate', args: [`--from=${seed}`] },
       { title: 'Every mutation of the core', script: 'mutate' },
-      { title: 'Kills of real members', script: 'crash', args: ['--kills', '200'], obstacle: lanObstacle },
-      { title: 'Random faults of a LAN', script: 'torture', args: ['--minutes', '10'], obstacle: lanObstacle },
-      { title: 'Random merges', script: 'merges', args: ['1', '30000'] },
+      {
+        title: 'Kills of real members',
+        script: 'crash',
+        args: ['--kills', '200', `--seed=${seed}`],
+        obstacle: lanObstacle,
+      },
+      {
+        title: 'Random faults of a LAN',
+        script: 'torture',
+        args: ['--minutes', '10', `--seed=${seed}`],
+        obstacle: lanObstacle,
+      },
+      { title: 'Random merges', script: 'merges', args: [seed, seed + 29_999].map(String) },
       { title: 'Stalls of the network', script: 'stalls' },
       { title: 'An overloaded class', script: 'classroom', args: ['--laptops', '20', '--seeds', '1'] },
     ],

@@ -31,7 +31,7 @@ export function summaryOf({ steps, report, seconds, leftOut, seed }: FinishedRun
   const ran = steps.filter(({ status }) => status !== skippedStatus);
   const durations = [...ran.map((each) => timed(each.seconds, each.title)), timed(seconds, 'The whole run')];
   const failedSteps = steps.filter(hasFailed).map(({ title }) => `The step "${title}" failed.`);
-  const repeat = failedSteps.length > 0 && seed !== undefined ? [`RAFTPAD_SEED=${seed} repeats these seeds.`] : [];
+  const repeat = failedSteps.length > 0 && seed !== undefined ? [replayAdvice(seed, leftOut === null)] : [];
   const skipped = linesOf('skipped');
   return [
     section('The slowest files', slowest),
@@ -41,6 +41,11 @@ export function summaryOf({ steps, report, seconds, leftOut, seed }: FinishedRun
     section('What failed', [...failedSteps, ...linesOf('failed'), ...repeat]),
     `\n${ran.length - failedSteps.length} passed, ${failedSteps.length} failed, ${skipped.length} skipped`,
   ].join('');
+}
+
+function replayAdvice(seed: string, isThorough: boolean): string {
+  const variables = `RAFTPAD_SEED=${seed}${isThorough ? ' RAFTPAD_THOROUGH=true' : ''}`;
+  return `To replay, put ${variables} before this run's command, or before "npm run test:unit -- FILE".`;
 }
 
 function section(title: string, lines: readonly string[]): string {

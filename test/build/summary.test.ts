@@ -38,7 +38,16 @@ it('a run ends with what it left out, the failed tests, and the count', async ()
     'hook.test.ts > a group: no leader',
     'sums.test.ts > subtracts: 2 is not 3',
   ]);
-  expect(lines.slice(-2)).toEqual(['RAFTPAD_SEED=5000.. repeats these seeds.', '1 passed, 1 failed, 0 skipped']);
+  expect(lines.slice(-2)).toEqual([
+    expect.stringContaining('To replay, put RAFTPAD_SEED=5000.. before'),
+    '1 passed, 1 failed, 0 skipped',
+  ]);
+});
+
+it('the replay advice of a thorough run also turns on the cases that CI leaves out', () => {
+  const steps = [{ title: 'Unit tests', status: 1, seconds: 100 }];
+  const summary = summaryOf({ steps, report: [], seconds: 100, leftOut: null, seed: '5000..' });
+  expect(summary).toContain('RAFTPAD_SEED=5000.. RAFTPAD_THOROUGH=true');
 });
 
 /** Runs test files with the reporters of this project. */

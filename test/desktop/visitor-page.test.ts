@@ -8,7 +8,7 @@ import { step, story } from '../story.ts';
 import { lanAddress, type Phone } from './support/phone.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import { addNote, checkPhone, setUpPhones, share, textOf, whileOffline } from './support/visits.ts';
-import { oneVariantOf } from '../thorough.ts';
+import { isThorough } from '../thorough.ts';
 
 // The stories share the two transports. Only an outage, in which the transports differ most, is played over both.
 describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, () => {
@@ -253,7 +253,7 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
     expect(mia.errors).toEqual([]);
   });
 
-  const variants = oneVariantOf(transports);
+  const variants = transports.filter((transport) => isThorough || transport === 'a WebSocket');
 
   it.each(variants)('loses no text and doubles none when the host is away, over %s', story, async (transport) => {
     let ana = await startHost();

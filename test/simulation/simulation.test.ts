@@ -6,7 +6,7 @@ import { defaultOptions, simulate } from './simulation.ts';
 import type { VoteRule } from '../../src/raft/types.ts';
 import type { SimulationResult } from './simulation.ts';
 import { oneSeed } from '../seeded-random.ts';
-import { isThorough, sampleOf } from '../thorough.ts';
+import { isThorough, sampleSize } from '../thorough.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
 /** Read before a run replaces the limits. */
@@ -64,8 +64,8 @@ const formerFailures = [
 describe('A simulated cluster with all kinds of faults', () => {
   it('keeps all guarantees with a fixed set of seeds, which covers nearly all situations', () => {
     const coverage = new Coverage();
-    for (const seed of sampleOf(seedsUpTo(120))) coverage.add(run(seed).coverage);
-    for (const seed of sampleOf(seedsUpTo(30))) coverage.add(run(seed, 'keep').coverage);
+    for (const seed of seedsUpTo(sampleSize(120))) coverage.add(run(seed).coverage);
+    for (const seed of seedsUpTo(sampleSize(30))) coverage.add(run(seed, 'keep').coverage);
     if (isThorough) expect(coverage.missing().filter((name) => !rare.includes(name))).toEqual([]);
   });
 
@@ -79,9 +79,9 @@ describe('A simulated cluster with all kinds of faults', () => {
     expect(trace.lines[0]).toContain(` ${mostMembers} members;`);
   });
 
-  it('keeps all guarantees with new random seeds', () => {
+  it('keeps all guarantees with the seeds of this run', () => {
     const first = 1_000_000 + oneSeed();
-    console.log(`new seeds: ${first} to ${first + 29}`);
+    console.log(`seeds: ${first} to ${first + 29}`);
     for (let seed = first; seed < first + 30; seed += 1) run(seed);
   });
 

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { oneSeed } from '../seeded-random.ts';
 import { playClass, type ClassRun } from './classroom/play-class.ts';
-import { sampleOf } from '../thorough.ts';
+import { thoroughOnly } from '../thorough.ts';
 
 const usual = { laptops: 3, language: 'English', layout: 'paragraph', isWatched: false } as const;
 
-const overloads: (Pick<ClassRun, 'load'> & Partial<ClassRun>)[] = [
+type Overload = Pick<ClassRun, 'load'> & Partial<ClassRun>;
+
+const overloads: Overload[] = [
   { load: 'bloat', isWatched: true },
   { load: 'disk', language: 'Chinese' },
-  { load: 'onedisk', layout: 'lines' },
-  { load: 'leader' },
-  { load: 'disk', laptops: 10 },
+  ...thoroughOnly<Overload>({ load: 'onedisk', layout: 'lines' }, { load: 'leader' }, { load: 'disk', laptops: 10 }),
 ];
 
-it.each(sampleOf(overloads))('an overloaded class gets exactly what it has typed: %o', async (run) => {
+it.each(overloads)('an overloaded class gets exactly what it has typed: %o', async (run) => {
   const seed = oneSeed();
   const { text, wanted } = await playClass({ ...usual, seed, ...run });
   expect(text, `seed ${seed}`).toBe(wanted);

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { fixedSeed, seeds } from '../seeded-random.ts';
 import { playGroupDay } from './days/group-day.ts';
 import { playSeed } from './days/play-seed.ts';
-import { sampleOf, sampleSize } from '../thorough.ts';
+import { sampleSize } from '../thorough.ts';
 
 // The share of repeated words needs thousands of seeds, so only `days/main.ts` checks it.
-// These seeds stay fixed in the slow run: a rare day can meet the limit on glued letters in docs/development/merging.md.
-const daySeeds = Array.from({ length: 24 }, (_, i) => fixedSeed(1) + i);
+// These seeds stay fixed in the thorough run: a rare day can meet the limit on glued letters in docs/development/merging.md.
+const daySeeds = Array.from({ length: sampleSize(24) }, (_, i) => fixedSeed(1) + i);
 
-it.each(sampleOf(daySeeds))('no word is lost or torn, and the way back changes no line (seed %i)', async (seed) => {
+it.each(daySeeds)('no word is lost or torn, and the way back changes no line (seed %i)', async (seed) => {
   const { problems, words } = await playSeed(seed);
   expect(problems, `node test/virtual/days/main.ts ${seed}`).toEqual([]);
   expect(words).toBeGreaterThan(0);

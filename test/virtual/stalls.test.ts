@@ -2,18 +2,18 @@ import { expect, it, onTestFinished } from 'vitest';
 import { fixedSeed } from '../seeded-random.ts';
 import { cuts, playStall, type Stall } from './stalls/play-stall.ts';
 import { Office } from './support/office.ts';
-import { sampleOf } from '../thorough.ts';
+import { thoroughOnly } from '../thorough.ts';
 
 // `stalls/main.ts` plays more breaks and seeds. These stay fixed, because a rare stall of two laptops ends marked.
 const stalls = (Object.keys(cuts) as Stall['cut'][]).flatMap((cut): Stall[] => [
-  { cut, breakMs: 4_500, language: 'English', seed: fixedSeed(1) },
-  { cut, breakMs: 8_000, language: 'English', seed: fixedSeed(1) + 1 },
+  ...thoroughOnly<Stall>(
+    { cut, breakMs: 4_500, language: 'English', seed: fixedSeed(1) },
+    { cut, breakMs: 8_000, language: 'English', seed: fixedSeed(1) + 1 },
+  ),
   { cut, breakMs: 8_000, language: 'Chinese', seed: fixedSeed(1) + 2 },
 ]);
 
-const chosen = sampleOf(stalls);
-
-it.each(chosen)('a break of $breakMs ms for $cut changes nothing in $language (seed $seed)', async (stall) => {
+it.each(stalls)('a break of $breakMs ms for $cut changes nothing in $language (seed $seed)', async (stall) => {
   const { text, wanted, isMarked, unseenMs } = await playStall(stall);
   expect(text).toBe(wanted);
   expect(isMarked).toBe(false);

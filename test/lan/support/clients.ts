@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { CallError, type MemberProcess } from '../../member/support/harness.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../seeded-random.ts';
 import {
   checkHistory,
   type History,
@@ -37,7 +37,7 @@ export class Clients {
   }
 
   /** Starts the clients with a new note. The seed decides their actions and is printed. */
-  static async start(laptops: readonly Laptop[], seed = Date.now() % 1_000_000): Promise<Clients> {
+  static async start(laptops: readonly Laptop[], seed = oneSeed()): Promise<Clients> {
     const [first] = laptops;
     if (first === undefined) throw new Error('clients need a laptop');
     console.log(`clients: seed ${seed}`);

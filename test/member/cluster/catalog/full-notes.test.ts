@@ -12,7 +12,7 @@ import { Laptops, type MemberProcess } from '../../support/harness.ts';
 import { patiently, readText, writeNote } from '../../support/notes.ts';
 import type { VisitorClient } from '../../support/visitor-client.ts';
 import { ownAddress, visit } from '../../visitors/support.ts';
-import { sampleOf } from '../../../thorough.ts';
+import { isThorough } from '../../../thorough.ts';
 
 const heapMegabytes = 256;
 /** Each reader skips a paragraph that lacks its marks. These words make all of them read the first one. */
@@ -104,7 +104,10 @@ async function expectReadable(marks: string, properties = ''): Promise<void> {
   await expect.poll(async () => (await readFile(join(mirror, 'Full.md'), 'utf8')) === text).toBe(true);
 }
 
-it.each(sampleOf(Object.entries(inlineMarks)))('a member reads one line that is full of %s', async (_, marks) => {
+const marksInCi = [inlineMarks['links and images'], inlineMarks.emphasis, inlineMarks.comments];
+const testedMarks = Object.entries(inlineMarks).filter(([, marks]) => isThorough || marksInCi.includes(marks));
+
+it.each(testedMarks)('a member reads one line that is full of %s', async (_, marks) => {
   await expectReadable(filled(marks.join('')));
 });
 

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { PersonLine } from '../../../../src/api/contract.ts';
 import { everyoneVotes, idOf, joinAt, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { readText, writeNote } from '../../support/notes.ts';
-import { oneVariantOf } from '../../../thorough.ts';
+import { thoroughOnly } from '../../../thorough.ts';
 
 type Five = [MemberProcess, MemberProcess, MemberProcess, MemberProcess, MemberProcess];
 const patience = { timeout: 30_000 };
@@ -32,10 +32,7 @@ async function addLine(author: MemberProcess, note: string, insert: string, all:
   }
 }
 
-const orders = oneVariantOf<[string, number]>([
-  ['smallest', 1],
-  ['largest', -1],
-]);
+const orders = [['smallest', 1], ...thoroughOnly(['largest', -1])] as const;
 
 it.each(orders)('a newcomer with the %s ID writes with two laptops that missed its admission', async (_, order) => {
   const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];

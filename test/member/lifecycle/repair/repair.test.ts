@@ -10,7 +10,6 @@ import {
   leaderOf,
   type MemberProcess,
 } from '../../support/harness.ts';
-import { sampleOf } from '../../../thorough.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -60,7 +59,7 @@ describe('A member with a damaged log', () => {
     ['at its end, which is cut off', segment, (bytes) => bytes.subarray(0, Math.floor(lastByte(bytes) * 0.8))],
     ['in its seal', 'log/seal', flip(() => 20)],
   ];
-  it.each(sampleOf(damages))('%s receives all data again from the other members', async (_what, file, change) => {
+  it.each(damages)('%s receives all data again from the other members', async (_what, file, change) => {
     const members = await laptops.cluster('Ana', 'Bo', 'Chen');
     const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
     const titles = await writeNotes(ana, 20);

@@ -14,7 +14,6 @@ import { systemClock } from '../../../../src/system/clock.ts';
 import { systemRandomness } from '../../../../src/system/randomness.ts';
 import { memoryFolder } from '../../../memory-folder.ts';
 import { crashBefore } from '../../support/crash-before.ts';
-import { oneSeed } from '../../../seeded-random.ts';
 import { isThorough } from '../../../thorough.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');
@@ -134,7 +133,7 @@ describe('A repair that is interrupted by a crash', () => {
   it('never starts with the old vote and a shorter log, at any disk operation', async () => {
     const step = isThorough ? 1 : 2;
     let outcomes = '';
-    for (let dieBefore = 1 + (oneSeed() % step); ; dieBefore += step) {
+    for (let dieBefore = 1; ; dieBefore += step) {
       rmSync(root, { recursive: true });
       await makeDamaged(root);
       const died = await crashBefore(dieBefore, () => repair(root), 'names');

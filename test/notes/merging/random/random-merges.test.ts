@@ -7,20 +7,23 @@ import { brokenMerger, type Damage } from '../broken-merger.ts';
 import { Judge } from './judge.ts';
 import { countedWord } from './phrases.ts';
 import { play, retell, type StoryEnding } from './play.ts';
-import { shrink, storyOf } from './story.ts';
+import { mostMendedShare, shrink, storyOf } from './story.ts';
 import { sampleSize } from '../../../thorough.ts';
 
 const fails = ({ faults }: StoryEnding): boolean => faults.length > 0;
 
 it('random stories lose and invent no word, whoever merges, and rarely need the gate', () => {
   const mended: number[] = [];
-  for (const seed of seeds(sampleSize(2_400))) {
+  const sample = seeds(sampleSize(2_400));
+  for (const seed of sample) {
     const ending = play(storyOf(seed));
     if (fails(ending)) expect.fail(`npm run merges -- ${seed}\n${retell(storyOf(seed), fails)}`);
     if (ending.isMended) mended.push(seed);
   }
-  // About one in 800 is usual. `main.ts` plays enough stories for a closer limit.
-  expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThan(18);
+  // About one in 800 is usual.
+  expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThanOrEqual(
+    Math.ceil(mostMendedShare * sample.length),
+  );
 });
 
 it.each<[string, (text: string) => string | null]>([
