@@ -1,9 +1,10 @@
-# Runs the checks and tests on all three systems.
+# Runs all of CI on Linux, and the quick run and the packaged test on macOS and Windows.
 name: Test
 
 on:
   push:
-    branches: ['**']
+    branches: [main]
+  pull_request:
   workflow_dispatch:
 
 permissions:
@@ -32,7 +33,7 @@ jobs:
           node-version: 24
       - run: npm ci
       - if: runner.os != 'Linux'
-        run: npm test && npm run test:slow
+        run: npm test && npm run package && npm run test:desktop -- --packaged
         env:
           # The usual folder of Windows has a shortened name, which differs from the paths that the system reports.
           TEMP: ${{ runner.temp }}
