@@ -13,6 +13,7 @@ import {
 import type { SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
+import type { SnapshotStore } from '../../storage/types.ts';
 import { nextTurn, systemClock, type LaptopClock } from '../../system/clock.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { noteRecovery } from '../raft/note-recovery.ts';
@@ -54,11 +55,7 @@ export async function readNotes(
   const missing = log.problems.slice(0, mostProblems).map(shortened);
   const { snapshot, notes } = await newestReadable(snapshotsPath, missing, upTo, ports);
   const replay = new LogReplay(notes, snapshot);
-  for (const [count, entry] of log.entries.entries()) {
-    if (entry.index > upTo) break;
-    replay.take(entry);
-    if (count % entriesAtOnce === 0) await nextTurn(ports?.clock ?? systemClock);
-  }
+  await replay.takeUpTo(upTo, log.entries, ports?.clock ?? systemClock);
   const { completeUpTo, lastIndex, unusable } = replay;
   const reached = asLogIndex(Math.max(Math.min(log.reachedIndex, upTo), lastIndex));
   if (completeUpTo < reached) {
@@ -68,6 +65,22 @@ export async function readNotes(
     );
   }
   return { notes, index: asLogIndex(Math.max(lastIndex, 1)), completeUpTo, reached, missing };
+}
+
+/** Rebuilds an earlier state of a running member. Returns null if its snapshots and `entries` no longer reach back to `index`. */
+export async function notesAt(
+  index: number,
+  store: SnapshotStore,
+  entries: readonly LogEntry[],
+  clock: LaptopClock,
+): Promise<NotesState | null> {
+  const stored = store.all.find(({ id }) => id.index <= index);
+  // A newer snapshot may replace this one while it is being read.
+  const notes = stored === undefined ? new NotesState() : await restoreState(clock, store, stored).catch(() => null);
+  if (notes === null) return null;
+  const replay = new LogReplay(notes, stored === undefined ? null : decodeSnapshotMetadata(stored.metadata));
+  await replay.takeUpTo(index, entries, clock);
+  return replay.completeUpTo === index ? notes : null;
 }
 
 const entriesAtOnce = 1_000;
@@ -130,8 +143,15 @@ class LogReplay {
     return this.#unusable;
   }
 
-  /** Call in the order of the log. */
-  take(entry: LogEntry): void {
+  async takeUpTo(upTo: number, entries: readonly LogEntry[], clock: LaptopClock): Promise<void> {
+    for (const [count, entry] of entries.entries()) {
+      if (entry.index > upTo) break;
+      this.#take(entry);
+      if (count % entriesAtOnce === 0) await nextTurn(clock);
+    }
+  }
+
+  #take(entry: LogEntry): void {
     const { index } = entry;
     if (index <= this.#lastIndex) return;
     if (index > this.#lastIndex + 1) {

@@ -1,5 +1,5 @@
 /** Turns a note from an abandoned log into a draft that merges like offline work. */
-import { hasSeen, newestStamp, type Stamp, type Writer } from '../stamps/clock.ts';
+import { covers, hasSeen, newestStamp, type Stamp, type Writer } from '../stamps/clock.ts';
 import { joinEarlier } from '../stamps/earlier-lines.ts';
 import { LineRuns } from '../stamps/line-runs.ts';
 import type { EditName, Stamped } from '../stamps/lines.ts';
@@ -23,13 +23,15 @@ export function withMergeBase(version: StampedNote, base: StampedNote, deleter: 
 
 /**
  * Reconstructs a merge base after the log was compacted: where only one side has changed a line, the other side still has the
- * original. Returns null if both sides have changed the same line, or adjacent ones.
+ * original. Returns null if both sides have changed the same line or adjacent ones. It also does for a line that looks new, because
+ * that may be an edited line which the other side has moved or deleted.
  */
 export function inferredBase(theirs: StampedNote, own: StampedNote): StampedNote | null {
+  if (covers(own.clock, theirs.clock)) return theirs;
   const stamp = newestStamp(own.clock);
   let previous: 'theirs' | 'own' | null = null;
   for (const each of alignLines(theirs, own, stamp)) {
-    if (each.type === 'conflict') return null;
+    if (each.type === 'conflict' || each.type === 'unseen') return null;
     const changer = each.type === 'deleted' ? opposite[each.side] : each.side;
     if (changer !== null && previous === opposite[changer]) return null;
     previous = changer;

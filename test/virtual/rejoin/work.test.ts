@@ -108,7 +108,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     expect([mia.hasSeen('public'), mia.hasSeen('salary')]).toEqual([true, false]);
   });
 
-  it('after a purge has dropped the merge base, only a note whose line both sides changed becomes a recovered text', async () => {
+  it('after purges on both sides have dropped the merge base, only a note whose line both sides changed becomes a recovered text', async () => {
     const {
       group,
       notes: [apart, sameLine, other],
@@ -119,7 +119,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     await group.replace(leaver, apart, '10', '15');
     await group.replace(leaver, sameLine, 'We', 'They');
     for (const note of [apart, sameLine]) await group.replace(stayer, note, 'Monday', 'Friday');
-    await group.purge(leaver, other);
+    for (const laptop of [leaver, stayer]) await group.purge(laptop, other);
     await reunite();
     expect(await group.read(stayer, apart)).toBe('We leave on Friday.\n\nThe bus costs 15 euros.\n');
     expect(leaver.member.foundTexts.list()).toMatchObject([

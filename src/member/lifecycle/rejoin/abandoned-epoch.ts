@@ -4,7 +4,7 @@ import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { decodeFacts } from '../../cluster/membership/recovery/recovery-facts.ts';
-import { readNotes, type SalvagePorts } from '../../disk/salvage-notes.ts';
+import { notesAt, readNotes, type SalvagePorts } from '../../disk/salvage-notes.ts';
 import { archivedLog, archivedOutbox, type ArchivedCluster } from '../found/find-texts.ts';
 import { commonWith, type OtherLog } from '../repair/recover-on-disk.ts';
 
@@ -14,7 +14,7 @@ export interface AbandonedEpoch extends ArchivedCluster, OtherLog {
   readonly isIntact: boolean;
   /** The last entry that both logs are certain to share. 0: none. */
   readonly commonIndex: number;
-  /** The state at `commonIndex`. Null: compaction has dropped it. */
+  /** The state at `commonIndex`. Null: both sides have compacted their logs since. */
   readonly base: NotesState | null;
   /** True if both logs have entries after `commonIndex` that were written in the same epoch. */
   readonly hasRivalEntries: boolean;
@@ -37,7 +37,10 @@ export async function readAbandonedEpoch(
   const theirs = logOf(surviving);
   const commonIndex = Math.max(sharedIndex(own, theirs), sharedIndex(theirs, own));
   const atFork = commonIndex === reached ? { notes, completeUpTo } : await readUpTo(commonIndex);
-  const base = commonIndex > 0 && atFork.completeUpTo === commonIndex ? atFork.notes : null;
+  const base =
+    atFork.completeUpTo === commonIndex
+      ? atFork.notes
+      : await notesAt(commonIndex, surviving.snapshotStore, theirs.entries, ports.clock);
 
   const commonEpoch = lineageOf(own).find((each) => lineageOf(theirs).includes(each));
   const endIn = (side: OtherLog) => side.facts?.forks.find(({ from }) => from === commonEpoch)?.last;
@@ -49,7 +52,7 @@ export async function readAbandonedEpoch(
     outbox: savedSessions(await archivedOutbox(folder, ports.files)),
     isIntact: log.problems.length === 0 && completeUpTo === reached,
     commonIndex,
-    base,
+    base: commonIndex === 0 ? null : base,
     hasRivalEntries: Math.min(endIn(own) ?? reached, endIn(theirs) ?? Infinity) > commonIndex,
     ofCommonEpoch: commonEpoch === epoch || commonEpoch === theirs.epoch ? unrecovered : base,
   };

@@ -97,16 +97,22 @@ export class AbandonedNotes {
   }
 
   #asDraft({ note, changedAtMs }: NoteSession, version: StampedNote): StampedNote | null {
-    const { notes, base, commonIndex } = this.#abandoned;
+    const { notes, base } = this.#abandoned;
     const theirs = this.#surviving.notes.stamped(note);
     const own = withoutProposals(this.#withUniqueStamps(note, version));
     if (this.#hasLinesOfRemoved(own, theirs?.clock ?? base?.clock(note) ?? new Map())) return null;
     if (theirs === null || covers(theirs.clock, own.clock)) return own;
     const summary = notes.summary(note);
     const deleter = { editor: this.#surviving.self, sequence: 0, atMs: changedAtMs ?? summary?.changedAtMs ?? 0 };
-    const atFork = summary !== null && summary.changedIndex <= commonIndex ? notes : base;
-    const mergeBase = atFork === null ? inferredBase(theirs, own) : (atFork.stamped(note) ?? newNote('', null));
+    const mergeBase = this.#mergeBase(note, theirs, own);
     return mergeBase && withMergeBase(own, mergeBase, deleter);
+  }
+
+  #mergeBase(note: NoteId, theirs: StampedNote, own: StampedNote): StampedNote | null {
+    const { notes, base } = this.#abandoned;
+    const committed = this.#withUniqueStamps(note, notes.stamped(note) ?? newNote('', null));
+    if (covers(theirs.clock, committed.clock)) return committed;
+    return base?.stamped(note) ?? inferredBase(theirs, own);
   }
 
   #withUniqueStamps(note: NoteId, version: StampedNote): StampedNote {

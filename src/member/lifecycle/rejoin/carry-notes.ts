@@ -53,11 +53,11 @@ export class NoteCarrier {
 
   /** @param mayPurge false: the notes only move to the bin */
   async carryPermanentDeletions(mayPurge: boolean): Promise<void> {
-    const { notes, consensus, documents, commitProgress } = this.#surviving;
+    const { notes, consensus, commitProgress } = this.#surviving;
     for (const note of this.#abandoned.notes.purgedNotes()) {
       await this.#committed(note);
       if (notes.document(note) !== null && !(await this.#rescueUnseenChanges(note))) continue;
-      if (notes.document(note) !== null) await documents.delete(note, commitProgress.stallLimit());
+      await this.#delete(note);
       await this.#committed(note);
       const upTo = notes.deletedIndex(note);
       if (upTo === null || !mayPurge || !notes.rules.purgesById) continue;
@@ -97,8 +97,7 @@ export class NoteCarrier {
       await documents.undelete(note, commitProgress.stallLimit());
     if (notes.document(note) === null) return isMerged;
     if (pinned !== undefined) await documents.pin(note, pinned, commitProgress.stallLimit());
-    if (deletes)
-      await documents.delete(note, commitProgress.stallLimit(), session.isMoved || this.#abandoned.notes.isMoved(note));
+    if (deletes) await this.#delete(note, session.isMoved || this.#abandoned.notes.isMoved(note));
     return isMerged;
   }
 
@@ -141,6 +140,13 @@ export class NoteCarrier {
       if (!(await documents.bring(note, draft))) return false;
     }
     return true;
+  }
+
+  async #delete(note: NoteId, isMoved = false): Promise<void> {
+    const { self, trusted, notes, documents, commitProgress } = this.#surviving;
+    // The log never lets an observer push other notes out of a full bin.
+    if (notes.document(note) === null || (trusted.isObserver(self) && !notes.fitsInBin(note))) return;
+    await documents.delete(note, commitProgress.stallLimit(), isMoved);
   }
 
   #committed(note: NoteId): Promise<void> {

@@ -9,7 +9,7 @@ import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { NoteCarrier } from './carry-notes.ts';
 import { carryRevocations } from './carry-revocations.ts';
 
-const retryMs = 1_000;
+const retryMs = 3_000;
 
 /**
  * Merges the archived epoch in `folder` into the cluster that this laptop has rejoined. Revocations come first, so that no text
@@ -33,6 +33,7 @@ export async function mergeAbandonedEpoch(
       return await merge(parts, cluster, abandoned, terms);
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
+      console.error(`raftpad: merging the earlier notes was interrupted, and will be retried: ${error.message}`);
       await backgroundDelay(clock, retryMs);
     }
   }
@@ -51,8 +52,9 @@ async function merge(
   if (isTrusted) await carryRevocations(abandoned, cluster);
   cluster.restoreEdits();
   const carrier = new NoteCarrier(abandoned, cluster.parts, parts.directory.files);
-  await carrier.carryPermanentDeletions(isTrusted);
   const unmerged = skipsMerge ? null : await carrier.carryChanges();
+  // A purge compacts the surviving log, in which the merge finds its base and the pins.
+  await carrier.carryPermanentDeletions(isTrusted);
 
   const origin = { clusterName: cluster.name, nowMs: parts.clock.dateMs() };
   const present = { notes, commonIndex: abandoned.commonIndex };
