@@ -108,6 +108,22 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     expect([mia.hasSeen('public'), mia.hasSeen('salary')]).toEqual([true, false]);
   });
 
+  it('an unmerged change is offered even if its author then deleted the note', async () => {
+    const {
+      group,
+      notes: [note, other],
+      leaver,
+      stayer,
+      reunite,
+    } = await split([plan, 'other']);
+    for (const laptop of [leaver, stayer]) await group.purge(laptop, other);
+    await group.replace(leaver, note, 'We', 'They');
+    await group.call(leaver, 'notes.delete', { note });
+    await group.replace(stayer, note, 'Monday', 'Friday');
+    await reunite();
+    expect(leaver.member.foundTexts.list()).toMatchObject([{ note, excerpt: expect.stringContaining('They') }]);
+  });
+
   it('after purges on both sides have dropped the merge base, only a note whose line both sides changed becomes a recovered text', async () => {
     const {
       group,
