@@ -13,7 +13,7 @@ export interface LocalEdits {
   readonly synced: Text;
   /** The edits made on top of it, in order. */
   readonly unconfirmed: readonly Edit[];
-  /** The latest edits that are part of `synced`, as changes that take them out of it. */
+  /** The latest edits that are part of `synced`, as an undo stack: see `SyncedText.reversals`. */
   readonly reversals: readonly Edit[];
   /** The number of `unconfirmed` edits that the member holds. Negative: the member lost this many edits of `synced`. */
   readonly held: number;
@@ -33,10 +33,17 @@ export function carryOver(local: LocalEdits, current: Text, end: number): CarryO
   const { text, unconfirmed } = notHeld(local);
   // The word that goes on must find its beginning, also where someone else wrote the same letters beside it.
   const place = placeOfNext(unconfirmed, local.endOfOwnText);
-  return {
-    unconfirmed,
-    difference: place === null ? diffText(text, current) : differenceAround(text, place, current, end),
-  };
+  const plain = diffText(text, current);
+  const anchored = place === null ? null : differenceAround(text, place, current, end);
+  // The author may have gone back to an older word that ends in the same character. So `end` only decides between equally small diffs.
+  return { unconfirmed, difference: anchored !== null && sizeOf(anchored) <= sizeOf(plain) ? anchored : plain };
+}
+
+/** Returns the number of deleted and inserted characters. */
+function sizeOf(changes: ChangeSet): number {
+  let size = 0;
+  changes.iterChangedRanges((fromA, toA, fromB, toB) => (size += toA - fromA + (toB - fromB)));
+  return size;
 }
 
 /** The position at which the last persisted word continues. If no edit is missing, the user types there next. */
@@ -54,13 +61,10 @@ export function notHeld({ synced, unconfirmed, reversals, held }: Omit<LocalEdit
     return { text: textAfter(unconfirmed.slice(0, held), synced), unconfirmed: unconfirmed.slice(held) };
   }
   let text = synced;
-  let reversed = ChangeSet.empty(synced.length);
   const lost: Edit[] = [];
   for (const { changes, continues } of reversals.slice(held).reverse()) {
-    const reversal = changes.map(reversed);
-    lost.unshift({ changes: reversal.invert(text), continues });
-    text = reversal.apply(text);
-    reversed = reversed.compose(reversal);
+    lost.unshift({ changes: changes.invert(text), continues });
+    text = changes.apply(text);
   }
   return { text, unconfirmed: [...lost, ...unconfirmed] };
 }
@@ -69,10 +73,10 @@ export function textAfter(edits: readonly Edit[], text: Text): Text {
   return edits.reduce((sum, { changes }) => changes.apply(sum), text);
 }
 
-/** The difference if the letter before `place` is known to be the one before `end`. */
-function differenceAround(text: Text, place: number, current: Text, end: number): ChangeSet {
+/** The difference if the character before `place` is the one before `end`. Null: they differ. */
+function differenceAround(text: Text, place: number, current: Text, end: number): ChangeSet | null {
   const letter = text.sliceString(place - 1, place);
-  if (letter === '' || letter !== current.sliceString(end - 1, end)) return diffText(text, current);
+  if (letter === '' || letter !== current.sliceString(end - 1, end)) return null;
   const before = diffText(text.slice(0, place - 1), current.slice(0, end - 1));
   const after = diffText(text.slice(place), current.slice(end));
   const changes: { from: number; to: number; insert: Text }[] = [];

@@ -1,4 +1,4 @@
-import type { EditorState, Text } from '@codemirror/state';
+import type { ChangeSet, EditorState, Text } from '@codemirror/state';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { progressOf } from '../../editor/synchronization.ts';
 import type { Range } from './editor-positions.ts';
@@ -57,11 +57,23 @@ export class SyncedText {
     this.#recent = first === -1 ? [] : this.#recent.slice(first);
   }
 
-  /** Returns the changes that take the own changes that are not persisted out of the text, oldest first. */
+  /** Returns an undo stack for the own changes that are not persisted: the last one applies to the text, and each other one after its successor. */
   reversals(): Edit[] {
-    return this.#recent.reduce<Edit[]>((earlier, { changes, continues, before, number }) => {
-      const moved = earlier.map((reversal) => ({ ...reversal, changes: reversal.changes.map(changes) }));
-      return number === null ? moved : [...moved, { changes: changes.invert(before), continues }];
-    }, []);
+    return this.#recent.reduce<Edit[]>(
+      (stack, { changes, continues, before, number }) =>
+        number === null ? mapStack(stack, changes) : [...stack, { changes: changes.invert(before), continues }],
+      [],
+    );
   }
+}
+
+/** Moves an undo stack over a change from outside. */
+function mapStack(stack: readonly Edit[], outside: ChangeSet): Edit[] {
+  const mapped: Edit[] = [];
+  let other = outside;
+  for (const reversal of [...stack].reverse()) {
+    mapped.unshift({ ...reversal, changes: reversal.changes.map(other) });
+    other = other.map(reversal.changes, true);
+  }
+  return mapped;
 }
