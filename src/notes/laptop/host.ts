@@ -66,7 +66,7 @@ export type LocalEvent = { readonly note: NoteId } & (
       readonly hasTwoVersions: boolean;
       readonly doubtAt: number | null;
     }
-  /** The rules of a merge would have lost or invented a word, and the gate has stepped in. */
+  /** The rules of a merge would have lost or invented a word or reversed two lines, and the gate has stepped in. */
   | { readonly type: 'merge-mended' }
   /** The local text differed from the log. This is a fault in Raftpad. */
   | { readonly type: 'repaired' }

@@ -164,3 +164,45 @@ describe('if each side lacks another copy of some words', () => {
     );
   });
 });
+
+describe('order', () => {
+  const swapped = <Item>([first, second, ...rest]: readonly Item[]): Item[] => [second!, first!, ...rest];
+
+  it.each<[string, Damage]>([
+    ['lines', swapped],
+    ['texts', (lines) => swapped(lines).map(({ text }, i) => ({ ...lines[i]!, text }))],
+    ['IDs', (lines) => swapped(lines).map(({ id }, i) => ({ ...lines[i]!, id }))],
+  ])('a rule that swaps two %s reverses neither the text nor the IDs', (_name, damage) => {
+    const start = byEva('- unplug\n- open\n- fuse\n- close');
+    const [ana, bo] = [edited(start, 'Ana', ['{fuse>bulb}'], log), edited(start, 'Bo', ['{close>shut}'])];
+    const { note } = mergeChecked(ana, bo, () => stamp, sign, brokenMerger(damage));
+    expect(note.text.toString()).toBe('- unplug\n- open\n- bulb\n- shut');
+    const oldIds = linesOf(note)
+      .map(({ id }) => id)
+      .filter((id) => start.runs.usesId(id, 1));
+    expect(oldIds).toEqual([...oldIds].sort((a, b) => a - b));
+  });
+
+  it.each([
+    ['Bo', 'Dee'],
+    ['Dee', 'Bo'],
+  ])('a line that %s moves stays there through two merges, while %s splits a paragraph', (mover, splitter) => {
+    const start = byEva('We go. We stay.\n\nSteps\n- open\n- unplug\n- fuse\n\nLunch is free.');
+    for (const move of [
+      ['{- open\n>}', '{>- open\n}- fuse'],
+      ['{- unplug\n>}', '{>- unplug\n}- open'],
+    ]) {
+      const train = mergeAs('train', edited(start, mover, move), edited(start, splitter, ['go.{ >\n\n}'])).note;
+      const { note } = mergeAs('office', edited(start, 'Ana', ['{free>soup}'], log), train);
+      expect(note.text.toString()).toBe('We go.\n\nWe stay.\n\nSteps\n- unplug\n- open\n- fuse\n\nLunch is soup.');
+    }
+  });
+
+  it('a new line that has followed a moved section stays there in the next merge', () => {
+    const start = byEva('# Food\n- tea\n# Gear\n- rope\nEnd');
+    const added = edited(start, 'Ana', ['tea{>\n- milk}'], log);
+    const moved = edited(start, 'Bo', ['{# Food\n- tea\n>}', '{># Food\n- tea\n}End']);
+    const { note } = mergeAs('office', edited(added, 'Ana', ['{rope>tent}'], log), mergeAs('train', added, moved).note);
+    expect(note.text.toString()).toBe('# Gear\n- tent\n# Food\n- tea\n- milk\nEnd');
+  });
+});

@@ -3,6 +3,8 @@
  *
  * 1. Each line that differs from the plain merge by stamps has the merge's stamp.
  * 2. Words that both sides have stay, and so do words that one side added. No word appears that neither side has.
+ * 3. Lines that both sides have in the same order keep that order.
+ * 4. The IDs of each side keep their order.
  */
 import { covers, isLogWriter, newestStamp, type Clock, type Stamp } from '../../stamps/clock.ts';
 import { joinEarlier } from '../../stamps/earlier-lines.ts';
@@ -13,12 +15,13 @@ import type { StampedNote } from '../../stamps/stamped-note.ts';
 import { joinDoubts } from '../../text/doubts.ts';
 import type { Signer } from '../passages/settle-passage.ts';
 import { sides, type Both } from '../words/sides.ts';
+import { LineOrder } from './line-order.ts';
 import { mend } from './mend.ts';
 import { PlainMerge } from './plain-merge.ts';
 import type { Merger, ProposedLine } from './proposal.ts';
 
 export interface CheckedMerge extends VersionWithFindings {
-  /** The rules would have lost or invented a word. */
+  /** The rules would have lost or invented a word, or reversed two lines. */
   readonly isMended: boolean;
 }
 
@@ -38,15 +41,24 @@ export function mergeChecked(
 
   const plain = new PlainMerge(notes, stamp);
   const stamped = withUniqueIds(withStamps(proposal.lines, plain), stamp);
-  const mended = mend(stamped, plain, sign);
-  const note = mergedVersion(theirs, own, mended === null ? stamped : withUniqueIds(mended.lines, stamp), stamp);
+  const order = new LineOrder(plain);
+  const reordered = order.restore(stamped);
+  const mended = mend(reordered ?? stamped, plain, sign);
+  const lines = mended === null ? (reordered ?? stamped) : withUniqueIds(mended.lines, stamp);
+  const checked = mergedVersion(theirs, own, lines, stamp);
+  // The review knows the lines by their proposed IDs.
+  const review = proposal.review(checked);
+  const newIds = order.newIds(lines);
+  const note = newIds.size === 0 ? checked : mergedVersion(theirs, own, withNewIds(lines, newIds, stamp), stamp);
 
   const replacedInLog = sides.flatMap((side) => plain.histories.replacedInLog(side));
   const earlier = replacedInLog.length === 0 ? note.earlier : joinEarlier(replacedInLog, note.earlier);
-  const review = proposal.review(note);
   const doubts = joinDoubts(note.doubts, review.doubts);
-  const findings = firstOfEachKind([...(mended?.findings ?? []), ...review.findings]);
-  return { note: { ...note, earlier, doubts }, findings, isMended: mended !== null };
+  const findings = firstOfEachKind([...(mended?.findings ?? []), ...review.findings]).map((finding) => ({
+    ...finding,
+    line: newIds.get(finding.line) ?? finding.line,
+  }));
+  return { note: { ...note, earlier, doubts }, findings, isMended: reordered !== null || mended !== null };
 }
 
 /** Returns false if one version covers the other, or if the note is too long. */
@@ -87,6 +99,14 @@ function withUniqueIds(lines: readonly StampedLine[], stamp: Stamp): StampedLine
     used.add(id);
     return id === line.id ? line : { ...line, id, stamp };
   });
+}
+
+function withNewIds(lines: readonly StampedLine[], newIds: ReadonlyMap<LineId, LineId>, stamp: Stamp): StampedLine[] {
+  const renamed = lines.map((line) => {
+    const id = newIds.get(line.id);
+    return id === undefined ? line : { ...line, id, stamp };
+  });
+  return withUniqueIds(renamed, stamp);
 }
 
 function firstOfEachKind(findings: readonly MergeFinding[]): MergeFinding[] {
