@@ -257,3 +257,13 @@ function choose(note: StampedNote, headingLine: number, choice: 'first' | 'secon
   const changes = ChangeSet.of(keepVersion(versionsAt(text, text.line(headingLine))!, choice), text.length);
   return applyStep(note, changes, nextStamp(clock, 'Bo'), editBy('Bo'));
 }
+
+it('names that were merged criss-cross give no conflict if the log gets the shorter list first', () => {
+  const start = committed('Coming: Eva');
+  const withName = (name: string): StampedNote => edited(start, name, [`Eva{>, ${name}}`]);
+  const [ana, bo, chen] = [withName('Ana'), withName('Bo'), withName('Chen')];
+  const all = merge(merge(ana, bo, 'first').note, chen, 'second').note;
+  const two = merge(ana, chen, 'third').note;
+  const logged = { ...two, earlier: [], clock: clockAfter(two.clock, nextStamp(two.clock, log)) };
+  expect(merged(logged, all).text.toString()).toBe('Coming: Eva, Ana, Bo, Chen');
+});

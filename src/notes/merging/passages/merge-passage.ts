@@ -6,7 +6,7 @@ import type { Effort } from '../words/effort.ts';
 import { hasAllChanges, hasWordsInPlace, withTypedBeginnings } from '../words/later-base.ts';
 import { saysSomething } from '../words/line-syntax.ts';
 import { mergeLine } from '../words/merge-line.ts';
-import { agreed, unmerged, type MergedText } from '../words/merged-text.ts';
+import { agreed, isAgreed, unmerged, type MergedText } from '../words/merged-text.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
 import { forBoth, otherSide, sides, type Both } from '../words/sides.ts';
 import { mergeWrapped } from '../words/wrapping.ts';
@@ -49,7 +49,7 @@ function mergeFromBase(
     return agreed(merged.versions[otherSide(linkUpdate)]);
   // With an outdated base, words that both sides have would count as two insertions.
   if (merged.needsReading && places.some(({ baseDoubts }) => baseDoubts.isOutdated)) return null;
-  if (!rivalsAgree(passage, texts, merged, effort)) return null;
+  if (!rivalsAgree(passage, texts, merged, effort)) return fromMergedBases(passage, old, texts, effort);
   if (isSameEntryOfTwoPeople(base, passage, texts))
     return { ...merged, needsReading: true, ...(hasNumber(texts[0]) && { areTwoEntries: true }) };
   return isTableHead ? merged : guardEntries(base, texts, merged);
@@ -90,6 +90,28 @@ function rivalsAgree({ places }: Passage, texts: Both<string>, merged: MergedTex
     return sides.every((side) => versions[side] === merged.versions[side]);
   };
   return places.every(({ baseDoubts }) => baseDoubts.rivals.every(givesSameResult));
+}
+
+/**
+ * After criss-cross merges, the true base is the merge of all possible ones, as in git's recursive strategy. With the bases `Eva, Ana`
+ * and `Eva, Chen`, a side with `Eva, Ana, Chen` has changed nothing. Returns null if both sides have.
+ */
+function fromMergedBases(
+  { host, places }: Passage,
+  base: string,
+  texts: Both<string>,
+  effort: Effort,
+): MergedText | null {
+  const { ancestor, rivals } = host.baseDoubts;
+  if (ancestor === null || places.length > 1) return null;
+  let common = base;
+  for (const rival of rivals) {
+    const merged = mergeLine(withoutCriticMarks(ancestor), [common, withoutCriticMarks(rival)], effort);
+    if (!isAgreed(merged)) return null;
+    [common] = merged.versions;
+  }
+  const unchanged = sides.find((side) => texts[side] === common);
+  return unchanged === undefined ? null : agreed(texts[otherSide(unchanged)]);
 }
 
 /** Two people who write `- bus ticket` into one empty item may mean two tickets. With a number, they mostly do. */

@@ -169,6 +169,7 @@ function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
         isInLog: histories.hasReachedLog(unanswered.line.edit),
       },
       rivals: histories.rivalsOf(base),
+      ancestor: histories.oldestCommonText(id),
     },
     linkUpdate: sides.find((side) => isLinkUpdate(base, lines[side])) ?? null,
   };

@@ -55,6 +55,10 @@ export class LineHistories {
     return [...new Set(texts)].filter((each) => each !== text);
   }
 
+  oldestCommonText(id: LineId): string | null {
+    return this.#commonTexts(id).flat()[0]?.text ?? null;
+  }
+
   /** Returns true if `side` had the same text from the same edit, under any stamp, and has changed it since. */
   hasMovedOnFrom(line: StampedLine, side: Side): boolean {
     return this.textsOf(line.id, side).some(({ text, edit }) => text === line.text && sameEdit(edit, line.edit));

@@ -50,9 +50,17 @@ export interface BaseDoubts {
   readonly unanswered: { readonly side: Side; readonly text: string; readonly isInLog: boolean } | null;
   /** Other texts that could be the base just as well. */
   readonly rivals: readonly string[];
+  /** The oldest known text that both sides have seen, from which the base and its rivals descend. */
+  readonly ancestor: string | null;
 }
 
-export const noDoubts: BaseDoubts = { isOutdated: false, typedOnBy: null, unanswered: null, rivals: [] };
+export const noDoubts: BaseDoubts = {
+  isOutdated: false,
+  typedOnBy: null,
+  unanswered: null,
+  rivals: [],
+  ancestor: null,
+};
 
 export interface AlignedLines {
   readonly notes: Both<StampedNote>;
