@@ -6,6 +6,7 @@ import { moveToArchive, unusedDamagedPath } from '../../storage/archive.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { LogContents, LogStore, EditOutbox, SnapshotStore, SpaceState } from '../../storage/types.ts';
 import type { MemberId } from '../../raft/types.ts';
+import { withAppliedMark } from './applied-mark.ts';
 import { Disk } from './disk.ts';
 import { diagnoseDamage, type DamageDiagnosis } from './diagnose-damage.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
@@ -92,7 +93,8 @@ export async function openCluster(
       const damaged = snapshots.damaged.map(({ file }) => file);
       setAside.push({ what: 'snapshot', keptIn: await moveAside(directory, damaged) });
     }
-    return { store, log: restored, snapshots: snapshots.store, state, outbox, purgeRecord, disk, unsent, setAside };
+    const log = withAppliedMark(restored, outbox.entries());
+    return { store, log, snapshots: snapshots.store, state, outbox, purgeRecord, disk, unsent, setAside };
   } catch (error) {
     await store.close();
     throw error;

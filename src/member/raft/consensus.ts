@@ -19,7 +19,7 @@ import type { LogCommand } from './command-codec.ts';
 import { LeadershipTransfer } from './leadership-transfer.ts';
 import { MembershipChanges } from './membership-changes.ts';
 import { Proposals, type AppliedCommand } from './proposals.ts';
-import { RaftDriver, type Replica } from './raft-driver.ts';
+import { RaftDriver, type AppliedPosition, type Replica } from './raft-driver.ts';
 import type { TimeLimit } from '../shared/time-limits.ts';
 
 /** A cursor then moves twice a second. */
@@ -131,6 +131,11 @@ export class Consensus {
   /** Transfers leadership and resolves with the new leader. `to` null: to the voter with the longest log. */
   transferLeadership(to: MemberId | null, timeoutMs: number): Promise<MemberId> {
     return this.#transfers.run(to, timeoutMs);
+  }
+
+  /** See `RaftDriver.syncApplied`. */
+  syncApplied(): Promise<AppliedPosition | null> {
+    return this.#driver.syncApplied();
   }
 
   /** Resolves when a restart would apply everything again that is applied now, without any other member. */

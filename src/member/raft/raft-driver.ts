@@ -11,6 +11,7 @@ import {
   type Effect,
   type Input,
   type LogIndex,
+  type LogPosition,
   type MemberId,
   type PersistId,
   type ProposedCommand,
@@ -57,6 +58,10 @@ export interface Replica {
   storageFailed(error: unknown): void;
   /** A step threw. The driver stops at once, so that no entry is skipped. */
   stepFailed(error: unknown): void;
+}
+
+export interface AppliedPosition extends LogPosition {
+  readonly epoch: number;
 }
 
 type SendMessageEffect = Extract<Effect, { type: 'send' }>;
@@ -220,13 +225,23 @@ export class RaftDriver {
     return this.#ask(this.#reads, limit, lateError, (request) => ({ type: 'read', request }));
   }
 
+  /**
+   * A member can apply entries that only the others have synced. Resolves when the applied entries are on this disk too, with the
+   * position of the last one. Null: a snapshot covers it.
+   */
+  async syncApplied(): Promise<AppliedPosition | null> {
+    // Within a step, `#lastWrite` would be an earlier write.
+    await Promise.resolve();
+    const { epoch, appliedIndex, durableIndex, firstIndex } = this.raft.status();
+    const [last] = appliedIndex < firstIndex ? [] : this.raft.entries(appliedIndex, appliedIndex);
+    if (appliedIndex > durableIndex) await this.#lastWrite;
+    return last === undefined ? null : { epoch, index: last.index, term: last.term };
+  }
+
   /** Resolves when a restart would apply everything again that is applied now, without any other member. */
   async persistCommitIndex(): Promise<void> {
-    // Within a step, the input would only be queued, and `#lastWrite` would be an earlier write.
-    await Promise.resolve();
-    // A member can apply entries that only the others have synced, but the saved commit index covers only its own durable ones.
-    const { appliedIndex, durableIndex } = this.raft.status();
-    if (appliedIndex > durableIndex) await this.#lastWrite;
+    // The saved commit index covers only durable entries.
+    await this.syncApplied();
     this.input({ type: 'persist-commit-index' });
     await this.#lastWrite;
   }

@@ -41,7 +41,7 @@ const idleSessions = 32;
 export class NotesInUse {
   readonly #parts: LaptopParts;
   readonly #open = new Map<NoteId, NoteInUse>();
-  /** Commands from the outbox whose note is still older than the version that they refer to, after a restart. */
+  /** Commands from the outbox whose note is still older than the version that they refer to: after a repair, or a crash of 0.6. */
   readonly #behind = new Map<NoteId, unknown>();
   /** Notes that were read from the outbox or rescued, and have not sent anything yet. */
   readonly #arrived: NoteInUse[] = [];
@@ -99,13 +99,22 @@ export class NotesInUse {
     return this.enter(NoteSession.create({ note, editor, epoch: this.newEpoch() }, title, host.now()));
   }
 
+  /** Stops waiting for the log entries that the saved edits of a note need. Their text is offered as recovered text instead. */
+  stopWaiting(note: NoteId): void {
+    const kept = this.#behind.get(note);
+    if (!this.#behind.delete(note)) return;
+    if (this.document(note) !== null) return this.#restoreNote(note, kept, { mustOpen: true });
+    this.#reportUnsent(note, kept);
+    this.#parts.outbox.forget(note);
+  }
+
   /** Returns a note that exists or is in the bin. */
-  use(note: NoteId): NoteInUse | 'unknown-note' | 'behind' {
+  use(note: NoteId): NoteInUse | 'unknown-note' {
+    this.stopWaiting(note);
     const present = this.#open.get(note);
     if (present !== undefined) return present;
-    if (this.#behind.has(note)) return 'behind';
     this.dropIdle(); // first, because the new session is idle too
-    return this.#begin(note, this.#parts.outbox.savedIdle(note));
+    return this.#begin(note, this.#parts.outbox.savedIdle(note), { mustOpen: true }) ?? 'unknown-note';
   }
 
   enter(session: NoteSession): NoteInUse {
@@ -260,11 +269,11 @@ export class NotesInUse {
     host.report({ type: 'changed', note });
   }
 
-  #restoreNote(note: NoteId, kept: unknown): void {
-    const open = this.#begin(note, kept);
-    if (typeof open === 'string') {
+  #restoreNote(note: NoteId, kept: unknown, options = { mustOpen: false }): void {
+    const open = this.#begin(note, kept, options);
+    if (open === null) {
       // The log has not reached the version or the creation of the note yet. Then the commands wait.
-      if (open === 'unknown-note' && this.isPurged(note)) this.#rescueSaved(note, kept);
+      if (this.isPurged(note)) this.#rescueSaved(note, kept);
       else this.#behind.set(note, kept);
     } else if (open.session.isWaiting) this.#arrived.push(open);
     else {
@@ -293,10 +302,10 @@ export class NotesInUse {
     this.rescued(open, former);
   }
 
-  #begin(note: NoteId, saved: unknown): NoteInUse | 'unknown-note' | 'behind' {
+  #begin(note: NoteId, saved: unknown, { mustOpen }: { readonly mustOpen: boolean }): NoteInUse | null {
     const { notes, self: editor, outbox } = this.#parts;
-    const result = NoteSession.open(notes, { note, editor, epoch: this.newEpoch(), saved, willSend: true });
-    if (result.type !== 'open') return result.type === 'behind' ? 'behind' : 'unknown-note';
+    const result = NoteSession.open(notes, { note, editor, epoch: this.newEpoch(), saved, willSend: true, mustOpen });
+    if (result.type !== 'open') return null;
     const open = this.enter(result.session);
     if (result.lost === null) return open;
     this.reportLost(note, open.title, result.lost);

@@ -1,13 +1,6 @@
 import { differenceRecord, stepsRecord, wholeRecord } from '../drafts/saved-draft.ts';
 import type { NoteSession } from '../session/note-session.ts';
-import {
-  baseKey,
-  draftKey,
-  encodeJson,
-  rejectedKey,
-  savedSession,
-  type OutboxEntries,
-} from '../session/outbox-records.ts';
+import { baseKey, draftKey, encodeJson, savedSession, type OutboxEntries } from '../session/outbox-records.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
@@ -60,7 +53,7 @@ export class OutboxWriter {
 
   restore(entries: OutboxEntries): void {
     for (const [key, value] of entries) {
-      if (key === rejectedKey) continue;
+      if (key.startsWith('/')) continue;
       const [note = '', kind, number] = key.split('/');
       if (kind === undefined) this.#sessions.set(note, value);
       else this.#keysOf(note).add(key);

@@ -5,7 +5,10 @@
  *     NOTE/draft/N  a record of the draft (saved-draft.ts)
  *     NOTE/base     at feature level 1: the text that the waiting edits apply to, as JSON
  *
- * The entry `/rejected` has the clocks of the drafts that the log has rejected, as JSON.
+ * Two entries belong to no note:
+ *
+ *     /rejected     the clocks of the drafts that the log has rejected, as JSON
+ *     /applied      the epoch, index and term of the last applied log entry, as JSON
  */
 import { replayRecords } from '../drafts/saved-draft.ts';
 import type { NoteId } from '../types.ts';
@@ -14,6 +17,7 @@ import { isCount, isRecord } from './listed-commands.ts';
 export type OutboxEntries = ReadonlyMap<string, Uint8Array>;
 
 export const rejectedKey = '/rejected';
+export const appliedKey = '/applied';
 
 export function baseKey(note: NoteId): string {
   return `${note}/base`;

@@ -32,6 +32,8 @@ export interface SavedSession {
    * Readers of archived edits get the edits rebased, and no draft that the committed note covers.
    */
   readonly willSend?: boolean;
+  /** True: edits that need a later version of the note are reported as lost, so that the result is never `behind`. */
+  readonly mustOpen?: boolean;
 }
 
 export interface SessionParts {
@@ -51,7 +53,7 @@ export type UnopenedSession =
 type RestoredSession = SessionParts & { readonly type: 'open'; readonly lost: LostEdits | null };
 
 export function restoreSession(state: SessionNotes, options: SavedSession): RestoredSession | UnopenedSession {
-  const { note, editor, saved = null, willSend = false } = options;
+  const { note, editor, saved = null, willSend = false, mustOpen = false } = options;
   const waiting = WaitingCommands.restore(saved);
   const present = state.document(note) ?? state.deletedDocument(note);
   let received = receivedFrom(saved);
@@ -71,9 +73,13 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
     return { type: 'open', waiting: fresh, confirmed: text, received, lost };
   };
   if (waiting?.note !== note) return startAnew(editor, saved === null ? null : { reason: 'damaged', text: '' });
-  if (waiting.version > version) return { type: 'behind', version: waiting.version };
-
   const changes = waiting.changes();
+  if (waiting.version > version) {
+    if (!mustOpen) return { type: 'behind', version: waiting.version };
+    waiting.skipTo(version, null);
+    return { type: 'open', waiting, confirmed: text, received, lost: changes && lostEdits('base-too-old', changes) };
+  }
+
   const giveUp = (reason: LostEdits['reason']): RestoredSession =>
     startAnew(waiting.editor, changes === null ? null : lostEdits(reason, changes));
   const lastSequence = state.lastSequence(note, waiting.editor);

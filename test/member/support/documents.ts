@@ -54,7 +54,12 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
       },
       withdraw: (command) => options.withdraw?.(command),
       read: () => options.catchUp?.() ?? Promise.resolve(),
-      persistCommitIndex: () => write(options.commitIndexChange?.() ?? ignore),
+      syncApplied: () => {
+        // Like the mark, this reaches the disk before the records of the same write.
+        void write(options.commitIndexChange?.() ?? ignore);
+        return Promise.resolve(null);
+      },
+      persistCommitIndex: () => Promise.resolve(),
     },
     disk: { hasRoom: true, path: '' },
     draftLinks: { open: ignore, stop: ignore, send: ignore },

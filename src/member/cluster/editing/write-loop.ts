@@ -1,5 +1,6 @@
 import type { LocalWrite } from '../../../notes/laptop/host.ts';
 import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
+import { appliedKey, encodeJson } from '../../../notes/session/outbox-records.ts';
 import type { EditOutbox } from '../../../storage/types.ts';
 import { diskAdvice, type Disk } from '../../disk/disk.ts';
 import { ApiError, messageOf } from '../../errors.ts';
@@ -10,7 +11,7 @@ import type { RejectedTexts } from './rejected-texts.ts';
 export interface WriteLoopOptions {
   readonly outbox: EditOutbox;
   readonly rejectedTexts: Pick<RejectedTexts, 'keep'>;
-  readonly consensus: Pick<Consensus, 'persistCommitIndex'>;
+  readonly consensus: Pick<Consensus, 'syncApplied' | 'persistCommitIndex'>;
   readonly disk: Pick<Disk, 'path'>;
   readonly events: Pick<ClusterEvents, 'halt'>;
 }
@@ -83,10 +84,13 @@ export class WriteLoop {
     const { outbox, consensus, rejectedTexts } = this.#options;
     // A rejected text must not leave the outbox before it is in `found/`.
     for (const text of found) await (this.#keeping = rejectedTexts.keep(text));
+    // After a crash, the log must not be behind the versions that the records refer to: see applied-mark.ts.
+    const applied = await consensus.syncApplied();
     await Promise.all([
+      applied && outbox.put(appliedKey, encodeJson(applied)),
       ...records.map(([key, value]) => (value === null ? outbox.delete(key) : outbox.put(key, value))),
       outbox.cached().then(cached),
-      // After a crash, the log must not be behind the version that the records refer to.
+      // Archived copies and recovered text are read from the log without the mark.
       consensus.persistCommitIndex(),
     ]);
   }

@@ -28,8 +28,7 @@ export function playCrashes(seed: number): CrashOutcome {
   }
 
   function type(): void {
-    const session = author.local.existing(note);
-    if (typeof session === 'string') return;
+    const session = author.session(note);
     const [word, caller, end] = [nextWord(), random.pick(callers), session.text.length];
     const saved = caller === 'awaits-commit' ? undefined : () => acknowledged.add(word);
     author.edit(note, { from: end, to: end, insert: random.pick([' ', '\n']) + word }, saved, caller);

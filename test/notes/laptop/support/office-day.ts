@@ -93,9 +93,7 @@ class Day {
     office.wait(0);
     for (let second = 0; differing() !== undefined && second < 20; second += 1) office.wait(1_000, 1_000);
     const [a, b] = differing() ?? [];
-    // Its waiting edits need entries that a laptop lost in a crash.
-    const isBehind = office.laptops.some(({ local }) => this.#notes.some((note) => local.isBehind(note)));
-    if (a !== undefined && b !== undefined && !isBehind)
+    if (a !== undefined && b !== undefined)
       assert.deepEqual(this.#textsOf(a), this.#textsOf(b), `${a.name} and ${b.name} are neighbours, and disagree`);
   }
 

@@ -91,7 +91,7 @@ export class TestLaptop {
     const known = this.windows.get(note);
     if (known !== undefined) return known;
     const session = this.local.openForClient(note);
-    if (typeof session === 'string') return null;
+    if (session === 'unknown-note') return null;
     const window = { text: session.text, version: session.position().version, cursor: null };
     this.windows.set(note, window);
     return window;
@@ -128,7 +128,6 @@ export class TestLaptop {
       return next !== null;
     }
     this.#store(write, write.records.length);
-    this.#savedIndex = Math.max(this.#savedIndex, write.index);
     this.#write = null;
     for (const acknowledged of write.acknowledge) acknowledged();
     this.local.written();
@@ -189,7 +188,9 @@ export class TestLaptop {
     this.#open();
   }
 
-  #store({ found, records }: LocalWrite, count: number): void {
+  #store({ found, records, index }: LocalWrite & { readonly index: number }, count: number): void {
+    // A member writes its applied index before the records.
+    this.#savedIndex = Math.max(this.#savedIndex, index);
     this.found.push(...found.map(({ text }) => text));
     for (const [key, value] of records.slice(0, count)) {
       if (value === null) this.outbox.delete(key);
