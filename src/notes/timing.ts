@@ -4,7 +4,7 @@ export const editTiming = {
 
   /** An edit without an answer is late after this time: its author no longer sees what the others write. */
   lateAnswerMs: 3_000,
-  /** Edits from a break of this length are checked against those of other laptops. It takes as long again to notice a break. */
+  /** Edits that are held up this long are checked against those of other laptops. It takes as long again to notice a break. */
   apartMs: 1_500,
   /** An ordinary election is over after this time. */
   electionMs: 3_000,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fixedSeed } from '../seeded-random.ts';
 import { failuresIn, returnsOf, stories } from './stories/all-returns.ts';
+import { delays } from './stories/delays.ts';
 import { calmOrder, orders } from './stories/orders.ts';
 import { playStory } from './stories/play-story.ts';
 
@@ -11,8 +12,9 @@ const otherOrders = orders.filter((order) => order !== calmOrder);
 describe(`each story ends right or marked, with the lines of a calm return (seed ${seed})`, () => {
   for (const [position, story] of stories.entries()) {
     const order = otherOrders.at((position + seed) % otherOrders.length)!;
-    it(`${story.name}: calm, and ${order.name}`, async () => {
-      expect(failuresIn(await returnsOf(story, seed, [calmOrder, order]))).toEqual([]);
+    const delay = delays.at((position + seed) % delays.length)!;
+    it(`${story.name}: calm, ${order.name}, and ${delay.name}`, async () => {
+      expect(failuresIn(await returnsOf(story, seed, [calmOrder, order, delay]))).toEqual([]);
     });
   }
 });

@@ -32,7 +32,13 @@ interface Routes {
   readonly late: 'hold' | 'draft';
   /** The log brings the edit of another laptop. The waiting edits are rebased, unless they become a draft. */
   readonly news: 'draft-if-line-is-harmed' | 'draft-if-word-is-touched' | 'draft' | 'hold';
+  /** A snapshot replaces the log entries that the waiting edits have missed. */
+  readonly snapshot: 'draft-if-history-is-missing' | 'draft-if-note-changed';
+  /** The waiting edits were read from the outbox, or rescued from a deleted note. */
+  readonly restart: 'draft-if-late' | 'draft';
 }
+
+export type RouteEvent = keyof Routes;
 
 /**
  * A caller who survives a crash repeats all that the outbox does not count. So the outbox must survive the same crashes before the
@@ -47,17 +53,59 @@ export type EditCaller =
   | 'awaits-commit';
 
 export const routes: Readonly<Record<Standing, Routes>> = {
-  following: { key: 'send', late: 'hold', news: 'draft-if-line-is-harmed' },
-  'at-rest': { key: 'send-early', late: 'hold', news: 'draft-if-line-is-harmed' },
-  delayed: { key: 'send', late: 'hold', news: 'draft-if-word-is-touched' },
-  'giving-way': { key: 'hold', late: 'hold', news: 'draft-if-word-is-touched' },
-  slow: { key: 'hold', late: 'hold', news: 'draft-if-word-is-touched' },
-  interrupted: { key: 'hold', late: 'draft', news: 'draft-if-word-is-touched' },
-  outdated: { key: 'hold', late: 'draft', news: 'draft' },
-  cut: { key: 'draft', late: 'draft', news: 'draft' },
-  'among-neighbours': { key: 'send-to-stand-in', late: 'draft', news: 'hold' },
+  following: {
+    key: 'send',
+    late: 'hold',
+    news: 'draft-if-line-is-harmed',
+    snapshot: 'draft-if-history-is-missing',
+    restart: 'draft-if-late',
+  },
+  'at-rest': {
+    key: 'send-early',
+    late: 'hold',
+    news: 'draft-if-line-is-harmed',
+    snapshot: 'draft-if-history-is-missing',
+    restart: 'draft-if-late',
+  },
+  delayed: {
+    key: 'send',
+    late: 'hold',
+    news: 'draft-if-word-is-touched',
+    snapshot: 'draft-if-note-changed',
+    restart: 'draft-if-late',
+  },
+  'giving-way': {
+    key: 'hold',
+    late: 'hold',
+    news: 'draft-if-word-is-touched',
+    snapshot: 'draft-if-note-changed',
+    restart: 'draft-if-late',
+  },
+  slow: {
+    key: 'hold',
+    late: 'hold',
+    news: 'draft-if-word-is-touched',
+    snapshot: 'draft-if-note-changed',
+    restart: 'draft-if-late',
+  },
+  interrupted: {
+    key: 'hold',
+    late: 'draft',
+    news: 'draft-if-word-is-touched',
+    snapshot: 'draft-if-note-changed',
+    restart: 'draft-if-late',
+  },
+  outdated: { key: 'hold', late: 'draft', news: 'draft', snapshot: 'draft-if-note-changed', restart: 'draft-if-late' },
+  cut: { key: 'draft', late: 'draft', news: 'draft', snapshot: 'draft-if-note-changed', restart: 'draft' },
+  'among-neighbours': {
+    key: 'send-to-stand-in',
+    late: 'draft',
+    news: 'hold',
+    snapshot: 'draft-if-note-changed',
+    restart: 'draft-if-late',
+  },
 };
 
-export function routeOf<Event extends keyof Routes>(standing: Standing, event: Event): Routes[Event] {
+export function routeOf<Event extends RouteEvent>(standing: Standing, event: Event): Routes[Event] {
   return routes[standing][event];
 }

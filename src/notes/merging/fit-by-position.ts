@@ -1,5 +1,6 @@
 /** Decides if two changes of one text may simply both apply, each at its position. Otherwise they need the rules of `mergeFinely`. */
 import { ChangeSet, Text } from '@codemirror/state';
+import type { VersionWithFindings } from '../stamps/findings.ts';
 import { sharedEnds } from '../stamps/pair-lines.ts';
 import { stampWhole } from '../stamps/stamped-note.ts';
 import { applyStep } from '../stamps/steps.ts';
@@ -153,18 +154,22 @@ function lineRulesAgree(base: Text, spots: readonly ChangedSpot[]): boolean {
   const [theirs, own] = [judgedOf(false), judgedOf(true)];
   if (theirs.empty || own.empty) return true;
 
-  const start = stampWhole('', applyChanges(settled, base), { writer: 'base', step: 1 });
+  const start = applyChanges(settled, base);
+  const { note, findings } = mergeByRules(start, theirs, own);
+  const byPosition = applyChanges(own.map(theirs), applyChanges(theirs, start));
+  const sortedLines = (text: Text): string => text.toJSON().sort().join('\n');
+  return findings.length === 0 && sortedLines(note.text) === sortedLines(byPosition);
+}
+
+/** Returns what the rules would make of two changes of one text. */
+export function mergeByRules(base: Text, theirs: ChangeSet, own: ChangeSet): VersionWithFindings {
+  const start = stampWhole('', base, { writer: 'base', step: 1 });
   const versionAfter = (changes: ChangeSet, writer: string): typeof start =>
     applyStep(start, changes, { writer, step: 1 }, { editor: writer, sequence: 1, atMs: 0 });
-  const theirVersion = versionAfter(theirs, 'theirs');
-  const { note, findings } = mergeFinely(
-    theirVersion,
+  return mergeFinely(
+    versionAfter(theirs, 'theirs'),
     versionAfter(own, 'own'),
     () => ({ writer: 'merge', step: 1 }),
-    () => ({ name: '', time: '' }),
-  );
-  const sortedLines = (text: Text): string => text.toJSON().sort().join('\n');
-  return (
-    findings.length === 0 && sortedLines(note.text) === sortedLines(applyChanges(own.map(theirs), theirVersion.text))
+    ({ editor }) => ({ name: editor, time: '1970-01-01 00:00' }),
   );
 }

@@ -28,6 +28,9 @@ export class DraftMode {
     draft.compareWith(committed);
     const settledBefore = state.waiting.settledCount;
     state.closeness = state.closenessOfWaiting();
+    // The draft comes too late for edits that the log has accepted already, and maybe for the one in flight.
+    state.late?.missed(state.waiting.version + 1);
+    if (state.waiting.sentEdit !== null) state.keepForReview();
     const { commands, sent } = state.waiting.takeText();
     const steps = sent !== null || commands[0]?.type === 'create-note' ? 1 : 0;
     draft.take({ commands: commands.slice(0, steps), sent }, writer, true);

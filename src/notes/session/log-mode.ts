@@ -7,8 +7,10 @@ import { parseChanges } from '../text/change-json.ts';
 import { deletedRanges } from '../text/deleted-ranges.ts';
 import type { Disturbance } from '../text/disturbance.ts';
 import { diffText } from '../text/text-diff.ts';
+import { editTiming } from '../timing.ts';
 import type { AcceptedEdit, NoEffectReason } from '../types.ts';
 import type { DocumentChange } from './document-change.ts';
+import type { LateEdits } from './late-edits.ts';
 import type { NoteCommand } from './listed-commands.ts';
 import { lostEdits } from './saved-session.ts';
 import type { LostEdits, SessionNotes } from './saved-session.ts';
@@ -25,6 +27,11 @@ export class LogMode {
   /** True if the person was typing in turn with colleagues at one place. Their letters are merged one by one, also when they are late. */
   get sharesPlace(): boolean {
     return this.#state.closenessOfWaiting() === 'same-place';
+  }
+
+  /** The last version of the note that the session has processed. */
+  get version(): number {
+    return this.#state.waiting.version;
   }
 
   get deletesText(): boolean {
@@ -78,6 +85,25 @@ export class LogMode {
     // The letters of a crowd fit anyway, and need not wait for each other.
     if (state.mode.type === 'follows-log' && (this.deletesText || state.closeness !== 'same-place'))
       state.waiting.guardEdits();
+  }
+
+  /** True if the waiting edits are from an outage, or have waited as long as one. */
+  isLate(nowMs: number): boolean {
+    const { waiting } = this.#state;
+    return waiting.isGuarded || waiting.waitedMs(nowMs) >= editTiming.apartMs;
+  }
+
+  /** Late edits are rebased over the versions up to this one, and need a review. Call this before `applied`. */
+  missed(version: number): void {
+    this.#state.keepForReview();
+    this.#state.late?.missed(version);
+  }
+
+  /** Returns the edits that need a review, once. Requires that nothing waits. */
+  takeLateEdits(): LateEdits | null {
+    const { late } = this.#state;
+    this.#state.late = null;
+    return late;
   }
 
   /** Returns true if guarded edits do not fit with the next accepted edit. Ask before `applied`. */

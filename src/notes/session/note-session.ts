@@ -364,7 +364,10 @@ export class NoteSession {
   #pushed(result: PushResult, atMs: number): LocalEditResult {
     if (result.type === 'refused') return refusedEdit(result.reason);
     this.#state.turns.typed(atMs);
-    for (const edit of result.edits) this.#addText({ type: 'edit-note', ...edit }, atMs);
+    for (const edit of result.edits) {
+      this.#addText({ type: 'edit-note', ...edit }, atMs);
+      this.#state.late?.typed(edit);
+    }
     for (const update of result.updates) this.#state.received = receivedAfter(this.#state.received, update);
     return { type: 'accepted', change: this.#state.change(result.updates), isTooLong: result.isTooLong };
   }

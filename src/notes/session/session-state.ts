@@ -8,6 +8,7 @@ import type { AcceptedEdit, NoteId } from '../types.ts';
 import { documentChange, pendingRangesOf } from './document-change.ts';
 import type { DocumentChange, PendingRanges } from './document-change.ts';
 import type { KeptPositions } from './kept-positions.ts';
+import { LateEdits } from './late-edits.ts';
 import { LocalDocument } from './local-document.ts';
 import type { LocalUpdate } from './local-document.ts';
 import { receivedAfter, type ReceivedUpdates } from './received-updates.ts';
@@ -54,6 +55,8 @@ export class SessionState {
   received: readonly ReceivedUpdates[];
   /** The closeness at the start of the last break. Later turns must not change the check of its edits. */
   closeness: Closeness = 'apart';
+  /** Null: no edit has been late since the last time that nothing waited. */
+  late: LateEdits | null = null;
 
   constructor({ waiting, confirmed, received, draft, needsLineMerge }: SessionParts, epoch: string) {
     this.note = waiting.note;
@@ -106,6 +109,7 @@ export class SessionState {
 
   applyRemote(edit: Edit): LocalUpdate {
     const update = this.document.applyRemote(edit);
+    this.late?.received(edit);
     this.received = receivedAfter(this.received, update);
     return update;
   }
@@ -116,6 +120,17 @@ export class SessionState {
 
   closenessOfWaiting(): Closeness {
     return this.turns.closenessAt(this.waiting.edits[0]?.sinceMs ?? 0);
+  }
+
+  /** Keeps the waiting edits, and all that follow them, for a review. */
+  keepForReview(): void {
+    const edits = this.waiting.asOneEdit();
+    if (edits === null) return;
+    this.late ??= new LateEdits(
+      { version: this.waiting.version, text: this.confirmed },
+      edits,
+      this.closenessOfWaiting(),
+    );
   }
 
   /** Settles the commands whose numbers the log has used. */

@@ -7,8 +7,10 @@ it('the table of routes in the docs is that of the code', () => {
   const table = page.split('\n\n').find((block) => block.startsWith('| standing'))!;
   const rows = table.split('\n').slice(2);
   const documented = rows.map((row) => {
-    const [, standing, , key, late, news] = row.split('|').map((cell) => cell.trim().replaceAll(' ', '-'));
-    return [standing, { key, late, news }];
+    const [, standing, , key, late, news, snapshot, restart] = row
+      .split('|')
+      .map((cell) => cell.trim().replaceAll(' ', '-'));
+    return [standing, { key, late, news, snapshot, restart }];
   });
   expect(Object.fromEntries(documented)).toEqual(routes);
 });

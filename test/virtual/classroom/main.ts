@@ -37,7 +37,7 @@ for (const load of chosen)
     const isExact = text === wanted;
     const holds = load in cuts ? isExact || isMarked : isExact && figures.recoveryMs <= longestRecoveryMs;
     if (!holds) process.exitCode = 1;
-    const verdict = isExact ? 'exact' : isMarked ? 'marked' : 'wrong';
+    const verdict = isExact ? (isMarked ? 'exact, but marked' : 'exact') : isMarked ? 'marked' : 'wrong';
     console.log(`${holds ? 'passed' : 'FAILED'}: ${load}, seed ${seed}: ${verdict} ${JSON.stringify(figures)}`);
     if (values.text && !isExact) console.log(`${text}instead of\n${wanted}`);
   }

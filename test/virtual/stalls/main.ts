@@ -19,7 +19,7 @@ for (const cut of chosenCuts) {
     for (let seed = 1; seed <= Number(values.seeds); seed++) {
       const stall: Stall = { cut, breakMs, seed, language: seed % 3 === 0 ? 'Chinese' : 'English' };
       const { text, wanted, isMarked, isMended, unseenMs } = await playStall(stall);
-      if (text === wanted) row.exact += 1;
+      if (text === wanted && !isMarked) row.exact += 1;
       else row[isMarked ? 'marked' : 'wrong'] += 1;
       row.gate += Number(isMended);
       row['longest unseen (ms)'] = Math.max(row['longest unseen (ms)'], unseenMs);

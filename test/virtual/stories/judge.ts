@@ -14,8 +14,9 @@ export type Verdict =
 /** Decides if a person would accept the ending. `calm`: the ending of the same story in a calm return. */
 export function judge(story: Story, order: Order, ending: Ending, calm: Ending): Verdict {
   if (ending.fault !== null) return { type: 'wrong', problem: ending.fault };
+  if (order.isDelay === true) return judgeDelay(story, ending);
   if (ending.isMended) return { type: 'wrong', problem: 'the gate has stepped in, so a rule is broken' };
-  const isRight = story.right.some((right) => tidy(right) === tidy(ending.text));
+  const isRight = isRightText(story, ending.text);
   const damage = isRight ? null : damageIn(story, order, ending);
   if (damage !== null) return { type: 'wrong', problem: damage };
   if (order.meetsHalfWord !== true) {
@@ -25,6 +26,17 @@ export function judge(story: Story, order: Order, ending: Ending, calm: Ending):
       return { type: 'other text', problem: `the calm return gives ${JSON.stringify(calm.text)}` };
   }
   return { type: isRight ? 'right' : 'marked' };
+}
+
+/** The log mixes late edits character by character, so any text passes if it is flagged. */
+function judgeDelay(story: Story, { text, doubts, isTold }: Ending): Verdict {
+  if (doubts.length > 0 || readVersions(text).secondVersions > 0)
+    return isTold ? { type: 'marked' } : { type: 'wrong', problem: 'nobody was told' };
+  return isRightText(story, text) ? { type: 'right' } : { type: 'wrong', problem: 'it is silently wrong' };
+}
+
+function isRightText({ right }: Story, text: string): boolean {
+  return right.some((each) => tidy(each) === tidy(text));
 }
 
 /** Only the order of two versions, and of new lines, may differ. `base`: its lines must also keep their order. */

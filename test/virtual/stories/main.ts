@@ -5,6 +5,7 @@
  */
 import { parseArgs } from 'node:util';
 import { failuresIn, returnsOf, stories } from './all-returns.ts';
+import { delays } from './delays.ts';
 import type { Verdict } from './judge.ts';
 import { orders } from './orders.ts';
 
@@ -17,7 +18,7 @@ const { values } = parseArgs({
   },
 });
 const chosenStories = stories.filter(({ name }) => name.includes(values.story));
-const chosenOrders = orders.filter(({ name }) => name.includes(values.order));
+const chosenOrders = [...orders, ...delays].filter(({ name }) => name.includes(values.order));
 if (chosenStories.length === 0 || chosenOrders.length === 0) throw new Error('No story or no order has such a name.');
 
 const emptyRow: Record<Verdict['type'], number> = {

@@ -11,6 +11,8 @@ export interface Order {
   readonly meetsHalfWord?: true;
   /** True if all edits of one side reach the log as one. Lines that both sides have joined can then be joined in another way. */
   readonly joinsEdits?: true;
+  /** True if the log rebases the edits. The result must then be right or flagged. */
+  readonly isDelay?: true;
   play(day: TwoSidedDay): Promise<void>;
 }
 

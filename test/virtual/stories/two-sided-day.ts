@@ -36,12 +36,22 @@ export class Typist {
     return this.#pressUpTo(Math.ceil((lastActionAt + this.#keys.length) / 2), keyMs);
   }
 
+  /** Presses all keys within `durationMs`, while the caller moves the time. */
+  schedule(durationMs: number): void {
+    const pauseMs = Math.floor(Math.min(keyMs, durationMs / this.#keys.length));
+    for (const [i, key] of this.#keys.entries()) this.#office.time.after(i * pauseMs, () => this.#press(key));
+  }
+
+  #press(key: Key): void {
+    if (!key.isAtCursor) this.#window.replace(key);
+    else if (key.insert === '') this.#window.backspace();
+    else this.#window.type(key.insert);
+  }
+
   async #pressUpTo(count: number, pauseMs: number): Promise<void> {
     const window = this.#window;
     for (const key of this.#keys.slice(this.#pressed, count)) {
-      if (!key.isAtCursor) window.replace(key);
-      else if (key.insert === '') window.backspace();
-      else window.type(key.insert);
+      this.#press(key);
       await this.#office.time.pass(pauseMs);
     }
     this.#pressed = count;

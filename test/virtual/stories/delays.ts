@@ -1,0 +1,48 @@
+/** Delays that are too short for a draft. Ana and Bo type at the same time, and the log gets their edits late. */
+import type { Order } from './orders.ts';
+import type { TwoSidedDay } from './two-sided-day.ts';
+
+/** The streams stay open for this long, and then deliver all that was sent. */
+const stallMs = 4_500;
+const syncMs = 2_000;
+
+export const delays: readonly Order[] = [
+  { name: 'delay: everyone stalls', isDelay: true, play: (day) => stall(day) },
+  {
+    name: 'delay: everyone stalls again',
+    isDelay: true,
+    async play(day) {
+      const { office } = day;
+      // Raft's timeouts adapt to these, so that the last stall can go unnoticed.
+      for (const durationMs of [500, 1_000, 1_800, 3_000]) {
+        office.arrange();
+        await office.time.pass(durationMs);
+        office.arrange('ABCDE');
+        await office.time.pass(700);
+      }
+      await stall(day);
+    },
+  },
+  { name: 'delay: Bo stalls', isDelay: true, play: (day) => stall(day, 'ACDE') },
+  {
+    name: 'delay: slow disks',
+    isDelay: true,
+    async play(day) {
+      const { laptops, time } = day.office;
+      for (const { hardware } of laptops) hardware.syncMs = () => syncMs;
+      await bothType(day, syncMs);
+      await time.pass(8 * syncMs);
+      for (const { hardware } of laptops) hardware.syncMs = null;
+    },
+  },
+];
+
+async function stall(day: TwoSidedDay, ...rooms: string[]): Promise<void> {
+  day.office.arrange(...rooms);
+  await bothType(day, stallMs);
+}
+
+async function bothType({ office, ana, bo }: TwoSidedDay, durationMs: number): Promise<void> {
+  for (const typist of [ana, bo]) typist.schedule(0.9 * durationMs);
+  await office.time.pass(durationMs);
+}
