@@ -135,6 +135,7 @@ function thoroughPlan(): Plan {
         obstacle: lanObstacle,
       },
       { title: 'Random merges', script: 'merges', args: [seed, seed + 29_999].map(String) },
+      { title: 'Merges of own sections', script: 'merges', args: ['--own-sections', '1', '10000'] },
       { title: 'Stalls of the network', script: 'stalls' },
       { title: 'An overloaded class', script: 'classroom', args: ['--laptops', '20', '--seeds', '1'] },
     ],
@@ -142,6 +143,7 @@ function thoroughPlan(): Plan {
     beside: [
       { title: 'Every story in every order', script: 'stories' },
       { title: 'Random days', script: 'days', args: ['1', '500'] },
+      { title: 'Days in own sections', script: 'days', args: ['--own-sections', '1', '400'] },
     ],
   };
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { fixedSeed, seeds } from '../seeded-random.ts';
 import { playGroupDay } from './days/group-day.ts';
+import { playSectionsDay } from './days/own-sections/play-day.ts';
 import { playSeed } from './days/play-seed.ts';
 import { sampleSize } from '../thorough.ts';
 
@@ -12,6 +13,11 @@ it.each(daySeeds)('no word is lost or torn, and the way back changes no line (se
   const { problems, words } = await playSeed(seed);
   expect(problems, `node test/virtual/days/main.ts ${seed}`).toEqual([]);
   expect(words).toBeGreaterThan(0);
+});
+
+it.each(daySeeds)('each section ends as its author left it, and opens after any restart (seed %i)', async (seed) => {
+  const { problems } = await playSectionsDay(seed);
+  expect(problems, `npm run days -- --own-sections ${seed}`).toEqual([]);
 });
 
 it.each(seeds(sampleSize(2)))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {

@@ -8,6 +8,8 @@ export class Hardware {
   /** All work takes this many times as long. */
   throttle = 1;
   syncMs: (() => number) | null = null;
+  /** Called after each write and each sync, so that a test can crash the laptop between two of them. */
+  onDiskStep: (() => void) | null = null;
   readonly #time: VirtualTime;
   readonly #tasks: (() => void)[] = [];
   #freeAtMs = 0;
@@ -38,9 +40,18 @@ export class Hardware {
       <Args extends unknown[], Result>(sync: (...args: Args) => Promise<Result>) =>
       (...args: Args): Promise<Result> =>
         this.syncMs === null ? sync(...args) : this.#time.delay(Math.round(this.syncMs())).then(() => sync(...args));
+    const observed =
+      <Args extends unknown[]>(step: (...args: Args) => Promise<void>) =>
+      (...args: Args): Promise<void> =>
+        this.onDiskStep === null ? step(...args) : step(...args).then(this.onDiskStep);
     const open: Files['open'] = async (...args) => {
       const file = await files.open(...args);
-      return { ...file, sync: slowly(file.sync.bind(file)), writeDurably: slowly(file.writeDurably.bind(file)) };
+      const write = observed(file.write.bind(file));
+      const writeAndSync = observed(slowly(file.writeDurably.bind(file)));
+      // The system has the bytes of a durable write before its sync ends.
+      const writeDurably: typeof writeAndSync = (...bytes) =>
+        this.onDiskStep === null ? writeAndSync(...bytes) : write(...bytes).then(() => writeAndSync(...bytes));
+      return { ...file, write, writeDurably, sync: observed(slowly(file.sync.bind(file))) };
     };
     return { ...files, open, syncDirectory: slowly(files.syncDirectory.bind(files)) };
   }

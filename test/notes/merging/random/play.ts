@@ -1,6 +1,6 @@
 /** Plays a random story with the pure merge. */
 import { ChangeSet } from '@codemirror/state';
-import { mergeNotes } from '../../../../src/notes/merging/merge-notes.ts';
+import { mergeNotes, type MergeContext } from '../../../../src/notes/merging/merge-notes.ts';
 import { clockAfter, logWriter, nextStamp } from '../../../../src/notes/stamps/clock.ts';
 import { mechanicalSequence } from '../../../../src/notes/stamps/lines.ts';
 import { linesOf, newNote, type StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
@@ -19,7 +19,7 @@ export interface StoryEnding {
   readonly trace: readonly string[];
 }
 
-const log = logWriter(1);
+export const log = logWriter(1);
 
 export function play(story: RandomStory, merge = mergeNotes): StoryEnding {
   const group = new Group(story, merge);
@@ -52,13 +52,7 @@ class Group {
 
   constructor(story: RandomStory, merge: typeof mergeNotes) {
     const text = story.lines.join('\n');
-    const paste = ChangeSet.of({ from: 0, insert: text }, 0);
-    const start = applyStep(
-      newNote('', null),
-      paste,
-      { writer: log, step: 1 },
-      { editor: 'Eva', sequence: 1, atMs: 1 },
-    );
+    const start = firstVersion(text);
     this.#story = story;
     this.#merge = merge;
     this.#notes = { Ana: start, Bo: start, Chen: start, Dee: start };
@@ -87,12 +81,7 @@ class Group {
 
   meet(who: Person, other: Person): void {
     const mergeAs = (writer: string, theirs: StampedNote, own: StampedNote) =>
-      this.#merge(theirs, own, {
-        nextStamp: () => nextStamp(own.clock, writer),
-        sign: ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' }),
-        wasDeleted: () => false,
-        arrived: [],
-      });
+      this.#merge(theirs, own, mergeContext(writer, own));
     const [theirs, own] = [this.#notes[other], this.#notes[who]];
     const { note, isMended } = mergeAs(who, theirs, own);
     if (this.#story.mergesTwice && contentOf(mergeAs('Zoe', own, theirs).note) !== contentOf(note))
@@ -123,8 +112,22 @@ class Group {
   }
 }
 
+export function firstVersion(text: string): StampedNote {
+  const paste = ChangeSet.of({ from: 0, insert: text }, 0);
+  return applyStep(newNote('', null), paste, { writer: log, step: 1 }, { editor: 'Eva', sequence: 1, atMs: 1 });
+}
+
+export function mergeContext(writer: string, own: StampedNote): MergeContext {
+  return {
+    nextStamp: () => nextStamp(own.clock, writer),
+    sign: ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' }),
+    wasDeleted: () => false,
+    arrived: [],
+  };
+}
+
 /** The log keeps no earlier texts. */
-function committed(note: StampedNote): StampedNote {
+export function committed(note: StampedNote): StampedNote {
   return { ...note, earlier: [], clock: clockAfter(note.clock, nextStamp(note.clock, log)) };
 }
 

@@ -5,6 +5,7 @@ import { fromLines, linesOf } from '../../../../src/notes/stamps/stamped-note.ts
 import { seeds } from '../../../seeded-random.ts';
 import { brokenMerger, type Damage } from '../broken-merger.ts';
 import { Judge } from './judge.ts';
+import { playOwnSections } from './own-sections.ts';
 import { countedWord } from './phrases.ts';
 import { play, retell, type StoryEnding } from './play.ts';
 import { mostMendedShare, shrink, storyOf } from './story.ts';
@@ -24,6 +25,11 @@ it('random stories lose and invent no word, whoever merges, and rarely need the 
   expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThanOrEqual(
     Math.ceil(mostMendedShare * sample.length),
   );
+});
+
+it('a section that only one person edits ends exactly as they left it', () => {
+  for (const seed of seeds(sampleSize(900)))
+    expect(playOwnSections(seed).problems, `npm run merges -- --own-sections ${seed}`).toEqual([]);
 });
 
 it.each<[string, (text: string) => string | null]>([
