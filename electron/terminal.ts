@@ -1,4 +1,4 @@
-/** How the executable behaves in a terminal. Nothing here needs a display. */
+/** The executable's behaviour in a terminal. Nothing here needs a display. */
 import { appOptions, appUsage, intentOf } from '../src/api/shell/app-usage.ts';
 
 /** EX_USAGE, as in the CLI. */

@@ -1,4 +1,4 @@
-/** What the app's executable and the CLI, which can also open the app, must agree on. */
+/** The usage shared by the app's executable and the CLI, which can also open the app. */
 
 export const appUsage =
   'Usage: raftpad [OPTIONS] [LINK | FILE]  opens the app, with an invite link, a backup or a recording';
