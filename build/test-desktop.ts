@@ -17,11 +17,11 @@ import { findBrowser, installOtherBrowsers } from './runtime/browser.ts';
 import { appBundles, buildIfNeeded, servedPages } from './build.ts';
 import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
 import { prepareLaunch } from './runtime/launch.ts';
-import { output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
+import { onPath, output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
 import { editorFiles, otherBrowsersFile, testFiles } from './test-runs/files.ts';
-import { ensureSystemPackages } from './runtime/system-packages.ts';
+import { displayServer, ensureSystemPackages } from './runtime/system-packages.ts';
 
 type Command = readonly [program: string, ...args: string[]];
 
@@ -94,6 +94,8 @@ async function electronApp(packaged: boolean): Promise<App> {
   const runtime = await findElectronRuntime();
   console.log(describeRuntime(runtime));
   await ensureSystemPackages(runtime.executable, 'tests');
+  if (packaged && process.getuid?.() === 0 && onPath('apt-get').length > 0)
+    await ensureSystemPackages(runtime.executable, displayServer);
   const { executable, args } = packaged ? { executable: packagedExecutable(), args: [] } : await prepareLaunch(runtime);
   // The tests are root in their namespace, and Chromium starts as root only without its sandbox. On a Wayland desktop, Electron
   // would ignore the virtual display.

@@ -30,6 +30,7 @@ const needs = [
   { name: 'posix', isMet: process.platform !== 'win32', what: 'the signals, permissions or file names of POSIX' },
   { name: 'linux', isMet: isLinux, what: 'Linux' },
   { name: 'root', isMet: isRoot, what: 'root on Linux' },
+  { name: 'debian-root', isMet: isRoot && isOnPath('apt-get'), what: 'root on Debian or Ubuntu' },
   // On macOS, the system gives the keys of the menu to the app, and simulated keys do not pass the system.
   { name: 'no-mac', isMet: process.platform !== 'darwin', what: 'the keys of the menu, which macOS does not simulate' },
   { name: 'browser', isMet: process.env['RAFTPAD_BROWSER'] !== undefined, what: 'Chromium or Chrome' },

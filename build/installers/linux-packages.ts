@@ -13,7 +13,7 @@ export interface PackageSource {
   readonly arch: string;
   /** The folder for the package. */
   readonly output: string;
-  /** From 1 (fast) to 9. Default: 6. */
+  /** From 0 (none) to 9. Default: 6. */
   readonly compression?: number;
 }
 

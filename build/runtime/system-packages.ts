@@ -7,9 +7,12 @@ import { output, run, ScriptError } from '../project.ts';
 /**
  * A window needs libraries. Desktop tests also need programs for a virtual display and network. LAN tests need programs.
  * Release tests need everything, and programs that build packages and run them in other systems. Some desktop
- * tests need a browser.
+ * tests need a browser. The test of the installed package needs its dependencies, and an X11 or a Wayland desktop.
  */
-export type Need = 'window' | 'tests' | 'lan' | 'release' | 'browser' | 'other-browsers';
+export type Need = 'window' | 'tests' | 'lan' | 'release' | 'browser' | 'other-browsers' | 'x11' | 'wayland';
+
+/** The desktop on which the installed package is tested. */
+export const displayServer = process.env['RAFTPAD_DISPLAY_SERVER'] === 'wayland' ? 'wayland' : 'x11';
 
 /** Newest name first. Debian 13 and Ubuntu 24.04 renamed some packages. */
 export const packagesOfLibrary: Readonly<Record<string, readonly string[]>> = {
@@ -63,13 +66,21 @@ const packagesOfProgram: Readonly<Record<string, readonly string[]>> = {
   wineboot: ['wine'],
   firefox: ['firefox-esr'],
   WebKitWebDriver: ['webkit2gtk-driver'],
+  'dbus-run-session': ['dbus'],
+  'update-desktop-database': ['desktop-file-utils'],
+  gio: ['libglib2.0-bin'],
+  'xdg-open': ['xdg-utils'],
+  'wl-copy': ['wl-clipboard'],
 };
+const sessionPrograms = ['dbus-run-session', 'update-desktop-database', 'gio', 'xdg-open'];
 const testPrograms = ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare', 'nsenter', 'nft'];
 const programsFor: Readonly<Record<Need, readonly string[]>> = {
   window: [],
   tests: testPrograms,
   browser: ['chromium-headless-shell'],
   'other-browsers': ['firefox', 'WebKitWebDriver'],
+  x11: [...sessionPrograms, 'openbox', 'xdotool', 'xclip', 'scrot'],
+  wayland: [...sessionPrograms, 'sway', 'wtype', 'wl-copy', 'grim'],
   lan: ['ip', 'unshare', 'nsenter', 'nft'],
   release: [...testPrograms, 'debootstrap', 'rpmbuild', 'wineboot'],
 };
@@ -131,13 +142,15 @@ export function missingLibraries(ldd: string): string[] {
 async function findMissing(electron: string | null, need: Need): Promise<Missing> {
   const programs: string[] = [];
   for (const program of programsFor[need]) if (!(await isProgram(program))) programs.push(program);
-  return { libraries: electron === null ? [] : await findMissingLibraries(electron), programs };
+  const unlisted = need === 'x11' || need === 'wayland' ? Object.keys(packagesOfLibrary) : loadedLater;
+  return { libraries: electron === null ? [] : await findMissingLibraries(electron, unlisted), programs };
 }
 
-async function findMissingLibraries(electron: string): Promise<string[]> {
+/** @param unlisted required libraries that `ldd` may not list */
+async function findMissingLibraries(electron: string, unlisted: readonly string[]): Promise<string[]> {
   const linked = missingLibraries((await output('ldd', [electron])) ?? '');
   const cache = (await output('/sbin/ldconfig', ['-p'])) ?? '';
-  const later = loadedLater.filter((library) => !cache.includes(`${library} `));
+  const later = unlisted.filter((library) => !cache.includes(`${library} `));
   return [...new Set([...linked, ...later])];
 }
 

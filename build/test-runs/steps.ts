@@ -120,6 +120,13 @@ function thoroughPlan(): Plan {
         script: 'test:desktop',
         args: ['--mac', ...without(editorFiles, macFiles)],
       },
+      { title: 'Package', script: 'package' },
+      {
+        title: 'The installed package on Wayland',
+        script: 'test:desktop',
+        args: ['--packaged', 'installed'],
+        variables: { RAFTPAD_DISPLAY_SERVER: 'wayland' },
+      },
       { title: 'Simulated clusters', script: 'simulate', args: [`--from=${seed}`] },
       { title: 'Every mutation of the core', script: 'mutate' },
       {

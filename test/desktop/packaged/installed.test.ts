@@ -1,0 +1,133 @@
+/** @module-tag debian-root */
+import { execFileSync } from 'node:child_process';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { buildDeb } from '../../../build/installers/linux-packages.ts';
+import { appVersion } from '../../../build/project.ts';
+import { displayServer } from '../../../build/runtime/system-packages.ts';
+import { requireOwnNetwork } from '../../namespace.ts';
+import { step, story } from '../../story.ts';
+import { ThrowawaySystem } from './support/throwaway-system.ts';
+import { UserSession } from './support/user-session.ts';
+
+describe(`the installed .deb on ${displayServer}`, () => {
+  let scratch: string;
+  let system: ThrowawaySystem;
+  let ana: UserSession;
+  let bo: UserSession;
+
+  beforeAll(async () => {
+    requireOwnNetwork();
+    // An invite needs an address that other laptops could reach.
+    execFileSync('sh', [
+      '-ec',
+      'ip link add lan up type veth peer wall; ip link set wall up; ip address add 10.9.0.1/24 dev lan',
+    ]);
+    scratch = await mkdtemp(path.join(tmpdir(), 'raftpad-installed-'));
+    const unpacked = path.dirname(process.env['RAFTPAD_EXECUTABLE']!);
+    const deb = await buildDeb({ unpacked, version: appVersion, arch: process.arch, output: scratch, compression: 0 });
+    system = await ThrowawaySystem.boot(scratch, deb);
+    [ana, bo] = [new UserSession(system, 'ana'), new UserSession(system, 'bo')];
+    await ana.logIn();
+    await bo.logIn();
+  });
+  afterAll(async () => {
+    await Promise.all([ana.kill(), bo.kill()]);
+    await system.shutDown();
+    await rm(scratch, { recursive: true });
+    execFileSync('ip', ['link', 'delete', 'lan']);
+  });
+
+  it('answers in a terminal that has no display', async () => {
+    const raftpad = (...args: string[]) => ana.run('env', '--ignore-environment', '/usr/bin/raftpad', ...args);
+    expect(await raftpad('--version')).toBe(`${appVersion}\n`);
+    expect(await raftpad('--help')).toContain('--profile NAME');
+    await expect(raftpad('backup', '.')).rejects.toMatchObject({
+      code: 64,
+      stderr: expect.stringContaining('CLI'),
+    });
+  });
+
+  it('lets two ordinary users write a note together', story, async ({ onTestFailed }) => {
+    onTestFailed(async () => {
+      for (const user of [ana, bo]) await user.screenshot(`failed-${user.profile}`);
+    });
+
+    await step('the first start opens a sandboxed window', async () => {
+      await Promise.all([ana.start(), bo.start()]);
+      for (const user of [ana, bo]) await expect.poll(() => user.focusedTitle()).toContain('Raftpad');
+      const devTools = await ana.page.context().browser()!.newBrowserCDPSession();
+      const { processInfo } = await devTools.send('SystemInfo.getProcessInfo');
+      const status = await ana.run('cat', `/proc/${processInfo.find(({ type }) => type === 'renderer')!.id}/status`);
+      expect(status).toMatch(/^NSpid:\s+\d+\s+\d+/m);
+      expect(status).toMatch(/^Seccomp:\s+2$/m);
+    });
+
+    await step('Ana starts a group, and Bo opens the invite link that she copied', async () => {
+      await ana.activate(ana.get('start-group').locator('summary'));
+      await ana.page.locator('[data-testid=create-cluster-name]:focus').waitFor();
+      await ana.typeKeys('Field team');
+      for (const control of ['create-button', 'nav-cluster', 'invite-button', 'make-invite'])
+        await ana.activate(control);
+      await ana.activate(ana.page.getByRole('dialog').getByRole('button', { name: 'Copy' }).first());
+      await expect.poll(() => ana.clipboard()).toMatch(/^raftpad:/);
+      await ana.press('Escape');
+      await bo.run('gio', 'open', await ana.clipboard());
+      await bo.activate('confirm-button');
+      for (const user of [ana, bo]) await user.untilHere(2, 2);
+    });
+
+    await step('both type at the same time', async () => {
+      await ana.activate('new-note');
+      await ana.page.locator('[data-testid=note-title]:focus').waitFor();
+      await ana.typeKeys('Field trip');
+      await ana.press('Return');
+      await ana.page.locator('[data-testid=editor]:focus').waitFor();
+      await ana.typeKeys('We leave at nine');
+      await ana.press('Return');
+      await ana.typeKeys('- [ ] Pack');
+      await bo.activate(bo.get('note-item').filter({ hasText: 'Field trip' }));
+      await bo.untilText('We leave at nine\n- [ ] Pack');
+      await bo.get('editor').focus();
+      await bo.press('Home', 'ctrl');
+      await bo.press('End');
+      await Promise.all([ana.typeKeys(' two tents and '), bo.typeKeys(', from the north gate.')]);
+      await ana.untilText('We leave at nine, from the north gate.\n- [ ] Pack two tents and ');
+    });
+
+    await step('text travels to and from other programs through the clipboard', async () => {
+      const text = 'We leave at nine, from the north gate.\n- [ ] Pack two tents and 睡袋';
+      await ana.setClipboard('睡袋');
+      await expect.poll(() => ana.clipboard()).toBe('睡袋');
+      await ana.press('v', 'ctrl');
+      await bo.untilText(text);
+      await bo.press('a', 'ctrl');
+      await bo.press('c', 'ctrl');
+      await expect.poll(() => bo.clipboard()).toBe(text);
+      for (const user of [ana, bo]) await user.screenshot(`installed-${user.profile}`);
+    });
+
+    await step('a backup is saved in the native dialog, and opens from the file manager', async () => {
+      await ana.activate('nav-settings');
+      await ana.activate('save-backup');
+      await expect.poll(() => ana.focusedTitle()).toContain('Save a Backup');
+      await ana.press('a', 'ctrl');
+      await ana.typeKeys('trip');
+      await ana.screenshot('installed-save-dialog');
+      // Electron 41's save dialog has no default button for Enter.
+      await ana.press('s', 'alt');
+      await ana.get('backup-outcome').filter({ hasText: 'trip.raftpad' }).waitFor();
+      await ana.run('mv', 'trip.raftpad', '小组 备份.raftpad');
+      await ana.run('gio', 'open', '小组 备份.raftpad');
+      await ana.get('backup-facts').waitFor();
+      await ana.activate('cancel-button');
+    });
+
+    await step('Ctrl+Q and --quit end the apps cleanly', async () => {
+      await Promise.all([ana.ended(), ana.press('q', 'ctrl')]);
+      await Promise.all([bo.ended(), bo.run('raftpad', '--quit')]);
+    });
+  });
+});

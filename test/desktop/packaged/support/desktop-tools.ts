@@ -1,0 +1,43 @@
+/** The programs that act on a real desktop as a user's keyboard and other apps would. */
+import type { Command } from './throwaway-system.ts';
+
+interface DesktopTools {
+  type(text: string): Command;
+  /** `key` is an X keysym, such as `Return`. */
+  press(key: string, modifiers: readonly string[]): Command;
+  /** Keeps serving the clipboard in the background. */
+  copy(text: string): Command;
+  screenshot(file: string): Command;
+  readonly paste: Command;
+  readonly focusedTitle: Command;
+}
+
+const x11: DesktopTools = {
+  type: (text) => ['xdotool', 'type', '--delay', '30', '--', text],
+  press: (key, modifiers) => ['xdotool', 'key', [...modifiers, key].join('+')],
+  copy: (text) => ['sh', '-c', 'printf %s "$0" | xclip -selection clipboard >/dev/null 2>&1', text],
+  screenshot: (file) => ['scrot', '--overwrite', file],
+  paste: ['xclip', '-selection', 'clipboard', '-out'],
+  focusedTitle: ['xdotool', 'getactivewindow', 'getwindowname'],
+};
+
+const wayland: DesktopTools = {
+  type: (text) => ['wtype', '-d', '30', '--', text],
+  // wtype sends a keymap with only the keys it needs. GTK ignores the last of them, and needs the keymap to outlive the event.
+  press: (key, modifiers) => [
+    'wtype',
+    ...modifiers.flatMap((each) => ['-M', each]),
+    '-k',
+    key,
+    '-s',
+    '500',
+    '-p',
+    'VoidSymbol',
+  ],
+  copy: (text) => ['sh', '-c', 'wl-copy -- "$0" >/dev/null 2>&1', text],
+  screenshot: (file) => ['grim', file],
+  paste: ['wl-paste', '--no-newline'],
+  focusedTitle: ['sh', '-c', `swaymsg -t get_tree | sed -n '/"focused": true/,/"name"/p' | tail -n 1`],
+};
+
+export const desktopTools = { x11, wayland };
