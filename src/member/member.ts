@@ -263,6 +263,7 @@ export class Member {
     const { network, record, directory } = this.#parts;
     const { cluster } = lifecycle;
     const clusterStatus = lifecycle.clusterStatus();
+    const { previousLaptop } = lifecycle.migration;
     return {
       self: {
         member: this.self,
@@ -286,6 +287,7 @@ export class Member {
       waitingEdits: cluster?.parts.documents.waitingCount() ?? 0,
       foundTexts: this.foundTexts.size,
       keptCopies: this.keptCopies.size,
+      ...(previousLaptop !== null && { previousLaptop }),
       backup: this.#fileWork.current,
       unpluggedUntilMs: this.unplugging.untilMs,
     };

@@ -25,30 +25,44 @@ type ArchivePaths = Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
 export async function archiveCluster(directory: DataDirectory, clusterId: string, now: number): Promise<string> {
   // The ID becomes part of a path.
   if (!/^[0-9A-Za-z-]{1,64}$/.test(clusterId)) throw new Error(`${JSON.stringify(clusterId)} is not a cluster ID`);
-  return moveAll(directory, `${clusterId}-${timestamp(now)}`, clusterPaths(directory));
+  const destination = await unusedLeftPath(directory, clusterId, now);
+  await moveToArchive(directory, clusterPaths(directory), destination);
+  return destination;
 }
 
 /**
- * Moves everything that makes a copied data directory a member, also its identity, into `left/copied-<time>/`, and
- * returns that path. After a crash, `isCopy` in `member.json` tells the next start to repeat the call.
+ * Moves everything that makes a copied data directory a member, also its identity, into `left/copied-<time>-<clusterId>/`,
+ * and returns that path. After a crash, `isCopy` in `member.json` tells the next start to repeat the call.
  */
 export async function archiveCopiedMember(directory: DataDirectory, now: number): Promise<string> {
   const { identityPath, memberFilePath, files } = directory;
   const file = await readMemberFile(memberFilePath, files);
   if (file !== null) await writeMemberFile(memberFilePath, { ...file, isCopy: true }, files);
-  return moveAll(directory, `copied-${timestamp(now)}`, [identityPath, ...clusterPaths(directory), memberFilePath]);
+  const destination = await copiedPath(directory, file?.cluster?.id ?? '', now);
+  await moveToArchive(directory, [identityPath, ...clusterPaths(directory), memberFilePath], destination);
+  return destination;
 }
 
-async function moveAll(directory: DataDirectory, name: string, paths: readonly string[]): Promise<string> {
-  const { files } = directory;
-  const destination = await unusedPath(join(directory.leftPath, name), files);
-  await makeDirectoryDurably(directory.leftPath, files);
-  await makeDirectoryDurably(destination, files);
-  for (const path of paths) await moveIfPresent(path, join(destination, basename(path)), files);
-  // The new names first: a power cut in between may then leave both names, never neither.
-  await files.syncDirectory(destination);
-  await files.syncDirectory(directory.path);
-  return destination;
+/** Continues an interrupted move, which lacks `member.json`, because the notes are only readable if all files share a folder. */
+async function copiedPath(directory: DataDirectory, clusterId: string, now: number): Promise<string> {
+  const { leftPath, memberFilePath, files } = directory;
+  const last = (await copiedFolders(directory)).at(-1);
+  if (last !== undefined && !(await exists(join(last, basename(memberFilePath)), files))) return last;
+  // The ID becomes part of a path.
+  const suffix = /^[0-9a-f]{32}$/.test(clusterId) ? `-${clusterId}` : '';
+  return unusedPath(join(leftPath, `copied-${timestamp(now)}${suffix}`), files);
+}
+
+/** Returns the paths of the folders that `archiveCopiedMember` has created, oldest first. */
+export async function copiedFolders(directory: ArchivePaths): Promise<string[]> {
+  return (await leftFolders(directory)).filter((path) => describeLeftFolder(basename(path)).copiedAtMs !== null).sort();
+}
+
+/** Parses the name of a folder in `left/`. Up to 0.6, the name of a copied directory had no cluster ID, which is then ''. */
+export function describeLeftFolder(name: string): { readonly clusterId: string; readonly copiedAtMs: number | null } {
+  const [, time, clusterId = ''] = /^copied-(\d{8}T\d{6}Z)(?:-([0-9a-f]{32}))?/.exec(name) ?? [];
+  if (time === undefined) return { clusterId: name.replace(/-.*/, ''), copiedAtMs: null };
+  return { clusterId, copiedAtMs: Date.parse(time.replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:')) || 0 };
 }
 
 /** Returns true if the directory holds a log, a snapshot, an outbox or attachments. */
@@ -98,6 +112,7 @@ export async function moveToArchive(
   await makeDirectoryDurably(archive, files);
   await makeDirectoryDurably(target, files);
   for (const path of paths) await moveIfPresent(path, await unusedPath(join(target, basename(path)), files), files);
+  // The new names first: a power cut in between may then leave both names, never neither.
   await files.syncDirectory(target);
   for (const parent of new Set(paths.map((path) => dirname(path)))) {
     if (await exists(parent, files)) await files.syncDirectory(parent);

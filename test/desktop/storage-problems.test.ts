@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
 import { readMemberFile, writeMemberFile } from '../../src/storage/identity/member-file.ts';
+import { markAsCopy } from '../member/support/copied-directory.ts';
 import { fill, withNewerApp } from '../member/support/filled-log.ts';
 import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
 import { step, story } from '../story.ts';
@@ -35,6 +36,26 @@ describe('the window shows', () => {
     await copy.get('dismiss').click();
     await copy.get('welcome').waitFor();
     await copy.close();
+  });
+
+  it('the notes after a move to a new laptop, and the offer to remove the old one', async () => {
+    const [ana] = await desktop.members.cluster('Ana', 'Chen');
+    app = await desktop.start('Moved', '--no-mdns');
+    await app.join(ana!, 'Bo');
+    await app.createNote('Interviews');
+    await app.close();
+    await markAsCopy(join(app.dataFolder, 'member'));
+    await app.start();
+    await app.get('left-copy').getByText('Interviews').waitFor();
+    await check('moved');
+    await app.get('put-away').click();
+    await app.join(ana!, 'Bo');
+    await app.get('previous-laptop').waitFor();
+    await check('previous-laptop');
+    await app.get('remove-previous').click();
+    await app.get('confirm-button').click();
+    await app.get('previous-laptop').waitFor({ state: 'detached' });
+    await ana!.until('the old laptop is removed', ({ cluster }) => cluster?.members.length === 3);
   });
 
   it('damaged files of the only member, and the confirmation before a new start', async () => {

@@ -77,8 +77,8 @@ describe('archiving a copied member', () => {
     await startSession(directory.memberFilePath, 'Ana');
     await (await openLogStore(directory.logPath)).store.close();
     const second = await archiveCopiedMember(directory, now);
-    expect(readdirSync(first)).toEqual(['identity.key']);
-    expect(readdirSync(second).sort()).toEqual(['log', 'member.json']);
+    expect(second).toBe(first);
+    expect(readdirSync(first).sort()).toEqual(['identity.key', 'log', 'member.json']);
     expect(readdirSync(directory.path).sort()).toEqual(['left', 'lock']);
     await directory.release();
   });

@@ -7,6 +7,8 @@ export const filesEn = {
   backup: {
     title: 'Backups',
     hint: 'A backup is one file with all notes, their images, files and history. Keep it on another disk.',
+    groupOnly: 'It covers only this group. Private notes and other groups each need their own backup.',
+    privateOnly: 'It covers only your private notes. Each group needs its own backup.',
     save: 'Save a backup…',
     import: 'Import from a backup…',
     export: 'Export as text files…',

@@ -377,6 +377,21 @@ export const groupEn = {
     removed: (time: string): string => `It was removed (${time}).`,
     left: (time: string): string => `You left it (${time}).`,
     over: (time: string): string => `From before this laptop joined again (${time}).`,
+    copied: (time: string): string => `Copied from another laptop or folder (${time}).`,
+    moved: {
+      nearby: 'This laptop is new to the group, so a member needs to approve it. Your unsent changes are then merged.',
+      away: (group: string): string =>
+        `Nobody from ${group} is nearby. Join when they are, or use an invite. Your unsent changes are then merged.`,
+      otherWays: 'Other ways to join',
+      startNew: 'Start a new group with these notes',
+    },
+    previous: {
+      title: 'Your old laptop is still in the group.',
+      text: 'Remove it if you no longer use it.',
+      remove: 'Remove…',
+      keep: 'Keep it',
+      removeTitle: 'Remove your old laptop?',
+    },
     readOnly: 'Your notes stay here, to read and to copy.',
     waiting: (notes: number): string =>
       `${count(notes, 'note has', 'notes have')} changes that the others never got. They are underlined.`,

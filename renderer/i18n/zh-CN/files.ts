@@ -5,6 +5,8 @@ export const filesZhCN: typeof filesEn = {
   backup: {
     title: '备份',
     hint: '备份是一个文件，包含全部笔记、图片、附件和修改历史。请把它存到另一个磁盘上。',
+    groupOnly: '备份只包含当前小组。私人笔记和其他小组需要分别备份。',
+    privateOnly: '备份只包含私人笔记。每个小组需要分别备份。',
     save: '保存备份…',
     import: '从备份导入…',
     export: '导出为文本文件…',

@@ -4,6 +4,7 @@
   import Details from '../../ui/Details.svelte';
   import KeptCopies from '../group/copies/KeptCopies.svelte';
   import FileSettings from '../files/FileSettings.svelte';
+  import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import About from './About.svelte';
   import Background from './Background.svelte';
@@ -15,6 +16,7 @@
   import Words from './Words.svelte';
 
   let { status }: { status: MemberStatus } = $props();
+  const app = useApp();
   const t = $derived(i18n.messages);
   const disk = $derived(status.cluster?.disk ?? null);
 </script>
@@ -32,7 +34,7 @@
       <Space />
       <section>
         <h2>{t.backup.title}</h2>
-        <p class="hint">{t.backup.hint}</p>
+        <p class="hint">{t.backup.hint} {app.groups.isPrivate ? t.backup.privateOnly : t.backup.groupOnly}</p>
         <BackupActions clusterName={status.cluster?.name ?? ''} canImport />
       </section>
       <KeptCopies />

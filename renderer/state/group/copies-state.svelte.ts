@@ -23,11 +23,11 @@ export class CopiesState {
     return this.#list.answer?.copies ?? [];
   }
 
-  /** The one to be shown: as the person chose, or that of the cluster which this laptop was just removed from. */
+  /** The one to be shown: as the person chose, or that of the cluster which this laptop was just removed from or copied with. */
   shown({ phase }: MemberStatus): CopyLine | null {
-    const isFree = phase.type === 'alone' || phase.type === 'removed' || phase.type === 'member';
-    const removed = phase.type === 'removed' && phase.copy !== this.#putAway ? phase.copy : null;
-    const wanted = isFree ? (this.#chosen ?? removed) : null;
+    const isFree = phase.type === 'alone' || phase.type === 'member' || 'copy' in phase;
+    const latest = 'copy' in phase && phase.copy !== this.#putAway ? phase.copy : null;
+    const wanted = isFree ? (this.#chosen ?? latest) : null;
     return wanted === null ? null : (this.lines.find(({ copy }) => copy === wanted) ?? null);
   }
 

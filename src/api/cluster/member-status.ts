@@ -27,6 +27,8 @@ export interface MemberStatus {
   readonly foundTexts: number;
   /** The number of copies in `copies.list`. After an exit, it rises a moment later than `phase` changes. */
   readonly keptCopies: number;
+  /** The member from which this data directory was copied. Set once its unsent work is merged, until `remove` or `dismiss`. */
+  readonly previousLaptop?: string;
   /** The running backup, restore, import or export. */
   readonly backup: BackupWork | null;
   /** Until then, this laptop has no connection to any other, because a person called `unplug`. */

@@ -45,8 +45,9 @@ export type Phase =
     }
   /**
    * The data directory is a copy of another one, so this laptop starts as a new member. The copied files are in `keptIn`.
+   * `copy`: the kept copy with their notes. Null: the original was in no cluster.
    */
-  | { readonly type: 'copied'; readonly keptIn: string }
+  | { readonly type: 'copied'; readonly keptIn: string; readonly copy: string | null }
   /**
    * The files of the cluster were damaged, and are in `keptIn` now. The other members send all data again. Until then, this
    * laptop neither votes nor shows notes.

@@ -42,6 +42,8 @@ export interface CopyLine {
   readonly by: string | null;
   /** True if this laptop did not leave, but went over to the recovered cluster (`rejoin`). */
   readonly cameOver: boolean;
+  /** Set if the notes came with a copied data directory. `clusterId` is empty if 0.6 or older has detected that copy. */
+  readonly copied?: true;
   readonly atMs: number;
   /** The folder with the files of the copy. */
   readonly keptIn: string;

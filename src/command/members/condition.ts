@@ -118,7 +118,7 @@ function agreementProblem({ agreement }: ClusterStatus): MemberProblem | null {
 }
 
 /** Returns sentences about matters that need a person, although the member works. */
-export function warningsOf({ cluster, foundTexts }: MemberStatus): string[] {
+export function warningsOf({ cluster, foundTexts, previousLaptop }: MemberStatus): string[] {
   const warnings: string[] = [];
   if (cluster?.disk.state === 'low') warnings.push('The disk is almost full.');
   if (cluster?.purge === 'disk-full')
@@ -138,6 +138,10 @@ export function warningsOf({ cluster, foundTexts }: MemberStatus): string[] {
     warnings.push(
       `${name} was removed on the side of ${by}, whose rejoin waits for a decision. On another member, run ` +
         `“raftpad remove ${member}”, or “raftpad call declineRemoval” with that member.`,
+    );
+  if (previousLaptop !== undefined)
+    warnings.push(
+      `This member was copied from another one, which is still in the group. If that one is retired, run “raftpad remove ${previousLaptop}”.`,
     );
   if (foundTexts > 0)
     warnings.push(`This member keeps ${counted(foundTexts, 'text')} that no note has. See “raftpad call found.list”.`);

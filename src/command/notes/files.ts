@@ -94,6 +94,7 @@ export const backup = subcommand({
   operands: 'PATH',
   description:
     'Saves all notes with their history and attachments in one file, and prints its path. Needs no majority.\n' +
+    'A backup covers one group: private notes and other groups each need their own.\n' +
     'If PATH is a folder, the file gets the name of the group and the date. It replaces a backup of the same group from\n' +
     'that day. The backup of another group always stays: in a folder, the new file then gets a number.\n' +
     'With --yes, a damaged file at PATH, or the one from which the group was restored, is kept under another name.',

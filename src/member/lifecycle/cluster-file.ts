@@ -42,6 +42,12 @@ export const addressesFile = {
   }),
 };
 
+/** See `Migration`. */
+export const migrationFile = {
+  name: 'migration.json',
+  schema: z.object({ previousLaptop: z.string().transform(asMemberId), isMerged: z.boolean() }),
+};
+
 /** See `FormerNames`. */
 export const formerNamesFile = { name: 'names.json', schema: z.object({ names: z.array(z.string()).readonly() }) };
 

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import type { ClusterStatus, InvitationLine, Phase } from '../../api/contract.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { requireRoom } from '../disk/disk-trial.ts';
@@ -12,6 +13,7 @@ import { OpenOrRepair } from './open-or-repair.ts';
 import { CurrentCluster, type ClusterPolicies, type MemberParts } from './current-cluster.ts';
 import { Founding, type NewCluster } from './founding.ts';
 import { Leaving, type Departure } from './leaving.ts';
+import { Migration } from './migration.ts';
 import { RecoverAlone } from './recover-alone.ts';
 import { RejoinByInvite } from './rejoin-by-invite.ts';
 import { discardStaged } from './staged-cluster.ts';
@@ -23,6 +25,7 @@ export class Lifecycle implements ClusterEntry {
   readonly leaving: Leaving;
   readonly repair: OpenOrRepair;
   readonly recovery: RecoverAlone;
+  readonly migration: Migration;
   readonly #parts: MemberParts;
   readonly #selfRepair: SelfRepair;
   readonly #founding: Founding;
@@ -38,6 +41,7 @@ export class Lifecycle implements ClusterEntry {
     this.repair = new OpenOrRepair(parts, this.current, this.#selfRepair, this.leaving);
     this.#rejoinByInvite = new RejoinByInvite(parts, this.current, this.#selfRepair, this.repair);
     this.recovery = new RecoverAlone(parts, this.current);
+    this.migration = new Migration(parts, this.current);
     this.current.entered.listen(() => this.joining.end());
   }
 
@@ -49,7 +53,10 @@ export class Lifecycle implements ClusterEntry {
     const joining = this.joining.phase();
     if (joining !== null) return joining;
     const { removed, copied, kept } = this.#parts.record.file;
-    if (copied !== undefined) return { type: 'copied', keptIn: copied };
+    if (copied !== undefined) {
+      const copy = kept?.find(({ folder }) => folder === basename(copied))?.folder ?? null;
+      return { type: 'copied', keptIn: copied, copy };
+    }
     if (removed === null) return { type: 'alone' };
     return { type: 'removed', ...removed, copy: kept?.at(-1)?.folder ?? null };
   }
@@ -197,6 +204,7 @@ export class Lifecycle implements ClusterEntry {
     if (!this.joining.dismissFailure() && (removed !== null || copied !== undefined)) {
       await record.save({ removed: null, copied: undefined });
     }
+    await this.migration.dismiss();
     events.updateStatus();
   }
 }

@@ -12,6 +12,8 @@ import { hashedMachineId } from '../../storage/identity/machine-id.ts';
 import { archiveCopiedMember, hasClusterFiles } from '../../storage/archive.ts';
 import { RestoreDetector } from '../../storage/restore-detector.ts';
 import { MemberRecord } from '../shared/member-record.ts';
+import { ClusterFile, migrationFile } from './cluster-file.ts';
+import { listCopiedDirectories } from './copies/copied-directories.ts';
 
 /** The parts of a data directory that a member has with or without a cluster. */
 export interface OpenedMember {
@@ -50,11 +52,11 @@ export async function openMember(
       await convertDirectory(directory);
     }
     const machine = await readMachine();
-    let copied = (await isFromElsewhere(directory, machine)) ? await archiveCopiedMember(directory, Date.now()) : null;
+    let copied = (await isFromElsewhere(directory, machine)) ? await archiveCopy(directory) : null;
     let privateKey = await openIdentity();
     let restoreDetector = await openRestoreDetector(privateKey);
     if (await isCopyOf(directory, restoreDetector?.otherDirectory ?? null)) {
-      copied = await archiveCopiedMember(directory, Date.now());
+      copied = await archiveCopy(directory);
       privateKey = await openIdentity();
       restoreDetector = await openRestoreDetector(privateKey);
     }
@@ -62,6 +64,7 @@ export async function openMember(
     const record = await MemberRecord.open(directory, nameIfNew, restoreDetector);
     const changes = { ...(copied === null ? {} : { copied }), ...(machine === null ? {} : { machine }) };
     if (copied !== null || (machine !== null && machine !== record.file.machine)) await record.save(changes);
+    await listCopiedDirectories(directory, record);
     return { directory, privateKey, record };
   } catch (error) {
     await directory.release();
@@ -77,6 +80,20 @@ async function isFromElsewhere(directory: DataDirectory, machine: string | null)
   const file = await readMemberFile(directory.memberFilePath, directory.files);
   if (file?.isCopy === true) return true;
   return file?.machine !== undefined && machine !== null && file.machine !== machine;
+}
+
+/** Records which member the directory belonged to, for `Migration`, and then archives its files. Returns their folder. */
+async function archiveCopy(directory: DataDirectory): Promise<string> {
+  const { memberFilePath, identityPath, files } = directory;
+  const file = await readMemberFile(memberFilePath, files);
+  // After a crash, the key may be archived already. A copy gets a new key, so a damaged one must not stop it either.
+  const key = await loadIdentity(identityPath, () => newIdentity(directory), checkIdentity).catch(() => null);
+  if (file?.cluster && key !== null)
+    await new ClusterFile(directory, migrationFile).save(file.cluster.id, {
+      previousLaptop: memberOf(key),
+      isMerged: false,
+    });
+  return await archiveCopiedMember(directory, Date.now());
 }
 
 /** Detects a copy on the same machine: `other`, from which this member was started before, still exists separately. */

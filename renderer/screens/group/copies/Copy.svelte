@@ -26,11 +26,14 @@
   const copy = $derived(line.copy);
   const reading = new Action();
   const asking = new Action();
+  const restoring = new Action();
   let opened = $state.raw<CopyState | null>(null);
 
   const waiting = $derived((opened?.notes ?? []).filter((each) => each.waiting).length);
   const isMember = $derived(app.member.cluster !== null);
   const wasRemoved = $derived(line.by !== null && !line.cameOver);
+  const phase = $derived(app.member.status?.phase);
+  const hasJustMoved = $derived(phase?.type === 'copied' && phase.copy === copy);
   const nearby = $derived(app.member.nearby?.clusters.find(({ id }) => id === line.clusterId) ?? null);
   const read: ReadNote = (note) => app.connection.call('copies.read', { copy, note });
 
@@ -50,6 +53,10 @@
       app.copies.show(null);
     });
   }
+
+  function startNewGroup(): void {
+    void restoring.run(() => app.connection.call('backup.restoreCopied', { clusterName: line.clusterName }));
+  }
 </script>
 
 <SoloScreen title={words.screen} top="24px" onback={() => app.copies.putAway(copy)}>
@@ -60,7 +67,10 @@
     {#if opened !== null && opened.completeUpTo < opened.reached}
       <p class="warn" data-testid="copy-damaged">{t.readOnly.someMissing}</p>
     {/if}
-    {#if !isMember && wasRemoved}
+    {#if hasJustMoved}
+      <p data-testid="moved">{nearby === null ? words.moved.away(line.clusterName) : words.moved.nearby}</p>
+    {/if}
+    {#if !isMember && (wasRemoved || line.copied)}
       <div class="actions">
         {#if nearby !== null}
           <button
@@ -74,11 +84,21 @@
           </button>
         {/if}
         <button type="button" class="button large" data-testid="put-away" onclick={() => app.copies.putAway(copy)}>
-          {words.elsewhere}
+          {line.copied ? words.moved.otherWays : words.elsewhere}
         </button>
+        {#if hasJustMoved && nearby === null}
+          <button
+            type="button"
+            class="button large"
+            disabled={restoring.busy}
+            data-testid="restore-copied"
+            onclick={startNewGroup}>{words.moved.startNew}</button
+          >
+        {/if}
       </div>
     {/if}
     {#if asking.failure !== null}<p class="error" role="alert">{t.failures[asking.failure]}</p>{/if}
+    {#if restoring.failure !== null}<p class="error" role="alert">{t.failures[restoring.failure]}</p>{/if}
     {#if reading.failure !== null}
       <p class="error" role="alert" data-testid="copy-failed">
         {reading.failure === 'copy-unreadable' ? words.unreadable : words.failed}

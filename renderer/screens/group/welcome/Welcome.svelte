@@ -29,7 +29,7 @@
     <Repairing {phase} cluster={status.cluster} />
   {:else if phase.type === 'rejoining'}
     <Rejoining {phase} cluster={status.cluster} />
-  {:else if phase.type === 'refused' || phase.type === 'join-failed' || phase.type === 'invite-failed' || phase.type === 'copied' || (phase.type === 'removed' && phase.copy === null)}
+  {:else if phase.type === 'refused' || phase.type === 'join-failed' || phase.type === 'invite-failed' || ('copy' in phase && phase.copy === null)}
     <Outcome {phase} />
   {:else}
     <Start self={status.self} />

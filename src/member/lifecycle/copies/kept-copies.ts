@@ -5,6 +5,7 @@ import { unsentText } from '../../../notes/session/saved-session.ts';
 import { previewOf } from '../../../notes/state/note.ts';
 import type { NoteId, NoteSummary } from '../../../notes/types.ts';
 import { asMemberId } from '../../../raft/types.ts';
+import { describeLeftFolder } from '../../../storage/archive.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { salvageLog } from '../../../storage/log/log-salvage.ts';
@@ -79,7 +80,7 @@ export class KeptCopies {
     return notes;
   }
 
-  /** Reads the notes of a copied data directory from a folder of `left/`. `list` does not contain them. Throws ApiError. */
+  /** Reads the notes of a copied data directory from a folder of `left/`, under a new cluster name. Throws ApiError. */
   copiedNotes(folder: string, clusterName: string): Promise<KeptCopyNotes> {
     return this.#read({ folder, clusterName, by: null, atMs: 0 });
   }
@@ -154,9 +155,19 @@ export class KeptCopies {
 
   #line({ folder, cameOver = false, damaged, clusterName, by, atMs }: KeptCopyRecord): CopyLine {
     const { leftPath, damagedPath } = this.#options.directory;
-    const [clusterId = ''] = folder.split('-');
+    const { clusterId, copiedAtMs } = describeLeftFolder(folder);
     const alsoIn = damaged === undefined ? null : join(damagedPath, damaged);
-    return { copy: folder, clusterId, clusterName, by, cameOver, atMs, keptIn: join(leftPath, folder), alsoIn };
+    return {
+      copy: folder,
+      clusterId,
+      clusterName,
+      by,
+      cameOver,
+      atMs,
+      keptIn: join(leftPath, folder),
+      alsoIn,
+      ...(copiedAtMs !== null && { copied: true }),
+    };
   }
 }
 

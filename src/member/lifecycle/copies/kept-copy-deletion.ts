@@ -72,13 +72,17 @@ export async function finishDeletions(
   }
 }
 
-/** A person who deletes the newest copy has seen the notice about this laptop's removal, so the notice is cleared too. */
+/** A person who deletes the newest copy has seen the notice about this laptop's removal or move, so the notice is cleared too. */
 function without(file: MemberFile, folders: readonly string[]): Partial<MemberFile> {
   const isDeleted = ({ folder }: KeptCopyRecord): boolean => folders.includes(folder);
-  const { kept = [], removed } = file;
+  const { kept = [], removed, copied } = file;
   const last = kept.at(-1);
   const isOfRemoval = last !== undefined && isDeleted(last);
-  return { kept: kept.filter((each) => !isDeleted(each)), removed: isOfRemoval ? null : removed };
+  return {
+    kept: kept.filter((each) => !isDeleted(each)),
+    removed: isOfRemoval ? null : removed,
+    copied: copied !== undefined && folders.includes(basename(copied)) ? undefined : copied,
+  };
 }
 
 /** Detects a folder that still receives files, or that `saveFoundTexts` still has to read. */

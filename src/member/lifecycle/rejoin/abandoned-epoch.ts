@@ -30,12 +30,15 @@ export async function readAbandonedEpoch(
 ): Promise<AbandonedEpoch> {
   const log = await archivedLog(folder, ports.files);
   const readUpTo = (index: number) => readNotes(join(folder, 'snapshots'), log, index, ports);
-  const { notes, completeUpTo, reached } = await readUpTo(Infinity);
   const { epoch = 0, commitIndex = 0 } = log.hardState ?? {};
+  // A copied data directory can return to its own epoch. Its committed entries are then a prefix of the surviving log. A damaged log
+  // may have lost its latest epoch.
+  const isPrefix = log.problems.length === 0 && log.hardState?.epoch === surviving.recovery.epoch;
+  const { notes, completeUpTo, reached } = await readUpTo(isPrefix ? commitIndex : Infinity);
   const facts = decodeFacts(notes.register(ownRegisters.recovery));
   const own = { epoch, committed: commitIndex, entries: log.entries, facts: facts?.epoch === epoch ? facts : null };
   const theirs = logOf(surviving);
-  const commonIndex = Math.max(sharedIndex(own, theirs), sharedIndex(theirs, own));
+  const commonIndex = isPrefix ? reached : Math.max(sharedIndex(own, theirs), sharedIndex(theirs, own));
   const atFork = commonIndex === reached ? { notes, completeUpTo } : await readUpTo(commonIndex);
   const base =
     atFork.completeUpTo === commonIndex

@@ -231,7 +231,7 @@ export function keptCopyOfRejoin({ repair, kept }: MemberFile): Pick<MemberFile,
 }
 
 /** Limits the list in `member.json`. The files of older clusters stay on disk. */
-const maxKeptCopies = 50;
+export const maxKeptCopies = 50;
 
 export function withKeptCopy(kept: readonly KeptCopyRecord[] = [], added: KeptCopyRecord): readonly KeptCopyRecord[] {
   return [...kept, added].slice(-maxKeptCopies);

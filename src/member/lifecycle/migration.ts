@@ -1,0 +1,68 @@
+import { join } from 'node:path';
+import type { MemberId } from '../../raft/types.ts';
+import { describeLeftFolder } from '../../storage/archive.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { messageOf } from '../errors.ts';
+import { ClusterFile, migrationFile } from './cluster-file.ts';
+import type { CurrentCluster, MemberParts } from './current-cluster.ts';
+import { mergeAbandonedEpoch } from './rejoin/merge-abandoned-epoch.ts';
+import { waitUntil } from './rejoin/wait-until.ts';
+
+/**
+ * Completes the move to a new laptop. A copied data directory joins its cluster as a new member, with the usual approval. It then
+ * merges the work that the previous laptop had not sent, and offers to remove that laptop.
+ */
+export class Migration {
+  readonly #parts: MemberParts;
+  readonly #file: ClusterFile<{ readonly previousLaptop: MemberId; readonly isMerged: boolean }>;
+  #offer: { readonly cluster: Cluster; readonly previousLaptop: MemberId } | null = null;
+
+  constructor(parts: MemberParts, current: CurrentCluster) {
+    this.#parts = parts;
+    this.#file = new ClusterFile(parts.directory, migrationFile);
+    current.entered.listen((cluster) => {
+      this.#complete(cluster).catch((error: unknown) => {
+        if (cluster.parts.events.isOver) return;
+        console.error(
+          `raftpad: the previous laptop's unsent work stays in its kept copy until the next start: ${messageOf(error)}`,
+        );
+      });
+    });
+  }
+
+  /** The laptop that the person may want to remove now, or null. */
+  get previousLaptop(): MemberId | null {
+    if (this.#offer === null) return null;
+    const { cluster, previousLaptop } = this.#offer;
+    return !cluster.parts.events.isOver && cluster.members().includes(previousLaptop) ? previousLaptop : null;
+  }
+
+  /** Keeps the previous laptop in the cluster, and ends the offer. */
+  async dismiss(): Promise<void> {
+    if (this.#offer !== null) await this.#file.save(this.#offer.cluster.id, null);
+    this.#offer = null;
+  }
+
+  async #complete(cluster: Cluster): Promise<void> {
+    const { directory, record, events } = this.#parts;
+    const copy = record.file.kept?.findLast(({ folder }) => isCopiedFrom(folder, cluster));
+    const saved = copy && (await this.#file.read(cluster.id));
+    if (!copy || !saved) return;
+    if (!saved.isMerged) {
+      await waitUntil(cluster.parts, () => record.file.repair === undefined && cluster.hasFinalRole());
+      const folder = join(directory.leftPath, copy.folder);
+      // This is a new member, so the copy's removals do not count.
+      if ((await mergeAbandonedEpoch(this.#parts, cluster, folder, { needsApproval: true })) === null) return;
+      // The log accepts no lines of a removed laptop, so the offer waits until they are committed.
+      await waitUntil(cluster.parts, () => cluster.parts.documents.waitingNotes().length === 0);
+      await this.#file.save(cluster.id, { ...saved, isMerged: true });
+    }
+    if (!cluster.isObserver()) this.#offer = { cluster, previousLaptop: saved.previousLaptop };
+    events.updateStatus();
+  }
+}
+
+function isCopiedFrom(folder: string, cluster: Cluster): boolean {
+  const { clusterId, copiedAtMs } = describeLeftFolder(folder);
+  return copiedAtMs !== null && clusterId === cluster.id;
+}
