@@ -3,10 +3,10 @@ import path from 'node:path';
 import { app, type BrowserWindow } from 'electron';
 import type { GroupFolder } from '../../src/api/shell/groups.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
-import { askWhereToSave } from '../files/save-dialog.ts';
+import { askWhereToSave } from './save-dialog.ts';
 import { writeJsonFile } from '../json-file.ts';
 import type { Messages } from '../messages.ts';
-import type { LogFile } from './log-file.ts';
+import type { LogFile } from '../diagnostics/log-file.ts';
 
 interface ReportedMember {
   readonly state: Pick<MemberProcessState, 'type'>;
