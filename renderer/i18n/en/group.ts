@@ -290,7 +290,7 @@ export const groupEn = {
     elsewhere: {
       behind: (by: string): string => `${by} went on without this laptop`,
       apart: (by: string): string => `${by} went on separately`,
-      original: (by: string): string => `Your group is still working with ${by}`,
+      original: (by: string): string => `${by} is still working in your original group`,
     },
     elsewhereText: {
       behind: (laptops: readonly string[], time: string): string =>

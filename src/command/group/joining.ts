@@ -76,13 +76,14 @@ async function untilMember(member: RunningMember, terminal: Terminal): Promise<M
     const status = await member.status();
     if (status.phase.type === 'member') return status;
     const step = stepOf(status)?.type;
-    const sentence = `This member ${standingOf(status)}.`;
+    const awaitsDecision = status.cluster?.proposedRemovals !== undefined;
+    const sentence = awaitsDecision ? warningsOf(status).join(' ') : `This member ${standingOf(status)}.`;
     if (step === undefined || ['refused', 'unanswered', 'recovered'].includes(step))
       throw new CommandFailure('refused', sentence);
     if (step !== 'approval' && step !== 'catching-up') waitedMs += pollMs;
     if (waitedMs > patienceMs) throw new CommandFailure('unconfirmed', `${sentence} It goes on by itself.`);
     // The digits of an approval must also appear without a terminal.
-    if (step !== 'approval') terminal.progress(sentence);
+    if (step !== 'approval' && !awaitsDecision) terminal.progress(sentence);
     else if (sentence !== shown) terminal.remark(sentence);
     shown = sentence;
     await setTimeout(pollMs);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { wasLeftBehind } from '../../../src/api/cluster/left-behind.ts';
 import type { Laptop } from '../support/laptop.ts';
+import { Reader } from '../visitors/reader.ts';
 import { clusterOf, membersOn, notesOn, phaseOf, SplitGroup, textsOn } from './split-group.ts';
 
 const stepOf = (laptop: Laptop) => {
@@ -159,3 +160,24 @@ it('the traveller’s recovery does not end the team’s invites', async () => {
   await group.rejoin(chen);
   expect(notesOn(ana).invite(invite)?.state.type).toBe('open');
 });
+
+it.each([true, false])(
+  'a note that the traveller withdrew from visitors stays withdrawn (merge: %s)',
+  async (merge) => {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [, , chen] = group.laptops;
+    await group.office.createNote('Tents\n\n#work', 'Offer');
+    const note = await group.office.createNote('Bo earns 71,000.\n\n#work', 'Salaries');
+    const { visit } = await group.call(chen, 'visits.create', { scope: { type: 'tag', tag: 'work' }, access: 'read' });
+    await group.arrange('AB');
+    await group.recover(chen);
+    await group.replace(chen, note, '#work', '');
+    await group.arrange('ABC');
+    await group.call(chen, 'rejoin', { epoch: 0, merge });
+    await group.rejoined(chen);
+    const mia = new Reader(chen, visit);
+    await group.office.time.finish(mia.connect());
+    await group.office.time.pass(30_000);
+    expect([mia.titles, mia.hasSeen('earns')]).toEqual([['Offer'], false]);
+  },
+);
