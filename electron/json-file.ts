@@ -8,6 +8,8 @@ import { temporaryBeside } from '../src/storage/files/temporary-names.ts';
 export type JsonFile<T> =
   | { readonly type: 'read'; readonly value: T }
   | { readonly type: 'missing' }
+  /** An I/O or permission error. The file may be intact, so overwrite it only if it is a cache. */
+  | { readonly type: 'unreadable'; readonly reason: string }
   /** The damaged file was moved to `keptAt`, or stays in place if `keptAt` is null. */
   | { readonly type: 'damaged'; readonly reason: string; readonly keptAt: string | null };
 
@@ -17,7 +19,7 @@ export function readJsonFile<T>(file: string, schema: z.ZodType<T>): JsonFile<T>
     text = readFileSync(file, 'utf8');
   } catch (error) {
     if (isMissing(error)) return { type: 'missing' };
-    return { type: 'damaged', reason: String(error), keptAt: null };
+    return { type: 'unreadable', reason: String(error) };
   }
   try {
     return { type: 'read', value: schema.parse(JSON.parse(text)) };

@@ -48,8 +48,7 @@ const english = {
   memberAway: 'The member on this laptop is not running right now. Try again in a moment.',
   memberStopped: (reason: string) =>
     `The member on this laptop stopped (${reason}). What was kept is safe; it is being started again.`,
-  memberFailed: (reason: string) =>
-    `The member on this laptop keeps stopping (${reason}). What was kept is safe. Try again, or restart Raftpad.`,
+  memberFailed: (reason: string) => `Reason: ${reason}`,
   exitCode: (code: number) => `exit code ${code}`,
   outOfMemory: 'out of memory',
   help: 'Help',
@@ -123,7 +122,7 @@ const chinese: Messages = {
   cancel: '取消',
   memberAway: '本机的成员进程现在没有运行，请稍后再试。',
   memberStopped: (reason) => `本机的成员进程已停止（${reason}）。已保存的内容不受影响，正在重新启动。`,
-  memberFailed: (reason) => `本机的成员进程反复停止（${reason}）。已保存的内容不受影响。请重试，或重新启动 Raftpad。`,
+  memberFailed: (reason) => `原因：${reason}`,
   exitCode: (code) => `退出码 ${code}`,
   outOfMemory: '内存不足',
   help: '帮助',

@@ -1,7 +1,13 @@
 import { z } from 'zod';
 import type { Language } from '../src/api/shell/languages.ts';
 import { schemaBuilders } from '../src/api/shell/schema-builders.ts';
-import { defaultSettings, settingsSchema, type Settings, type ShellSettings } from '../src/api/shell/shell.ts';
+import {
+  defaultSettings,
+  maxOwnWords,
+  settingsSchema,
+  type Settings,
+  type ShellSettings,
+} from '../src/api/shell/shell.ts';
 import { readJsonFile, writeJsonFile } from './json-file.ts';
 
 type Changes = { readonly [K in keyof Settings]?: Settings[K] | undefined };
@@ -11,11 +17,20 @@ export class SettingsStore {
   readonly #file: string;
   readonly #systemLanguages: () => readonly string[];
   #settings: Settings = defaultSettings;
+  /** Why the file could not be read, or null if it could. */
+  #readError: string | null = null;
 
   constructor(file: string, systemLanguages: () => readonly string[]) {
     this.#file = file;
     this.#systemLanguages = systemLanguages;
-    const found = readJsonFile(file, z.record(z.string(), z.unknown()));
+    this.#read();
+  }
+
+  #read(): void {
+    const found = readJsonFile(this.#file, z.record(z.string(), z.unknown()));
+    this.#readError = found.type === 'unreadable' ? found.reason : null;
+    if (found.type === 'unreadable')
+      console.warn(`The settings could not be read, so the defaults apply for now. ${found.reason}`);
     const schema = settingsSchema(schemaBuilders).partial();
     // The file of another release may lack settings, or have settings and values that this one does not know.
     for (const [name, value] of found.type === 'read' ? Object.entries(found.value) : []) {
@@ -23,7 +38,7 @@ export class SettingsStore {
     }
     if (found.type === 'damaged') {
       const kept = found.keptAt === null ? 'The file could not be moved' : `The file was moved to ${found.keptAt}`;
-      console.warn(`The settings could not be read, so the defaults apply. ${kept}. ${found.reason}`);
+      console.warn(`The settings are damaged, so the defaults apply. ${kept}. ${found.reason}`);
     }
   }
 
@@ -31,12 +46,21 @@ export class SettingsStore {
     return { ...this.#settings, resolvedLanguage: resolveLanguage(this.#settings.language, this.#systemLanguages()) };
   }
 
-  /** Saves the given settings and returns all of them. Changes nothing if the file cannot be written. */
+  /** Saves the given settings and returns all of them. Changes nothing if the file cannot be read or written. */
   change(changes: Changes): ShellSettings {
-    const next = withChanges(this.#settings, changes);
+    const next = this.#readError === null ? withChanges(this.#settings, changes) : this.#mergeWithFile(changes);
     writeJsonFile(this.#file, next);
     this.#settings = next;
     return this.current;
+  }
+
+  /** Applies changes that were made to the defaults while the file was unreadable. */
+  #mergeWithFile(changes: Changes): Settings {
+    this.#read();
+    if (this.#readError !== null)
+      throw new Error(`The settings could not be read. Nothing was changed. ${this.#readError}`);
+    const ownWords = [...this.#settings.ownWords, ...(changes.ownWords ?? [])].slice(-maxOwnWords);
+    return withChanges(this.#settings, { ...changes, ownWords });
   }
 }
 

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { firstFolder, groupFolders, privateFolder, type GroupFolder } from '../../src/api/shell/groups.ts';
@@ -21,11 +21,11 @@ export class GroupFolders {
     this.#profileFolder = profileFolder;
     const found = readJsonFile(this.#file, fileSchema);
     const saved = found.type === 'read' ? found.value : null;
-    const existing = groupFolders.filter((folder) => existsSync(this.pathOf(folder)));
+    const existing = groupFolders.filter((folder) => mayExist(this.pathOf(folder)));
     for (const folder of existing) {
       const contents = saved?.folders[folder] ?? null;
       // An earlier release, or a member without a window, may have entered a group since.
-      const isOutdated = contents?.groupName === null && existsSync(path.join(this.pathOf(folder), 'log'));
+      const isOutdated = contents?.groupName === null && mayExist(path.join(this.pathOf(folder), 'log'));
       this.#contents.set(folder, isOutdated ? null : contents);
     }
     // A person who has quit on the first screen of a further group returns to a group.
@@ -83,5 +83,14 @@ export class GroupFolders {
     } catch (error) {
       console.warn(`The list of groups could not be saved: ${String(error)}`);
     }
+  }
+}
+
+/** An inaccessible folder may hold a group, so its member starts and reports the error. */
+function mayExist(folder: string): boolean {
+  try {
+    return statSync(folder, { throwIfNoEntry: false }) !== undefined;
+  } catch {
+    return true;
   }
 }

@@ -118,7 +118,10 @@ export class AppState {
   }
 
   async #loadUnsent(): Promise<void> {
-    await this.unsent.load();
+    await this.unsent.load().catch((error: unknown) => {
+      if (failureCode(error) !== 'file-unreadable') throw error;
+      this.toast.show(i18n.messages.process.unsentUnreadable);
+    });
     this.isUnsentLoaded = true;
     if (this.unsent.has(futureNote)) this.isChoosingTemplate = true;
   }

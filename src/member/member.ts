@@ -32,7 +32,7 @@ import { MemberEvents } from './shared/member-events.ts';
 import { fingerprint, requireName } from './shared/names.ts';
 import { newerFile } from './shared/update-needed.ts';
 import { appVersion } from './shared/version.ts';
-import { diskAdvice, DiskNotWritableError } from './disk/disk.ts';
+import { diskAdvice, DiskAccessError } from './disk/disk.ts';
 import type { OpenedMember } from './lifecycle/open-member.ts';
 import { StartCounters } from './disk/start-counters.ts';
 import { TraceWatches } from './monitoring/trace/trace-watches.ts';
@@ -128,22 +128,21 @@ export class Member {
     const parts = { clock, random, directory, record, network, events, starts, foundTextStore, metrics };
     const member = new Member(options, parts, peers, ports, privateKey, addressFile);
     // The cluster applies its committed entries during the start, and can already halt then.
-    const failures: ApiError[] = [];
+    const failures: unknown[] = [];
     const stopListening = events.halted.listen((error) => failures.push(error));
     try {
       await member.#lastSeen.start(member.lifecycle.current, events);
       await member.lifecycle.resume();
-      await member.visits.resume();
     } catch (error) {
       await network.stop();
       await addressFile.stop();
       throw error;
     }
+    await member.visits.resume().catch((error: unknown) => failures.push(error));
     stopListening();
-    const [failure] = failures;
-    if (failure === undefined) return member;
+    if (failures.length === 0) return member;
     await member.stop();
-    throw failure;
+    throw failures[0];
   }
 
   private constructor(
@@ -325,5 +324,5 @@ function readableError(error: unknown, path: string): unknown {
   const newer = newerFile(error, path);
   if (newer !== null) return newer;
   const advice = diskAdvice(error, path);
-  return advice === null ? error : new DiskNotWritableError(advice, { cause: error });
+  return advice === null ? error : new DiskAccessError(advice, { cause: error });
 }

@@ -16,8 +16,12 @@ export const placeFileName = 'place.json';
 export async function hasEarlierFiles(directory: DataDirectory): Promise<boolean> {
   const { path, files } = directory;
   if (await exists(join(path, placeFileName), files)) return true;
-  for (const folder of [path, ...(await leftFolders(directory))]) {
-    if ((await exists(join(folder, convertedName), files)) || (await hasEarlierLog(folder, files))) return true;
+  const needsConversion = async (folder: string): Promise<boolean> =>
+    (await exists(join(folder, convertedName), files)) || (await hasEarlierLog(folder, files));
+  if (await needsConversion(path)) return true;
+  for (const folder of await leftFolders(directory)) {
+    // An unreadable archived copy must not prevent startup. Opening the copy reports the error.
+    if (await needsConversion(folder).catch(() => false)) return true;
   }
   return false;
 }

@@ -18,7 +18,7 @@ export class DataDirectoryInUseError extends Error {
   }
 }
 
-/** The data directory belongs to another account and is open to others, or is not a directory. Nothing was changed. */
+/** The data directory or its key belongs to another account and is open to others, or the path is not a directory. Nothing was changed. */
 export class DataDirectoryUnsafeError extends Error {
   override readonly name = 'DataDirectoryUnsafeError';
 }
@@ -183,4 +183,23 @@ export class StorageFailedError extends Error {
 /** Returns the system's code of a file error (`ENOENT`), or null. */
 export function errorCode(error: unknown): string | null {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
+}
+
+/**
+ * Returns true if the operating system refused or failed to access a file: a missing permission, another program's
+ * lock, a disk error. The file may be intact, so never treat it as damaged, changed or missing.
+ */
+export function isIoError(error: unknown): boolean {
+  // Node's own codes, such as ERR_OUT_OF_RANGE, contain an underscore.
+  return /^(E[A-Z0-9]+|UNKNOWN|Unknown system error .*)$/.test(errorCode(error) ?? '') && !isMissing(error);
+}
+
+/** A rejection handler that turns a missing file into null, and rethrows all other errors. */
+export function nullIfMissing(error: unknown): null {
+  if (isMissing(error)) return null;
+  throw error;
+}
+
+function isMissing(error: unknown): boolean {
+  return errorCode(error) === 'ENOENT' || errorCode(error) === 'ENOTDIR';
 }

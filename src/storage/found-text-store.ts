@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { crc32c } from './files/crc32c.ts';
 import { makeDirectoryDurably, removeTemporaries, writeFileDurably } from './files/durable-file.ts';
-import { errorCode } from './errors.ts';
+import { errorCode, isIoError } from './errors.ts';
 import { nodeFiles, readWhole, type FileLayer } from './files/file-layer.ts';
 
 /**
@@ -50,6 +50,7 @@ export class FoundTextStore {
       try {
         found.#addSummary(await found.#readFile(id));
       } catch (error) {
+        if (isIoError(error)) throw error;
         console.error(`raftpad: ${join(path, name)} cannot be read: ${String(error)}`);
       }
     }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { constants, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
@@ -9,6 +10,7 @@ import { sealPath } from './log/segment-list.ts';
 import { readSeal } from './log/log-seal.ts';
 import { memberAddresses } from './identity/member-file.ts';
 import type { MemberFile } from './types.ts';
+import { isIoError } from './errors.ts';
 
 /** Returns the directory for the state of apps. `XDG_STATE_HOME` counts on every system. */
 export function defaultStateDirectory(
@@ -36,7 +38,7 @@ export class RestoreDetector {
   #entry: Entry | null;
   #hasFailed = false;
 
-  /** Never fails: without a readable state directory, the detector does not report a restored copy. */
+  /** Detects nothing without an accessible state directory. Throws I/O errors for files that exist but cannot be read. */
   static async open(
     stateDirectory: string,
     member: string,
@@ -46,7 +48,10 @@ export class RestoreDetector {
     await mkdir(stateDirectory, { recursive: true, mode: 0o700 })
       .then(() => deleteOldEntries(stateDirectory))
       .catch(() => undefined);
-    const seal = await readSeal(sealPath(logPath), files).catch(() => null);
+    const seal = await readSeal(sealPath(logPath), files).catch((error: unknown) => {
+      if (isIoError(error)) throw error;
+      return null; // opening the log reports a missing or damaged seal
+    });
     const sealsPath = join(stateDirectory, `${member}.log`);
     const seals = { path: sealsPath, inLog: seal?.counter ?? null, saved: await readSealCounter(sealsPath) };
     return new RestoreDetector(path, dataDirectory, await readEntry(path), seals);
@@ -141,9 +146,15 @@ const entrySchema = z.strictObject({
 type Entry = z.infer<typeof entrySchema>;
 const storedEntrySchema = entrySchema.extend({ checksum: z.int() });
 
+/** Returns an empty string if the file is missing, or if this account cannot enter the state directory. */
+async function readStateFile(path: string): Promise<string> {
+  return existsSync(path) ? await readFile(path, 'utf8') : '';
+}
+
 async function readEntry(path: string): Promise<Entry | null> {
+  const text = await readStateFile(path);
   try {
-    const { checksum, ...entry } = storedEntrySchema.parse(JSON.parse(await readFile(path, 'utf8')));
+    const { checksum, ...entry } = storedEntrySchema.parse(JSON.parse(text));
     return checksum === checksumOf(entry) ? entry : null;
   } catch {
     return null;
@@ -163,7 +174,7 @@ interface SealCounters {
 }
 
 async function readSealCounter(path: string): Promise<SealCounters['saved']> {
-  const text = await readFile(path, 'utf8').catch(() => '');
+  const text = await readStateFile(path);
   const [, session, counter] = /^(\d+) (\d+)\n$/.exec(text) ?? [];
   return counter === undefined ? null : { session: Number(session), counter: Number(counter) };
 }

@@ -1,9 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import fs, { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { resolveLanguage, SettingsStore } from '../../electron/settings.ts';
+import { failure } from '../storage/support/simulated-disk.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -45,18 +47,33 @@ describe('settings', () => {
     expect(readdirSync(folder)).toEqual(['settings.json']);
   });
 
-  it.each(['', '{"language":', 'null'])(
-    'that cannot be read (%j) are moved aside, and the defaults apply',
-    (damage) => {
-      const warned = vi.spyOn(console, 'warn').mockReturnValue(undefined);
-      writeFileSync(path.join(folder, 'settings.json'), damage);
-      expect(open().current).toMatchObject({ language: 'system', colorScheme: 'system', words: 'plain' });
-      expect(readFileSync(path.join(folder, 'settings.json.damaged'), 'utf8')).toBe(damage);
-      expect(warned.mock.calls[0]?.[0]).toContain('settings.json.damaged');
-      open().change({ colorScheme: 'light' });
-      expect(open().current.colorScheme).toBe('light');
-    },
-  );
+  it.each(['', '{"language":', 'null'])('that are damaged (%j) are moved aside, and the defaults apply', (damage) => {
+    const warned = vi.spyOn(console, 'warn').mockReturnValue(undefined);
+    writeFileSync(path.join(folder, 'settings.json'), damage);
+    expect(open().current).toMatchObject({ language: 'system', colorScheme: 'system', words: 'plain' });
+    expect(readFileSync(path.join(folder, 'settings.json.damaged'), 'utf8')).toBe(damage);
+    expect(warned.mock.calls[0]?.[0]).toContain('settings.json.damaged');
+    open().change({ colorScheme: 'light' });
+    expect(open().current.colorScheme).toBe('light');
+  });
+
+  it('are not overwritten with the defaults after a read error', () => {
+    open().change({ language: 'zh-CN', ownWords: ['quorum'] });
+    vi.spyOn(console, 'warn').mockReturnValue(undefined);
+    const locked = vi.spyOn(fs, 'readFileSync').mockImplementation(() => {
+      throw failure('EBUSY');
+    });
+    syncBuiltinESMExports();
+    const store = open();
+    try {
+      expect(() => store.change({ colorScheme: 'dark' })).toThrow('Nothing was changed');
+    } finally {
+      locked.mockRestore();
+      syncBuiltinESMExports();
+    }
+    store.change({ ownWords: ['learner'] });
+    expect(open().current).toMatchObject({ language: 'zh-CN', colorScheme: 'system', ownWords: ['quorum', 'learner'] });
+  });
 
   it('survive an update that adds a setting', () => {
     writeFileSync(path.join(folder, 'settings.json'), '{"language":"zh-CN"}');

@@ -165,6 +165,7 @@ export const frameEn = {
     failed: 'Raftpad keeps stopping',
     kept: 'Your notes are safe on this laptop.',
     restart: 'Start again',
+    unsentUnreadable: 'Your unsent comments could not be loaded. Restart Raftpad to try again.',
   },
 
   outdated: {

@@ -153,6 +153,7 @@ export const frameZhCN: typeof frameEn = {
     failed: 'Raftpad 反复停止',
     kept: '你的笔记都在这台电脑上，不会丢失。',
     restart: '重新启动',
+    unsentUnreadable: '无法加载未发送的评论。请重新启动 Raftpad 后再试。',
   },
 
   outdated: {

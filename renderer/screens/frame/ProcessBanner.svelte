@@ -18,7 +18,7 @@
   {#if outdated !== null}
     <Banner title={t.outdated.title} text={t.outdated.kept} isGrave testId="outdated" type={outdated} />
   {:else if process.type === 'failed'}
-    <Banner title={t.process.failed} text={t.process.kept} isGrave testId="process-banner">
+    <Banner title={t.process.failed} text="{t.process.kept} {process.detail}" isGrave testId="process-banner">
       <ReportButton />
       <button type="button" class="button" data-testid="restart-member" onclick={() => void app.member.restart()}>
         {t.process.restart}

@@ -30,9 +30,8 @@ export class UnsentWords {
 
   /** Call this before a field appears, and for each new connection. Later calls repeat a failed write. */
   async load(): Promise<void> {
-    if (this.#isLoaded) return void (await this.save());
-    for (const unsent of await this.#storage.read()) this.#notes.set(unsent.note, unsent);
-    this.#isLoaded = true;
+    if (!this.#isLoaded) await this.#read();
+    await this.save();
   }
 
   get all(): readonly UnsentInNote[] {
@@ -69,6 +68,12 @@ export class UnsentWords {
     return this.#saving ?? Promise.resolve(true);
   }
 
+  /** Words that were typed after a failed read are newer than the stored ones. */
+  async #read(): Promise<void> {
+    for (const unsent of await this.#storage.read()) if (!this.has(unsent.note)) this.#notes.set(unsent.note, unsent);
+    this.#isLoaded = true;
+  }
+
   #change(note: string, words: Partial<UnsentInNote>): void {
     const before = this.#notes.get(note) ?? { note, knownTitle: '', typedTitle: null, comments: [] };
     const after = { ...before, ...words };
@@ -83,6 +88,8 @@ export class UnsentWords {
   /** All letters that are typed during one write share the next. */
   async #writeChanges(): Promise<boolean> {
     try {
+      // A write replaces all stored words.
+      if (!this.#isLoaded) await this.#read();
       while (this.#hasChanges) {
         this.#hasChanges = false;
         await this.#storage.write(this.all);

@@ -2,7 +2,7 @@ import type { Damage } from '../../api/contract.ts';
 import { fullMembersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type Configuration, type MemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
-import { LogDamagedError, SnapshotDamagedError } from '../../storage/errors.ts';
+import { isIoError, LogDamagedError, SnapshotDamagedError } from '../../storage/errors.ts';
 import { salvageLog, type SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { MemberAddress, MemberFile, SnapshotStore } from '../../storage/types.ts';
@@ -40,9 +40,10 @@ export async function diagnoseDamage(
 ): Promise<DamageDiagnosis | null> {
   const damage = damageIn(error);
   if (damage === null || !(error instanceof Error)) return null;
-  const salvaged = await salvageLog(directory.logPath, directory.files).catch((problem: unknown) =>
-    emptyLogWith(problem),
-  );
+  const salvaged = await salvageLog(directory.logPath, directory.files).catch((problem: unknown) => {
+    if (isIoError(problem)) throw problem;
+    return emptyLogWith(problem);
+  });
   const found = await membersFound(salvaged, directory);
   const known = [...(file.members ?? file.cluster?.introduction?.members ?? []), ...(found ?? [])];
   const others = new Map(known.map((each) => [each.member, each]));
@@ -111,7 +112,8 @@ async function soundSnapshots({
 }: Pick<DataDirectory, 'snapshotsPath' | 'files'>): Promise<SnapshotStore['all']> {
   try {
     return (await openSnapshotStore(snapshotsPath, { files })).store.all;
-  } catch {
+  } catch (error) {
+    if (isIoError(error)) throw error;
     return [];
   }
 }

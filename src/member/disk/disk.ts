@@ -116,8 +116,9 @@ export const otherDisksFullError = (): ApiError =>
     'The disks of too many laptops of the cluster are full, so changes are rejected. Free disk space on one of them, and writing continues automatically.',
   );
 
-/** Explains to a person how to fix a disk that rejects writes. Null: the error has another cause. */
+/** Explains to a person how to fix an I/O error in the data directory `path`. Null: the error has another cause. */
 export function diskAdvice(error: unknown, path: string): string | null {
+  const file = error instanceof Error && 'path' in error ? String(error.path) : path;
   switch (errorCode(error) ?? '') {
     case 'ENOSPC':
     case 'EDQUOT':
@@ -126,13 +127,17 @@ export function diskAdvice(error: unknown, path: string): string | null {
       return `The disk with ${path} is read-only. The operating system may have found a fault in it. All saved notes are safe. Check the disk, or have it mounted for writing, then start Raftpad again.`;
     case 'EACCES':
     case 'EPERM':
-      return `Raftpad has no permission to write in ${path}. All saved notes are safe. Give this account the permission, or choose another data directory, then start Raftpad again.`;
+      return `Raftpad has no permission to read or write ${file}. All saved notes are safe. Make this account the owner of that file and of everything in ${path} (running Raftpad with sudo changes the owner), then start Raftpad again.`;
+    case 'EBUSY':
+      return `Another program has locked ${file}. All saved notes are safe. Close that program or wait until it has finished, then start Raftpad again.`;
+    case 'EIO':
+      return `The disk reported an I/O error (EIO) for ${file}. Check the disk and its connection, then start Raftpad again.`;
     default:
       return null;
   }
 }
 
-/** The data directory cannot be written. Nothing was changed. */
-export class DiskNotWritableError extends Error {
-  override readonly name = 'DiskNotWritableError';
+/** The data directory cannot be read or written. Nothing was changed. */
+export class DiskAccessError extends Error {
+  override readonly name = 'DiskAccessError';
 }

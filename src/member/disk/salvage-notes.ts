@@ -15,6 +15,7 @@ import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { SnapshotStore } from '../../storage/types.ts';
 import { nextTurn, systemClock, type LaptopClock } from '../../system/clock.ts';
+import { isIoError } from '../../storage/errors.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { noteRecovery } from '../raft/note-recovery.ts';
 import { messageOf } from '../errors.ts';
@@ -103,10 +104,12 @@ async function newestReadable(
           notes: await restoreState(ports?.clock ?? systemClock, store, stored),
         };
       } catch (error) {
+        if (isIoError(error)) throw error;
         missing.push(shortened(`The snapshot of entry ${stored.id.index} cannot be read: ${messageOf(error)}`));
       }
     }
   } catch (error) {
+    if (isIoError(error)) throw error;
     missing.push(shortened(`The snapshots cannot be read: ${messageOf(error)}`));
   }
   return { snapshot: null, notes: new NotesState() };

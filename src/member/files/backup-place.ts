@@ -3,9 +3,11 @@ import { link, lstat, rm } from 'node:fs/promises';
 import { join, parse } from 'node:path';
 import { numbered } from '../../api/files/file-names.ts';
 import { renameFile } from '../../storage/files/rename.ts';
+import { nullIfMissing } from '../../storage/errors.ts';
 import { ApiError, BackupInTheWayError } from '../errors.ts';
 import { isRestoredFrom } from '../lifecycle/cluster-id.ts';
 import { openBackup, type BackupSource } from '../lifecycle/save-backup.ts';
+import { fileError } from '../shared/file-errors.ts';
 
 type NewBackup = Pick<BackupSource, 'cluster' | 'missing'>;
 
@@ -29,7 +31,7 @@ export class BackupPlace {
     this.#maySetAside = maySetAside;
   }
 
-  /** Call this before the backup is written. Throws ApiError `other-backup`. */
+  /** Call this before the backup is written. Throws ApiError `other-backup` or `file-unwritable`. */
   async check(): Promise<void> {
     if (!(await isFile(this.#path))) return;
     const reason = await reasonToKeep(this.#path, this.#backup);
@@ -58,7 +60,7 @@ async function setAside(path: string): Promise<string> {
   for (let count = 1; ; count += 1) {
     const aside = join(dir, numbered(`${name} kept`, count) + ext);
     if (await tookFreeName(path, aside)) return aside;
-    if ((await lstat(aside).catch(() => null)) !== null) continue;
+    if ((await lstat(aside).catch(nullIfMissing)) !== null) continue;
     await renameFile(path, aside);
     return aside;
   }
@@ -73,7 +75,11 @@ function tookFreeName(written: string, path: string): Promise<boolean> {
 }
 
 async function isFile(path: string): Promise<boolean> {
-  return (await lstat(path).catch(() => null))?.isFile() === true;
+  try {
+    return (await lstat(path).catch(nullIfMissing))?.isFile() === true;
+  } catch (error) {
+    throw fileError(error, 'file-unwritable');
+  }
 }
 
 async function reasonToKeep(path: string, { cluster, missing }: NewBackup): Promise<ReasonToKeep | null> {

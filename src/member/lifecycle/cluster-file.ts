@@ -4,7 +4,7 @@ import { sharedScope, visitAccess } from '../../api/visits/visits.ts';
 import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
-import { readWhole } from '../../storage/files/file-layer.ts';
+import { readOptionalJson } from '../../storage/files/optional-json.ts';
 import { messageOf } from '../errors.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 
@@ -121,18 +121,13 @@ export class ClusterFile<Contents extends object> {
     this.#schema = schema;
   }
 
-  /** Null: the file is missing, unreadable, or about another cluster. */
+  /** Null: the file is missing, damaged, or about another cluster. Throws I/O errors. */
   async read(cluster: string): Promise<Contents | null> {
     const { path, files } = this.#directory;
     await this.written();
-    try {
-      await removeTemporaries(path, this.#name, files);
-      const json: unknown = JSON.parse(Buffer.from(await readWhole(join(path, this.#name), files)).toString('utf8'));
-      z.object({ cluster: z.literal(cluster) }).parse(json);
-      return this.#schema.parse(json);
-    } catch {
-      return null;
-    }
+    await removeTemporaries(path, this.#name, files);
+    const saved = await readOptionalJson(join(path, this.#name), z.looseObject({ cluster: z.string() }), files);
+    return saved?.cluster === cluster ? (this.#schema.safeParse(saved).data ?? null) : null;
   }
 
   /** Null removes the file. A failure is only logged. */

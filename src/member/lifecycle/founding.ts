@@ -1,5 +1,6 @@
 import { clusterPaths, moveToArchive, unusedDamagedPath } from '../../storage/archive.ts';
 import type { MemberFile } from '../../storage/types.ts';
+import { isIoError } from '../../storage/errors.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { unchangedError } from '../disk/disk-trial.ts';
 import { ApiError, messageOf } from '../errors.ts';
@@ -89,8 +90,8 @@ export class Founding {
     try {
       await this.#foundAnew(anew, () => Promise.resolve());
     } catch (error) {
-      if (!(error instanceof ApiError) || error.code === 'storage-failed') throw error;
-      // The backup is gone or unreadable, so this laptop starts without a cluster.
+      if (!(error instanceof ApiError) || error.code === 'storage-failed' || isIoError(error.cause)) throw error;
+      // The backup is gone or damaged, so this laptop starts without a cluster.
       await moveToArchive(directory, clusterPaths(directory), anew.keptIn);
       console.error(`raftpad: ${error.message} The damaged files are in ${anew.keptIn}.`);
       await record.save({ anew: undefined });

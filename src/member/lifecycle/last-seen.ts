@@ -4,7 +4,7 @@ import type { MemberLine, MemberStatus } from '../../api/contract.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
-import { readWhole } from '../../storage/files/file-layer.ts';
+import { readOptionalJson } from '../../storage/files/optional-json.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import { SkippedTime } from '../../system/durations.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
@@ -40,16 +40,11 @@ export class LastSeen {
     this.#skipped = new SkippedTime(clock);
   }
 
-  /** Without a readable file, the two weeks begin again. */
+  /** If the file is missing or damaged, the two weeks begin again. */
   async start(current: CurrentCluster, events: MemberEvents): Promise<void> {
     const { path, files } = this.#directory;
-    try {
-      await removeTemporaries(path, fileName, files);
-      const text = Buffer.from(await readWhole(join(path, fileName), files)).toString('utf8');
-      this.#sightings = sightings.parse(JSON.parse(text));
-    } catch {
-      this.#sightings = {};
-    }
+    await removeTemporaries(path, fileName, files);
+    this.#sightings = (await readOptionalJson(join(path, fileName), sightings, files)) ?? {};
     const look = (): void => {
       if (current.cluster !== null) this.#look(current.cluster.parts);
     };

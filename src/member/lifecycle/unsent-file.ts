@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import { unsentInNotes, type UnsentInNote, type UnsentResults } from '../../api/notes/unsent.ts';
 import { writeFileDurably } from '../../storage/files/durable-file.ts';
-import { readWhole } from '../../storage/files/file-layer.ts';
+import { readOptionalJson } from '../../storage/files/optional-json.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import type { MemberParts } from './current-cluster.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
+import { fileError } from '../shared/file-errors.ts';
 
 const mostBytes = 8 * 1024 * 1024;
 
@@ -22,15 +23,16 @@ export class UnsentFile {
     this.#path = join(parts.directory.outboxPath, 'unsent.json');
   }
 
+  /** Throws ApiError `file-unreadable`. */
   async read(): Promise<UnsentResults['unsent.read']> {
     // The page before this one may have written in its last moment.
     await this.#writes.idle();
     const clusterId = this.#clusterId;
     try {
-      const text = Buffer.from(await readWhole(this.#path, this.#parts.directory.files)).toString('utf8');
-      return { clusterId, notes: unsentInNotes.parse(JSON.parse(text)) };
-    } catch {
-      return { clusterId, notes: [] };
+      const notes = await readOptionalJson(this.#path, unsentInNotes, this.#parts.directory.files);
+      return { clusterId, notes: notes ?? [] };
+    } catch (error) {
+      throw fileError(error, 'file-unreadable');
     }
   }
 

@@ -14,7 +14,9 @@ export function fileError(error: unknown, otherwise: 'file-unreadable' | 'file-u
   if (error instanceof DiskFullError) return new ApiError('file-unwritable', error.message);
   if (errorCode(error) === null) return error;
   const what = otherwise === 'file-unwritable' ? 'The file could not be written' : 'The file could not be read';
-  return new ApiError(otherwise, `${what}: ${messageOf(error).replace(/\.$/, '')}. Nothing else was changed.`);
+  return new ApiError(otherwise, `${what}: ${messageOf(error).replace(/\.$/, '')}. Nothing else was changed.`, {
+    cause: error,
+  });
 }
 
 const codeOf = {

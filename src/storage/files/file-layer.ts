@@ -62,7 +62,7 @@ export const nodeFiles: FileLayer = {
   },
   list: (path) => readdir(path),
   async open(path, access) {
-    return new NodeFile(await open(path, flagsOf(access), 0o600), syncsOnWrite && access === 'write');
+    return new NodeFile(path, await open(path, flagsOf(access), 0o600), syncsOnWrite && access === 'write');
   },
   rename: renameFile,
   link: (from, to) => fs.promises.link(from, to),
@@ -125,10 +125,12 @@ function flagsOf(access: FileAccess): number {
 }
 
 class NodeFile implements OpenFile {
+  readonly #path: string;
   readonly #fd: number;
   readonly #syncsOnWrite: boolean;
 
-  constructor(fd: number, syncsItsWrites: boolean) {
+  constructor(path: string, fd: number, syncsItsWrites: boolean) {
+    this.#path = path;
     this.#fd = fd;
     this.#syncsOnWrite = syncsItsWrites;
   }
@@ -140,7 +142,7 @@ class NodeFile implements OpenFile {
   async read(into: Uint8Array, position: number): Promise<number> {
     let done = 0;
     while (done < into.length) {
-      const count = await readSome(this.#fd, into, done, position + done);
+      const count = await readSome(this.#path, this.#fd, into, done, position + done);
       if (count === 0) break;
       done += count;
     }
@@ -175,10 +177,11 @@ class NodeFile implements OpenFile {
   }
 }
 
-function readSome(fd: number, into: Uint8Array, offset: number, position: number): Promise<number> {
+/** Adds `path` to an error, which Node does only for calls that take a path. */
+function readSome(path: string, fd: number, into: Uint8Array, offset: number, position: number): Promise<number> {
   return new Promise((resolve, reject) => {
     fs.read(fd, into, offset, into.length - offset, position, (error, count) =>
-      error === null ? resolve(count) : reject(error),
+      error === null ? resolve(count) : reject(Object.assign(error, { path })),
     );
   });
 }

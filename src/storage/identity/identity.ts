@@ -4,7 +4,13 @@ import { link, lstat, open, rm } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { removeTemporaries, writeTemporary } from '../files/durable-file.ts';
-import { errorCode, IdentityDamagedError, NewerFormatError } from '../errors.ts';
+import {
+  DataDirectoryUnsafeError,
+  errorCode,
+  IdentityDamagedError,
+  NewerFormatError,
+  nullIfMissing,
+} from '../errors.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 
 /**
@@ -21,7 +27,7 @@ import { nodeFiles } from '../files/file-layer.ts';
  * The checksum is necessary because almost any 32 bytes are a valid Ed25519 key: without it, a flipped bit would
  * silently make this laptop another member.
  *
- * @throws IdentityDamagedError, NewerFormatError; then nothing is changed
+ * @throws IdentityDamagedError, DataDirectoryUnsafeError, NewerFormatError, I/O errors; then nothing is changed
  */
 export async function loadIdentity(
   path: string,
@@ -50,16 +56,11 @@ const maxFileBytes = 64 * 1024;
 
 /** Returns null if the file is missing. */
 async function read(path: string): Promise<string | null> {
-  let file: FileHandle;
-  try {
-    // lstat: a broken link is not a missing file.
-    if (!(await lstat(path)).isFile()) throw new IdentityDamagedError(path, 'the path is not a regular file');
-    file = await open(path, constants.O_RDONLY);
-  } catch (error) {
-    if (error instanceof IdentityDamagedError) throw error;
-    if (errorCode(error) === 'ENOENT') return null;
-    throw new IdentityDamagedError(path, `the file is unreadable (${messageOf(error)})`, error);
-  }
+  // lstat: a broken link is not a missing file.
+  const stats = await lstat(path).catch(nullIfMissing);
+  if (stats === null) return null;
+  if (!stats.isFile()) throw new IdentityDamagedError(path, 'the path is not a regular file');
+  const file = await open(path, constants.O_RDONLY);
   try {
     await makePrivate(path, file);
     if ((await file.stat()).size > maxFileBytes) throw new IdentityDamagedError(path, 'the file is too long');
@@ -74,7 +75,10 @@ async function makePrivate(path: string, file: FileHandle): Promise<void> {
   const { mode, uid } = await file.stat();
   if ((mode & 0o077) === 0) return;
   if (uid !== process.getuid?.()) {
-    throw new IdentityDamagedError(path, 'the file belongs to another account and is open to others');
+    throw new DataDirectoryUnsafeError(
+      `${path} belongs to another account and is open to others. Nothing was changed. ` +
+        'Make this account its owner, then start Raftpad again.',
+    );
   }
   await file.chmod(0o600);
 }

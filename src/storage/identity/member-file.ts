@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { commandsPerSession, numberLimit } from '../../raft/types.ts';
 import { crc32c } from '../files/crc32c.ts';
 import { writeFileDurably } from '../files/durable-file.ts';
-import { errorCode, MemberFileDamagedError, NewerFormatError } from '../errors.ts';
+import { MemberFileDamagedError, NewerFormatError, nullIfMissing } from '../errors.ts';
 import { nodeFiles, readWhole } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import type { MemberFile } from '../types.ts';
@@ -10,19 +10,14 @@ import type { MemberFile } from '../types.ts';
 /**
  * Reads `member.json`, or returns null if the file is missing.
  *
- * @throws MemberFileDamagedError, NewerFormatError
+ * @throws MemberFileDamagedError, NewerFormatError, I/O errors
  */
 export async function readMemberFile(path: string, files: FileLayer = nodeFiles): Promise<MemberFile | null> {
-  let text: string;
-  try {
-    text = Buffer.from(await readWhole(path, files)).toString('utf8');
-  } catch (error) {
-    if (errorCode(error) === 'ENOENT') return null;
-    throw new MemberFileDamagedError(path, `the file is unreadable (${messageOf(error)})`, error);
-  }
+  const bytes = await readWhole(path, files).catch(nullIfMissing);
+  if (bytes === null) return null;
   let json: unknown;
   try {
-    json = JSON.parse(text);
+    json = JSON.parse(Buffer.from(bytes).toString('utf8'));
   } catch (error) {
     throw new MemberFileDamagedError(path, 'the file is not JSON', error);
   }
@@ -182,8 +177,4 @@ function checksumOf(parsed: z.infer<typeof memberFile>): string {
   return crc32c(Buffer.from(JSON.stringify(parsed)))
     .toString(16)
     .padStart(8, '0');
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -7,7 +7,7 @@
  *
  * The next release counted from 1 again, so the checksums identify this header, and not the number alone.
  */
-import { errorCode } from '../errors.ts';
+import { nullIfMissing } from '../errors.ts';
 import { crc32c } from '../files/crc32c.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { segmentHeaderBytes, type HeaderRead } from './segment-format.ts';
@@ -15,19 +15,14 @@ import { listSegments, segmentPath } from './segment-list.ts';
 
 /** Returns false if the directory is missing. Changes nothing. */
 export async function isEarlierLog(directory: string, files: FileLayer): Promise<boolean> {
-  try {
-    for (const number of await listSegments(directory, files)) {
-      const header = new Uint8Array(segmentHeaderBytes);
-      const file = await files.open(segmentPath(directory, number), 'read');
-      await file.read(header, 0).finally(() => file.close());
-      if (readEarlierHeader(header).type === 'header') return true;
-    }
-    return false;
-  } catch (error) {
-    // The reader of the log reports files that the disk cannot read.
-    if (errorCode(error) === null) throw error;
-    return false;
+  const numbers = await listSegments(directory, files).catch(nullIfMissing);
+  for (const number of numbers ?? []) {
+    const header = new Uint8Array(segmentHeaderBytes);
+    const file = await files.open(segmentPath(directory, number), 'read');
+    await file.read(header, 0).finally(() => file.close());
+    if (readEarlierHeader(header).type === 'header') return true;
   }
+  return false;
 }
 
 export function readEarlierHeader(bytes: Uint8Array): HeaderRead {

@@ -1,5 +1,5 @@
 import type { EntryRun, HardState, LogIndex, Term } from '../../raft/types.ts';
-import { errorCode, LogDamagedError, NewerFormatError } from '../errors.ts';
+import { LogDamagedError, NewerFormatError } from '../errors.ts';
 import { readWhole } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { listSegments, sealPath, SegmentList, segmentPath } from './segment-list.ts';
@@ -93,10 +93,7 @@ function imageOf(
   reader: LogReader,
   readHeader: typeof readSegmentHeader,
 ): SegmentImage {
-  if ('error' in file) {
-    if (errorCode(file.error) !== 'EIO') throw file.error;
-    throw reader.damage(path, 0, 'the disk reports a read error', file.error);
-  }
+  if ('error' in file) throw file.error;
   const { bytes } = file;
   const read = readHeader(bytes);
   switch (read.type) {

@@ -9,6 +9,7 @@ import { readSeal } from './log-seal.ts';
 import { readSegmentHeader, segmentHeaderBytes, type HeaderRead } from './segment-format.ts';
 import { SegmentImage } from './segment-image.ts';
 import type { LogPosition } from '../types.ts';
+import { isIoError } from '../errors.ts';
 
 /** The readable entries of a damaged log. Entries may be missing, so a member must not continue with this log. */
 export interface SalvagedLog {
@@ -35,6 +36,7 @@ export async function salvageLog(
     firstSegment = seal.firstSegment;
     salvage.reached(seal.lastIndex);
   } catch (error) {
+    if (isIoError(error)) throw error;
     salvage.problem(sealPath(directory), 0, error);
   }
   for (const number of await listSegments(directory, files)) {
@@ -44,6 +46,7 @@ export async function salvageLog(
       const bytes = await readWhole(path, files);
       salvageSegment(path, bytes, readHeader(bytes), salvage);
     } catch (error) {
+      if (isIoError(error)) throw error;
       salvage.problem(path, 0, error);
     }
   }

@@ -1,6 +1,6 @@
 import { crc32c } from '../files/crc32c.ts';
 import { writeFileDurably } from '../files/durable-file.ts';
-import { errorCode, LogDamagedError, NewerFormatError } from '../errors.ts';
+import { LogDamagedError, NewerFormatError } from '../errors.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
 
 /**
@@ -91,9 +91,6 @@ export async function readSeal(path: string, files: FileLayer): Promise<FoundSea
       return decode(path, bytes.subarray(at, at + slotBytes), at, slot);
     });
     return slots.reduce((newest, next) => (next.counter > newest.counter ? next : newest));
-  } catch (error) {
-    if (errorCode(error) !== 'EIO') throw error;
-    throw new LogDamagedError(path, 0, 'the disk reports a read error', undefined, error);
   } finally {
     await file.close();
   }

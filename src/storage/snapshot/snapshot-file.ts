@@ -1,5 +1,5 @@
 import { crc32c } from '../files/crc32c.ts';
-import { errorCode, NewerFormatError, SnapshotDamagedError } from '../errors.ts';
+import { NewerFormatError, SnapshotDamagedError } from '../errors.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
 import { compressChunk, decompressChunk, threadPoolCompression, type Compression } from './compression.ts';
 import {
@@ -101,9 +101,6 @@ export async function scanSnapshotFile(
   const file = await files.open(path, 'read');
   try {
     return await scan(path, file, doesDecompress, compression);
-  } catch (error) {
-    if (errorCode(error) !== 'EIO') throw error;
-    return { type: 'damaged', validBytes: 0, reason: 'the disk reports a read error' };
   } finally {
     await file.close();
   }

@@ -110,7 +110,7 @@ describe('the identity of a laptop', () => {
     await loadIdentity(path, generate, anyKey);
     chmodSync(path, 0o644);
     chownSync(path, 12345, 12345);
-    await expectRefused(/another account/);
+    await expect(loadIdentity(path, mustNotGenerate, anyKey)).rejects.toThrow('Make this account its owner');
     expect(statSync(path).mode & 0o777).toBe(0o644);
   });
 

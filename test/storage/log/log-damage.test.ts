@@ -123,11 +123,11 @@ describe('a closed log', () => {
   });
 });
 
-it('an unreadable sector is damage', async () => {
+it('an I/O error is not reported as damage', async () => {
   for (let nth = 0; nth < 2; nth += 1) {
     const disk = await diskWith(files);
     disk.failOn('read', failure('EIO'), nth);
-    await expect(openLogStore('/log', { files: disk })).rejects.toThrow(LogDamagedError);
+    await expect(openLogStore('/log', { files: disk })).rejects.toMatchObject({ code: 'EIO' });
   }
 });
 

@@ -1,5 +1,6 @@
 import type { LineOrigin } from '../../../api/notes/inbox.ts';
 import type { NoteId } from '../../../notes/types.ts';
+import { fileError } from '../../shared/file-errors.ts';
 
 /** All that this laptop knows about a line of its inbox, besides the text. */
 export interface InboxMark {
@@ -43,12 +44,18 @@ export class InboxMarks {
     this.#events = events;
   }
 
-  /** Call this before any other method. */
+  /** Call this before any other method. After a read error, the next call tries again. */
   load(): Promise<void> {
-    this.#loading ??= this.#file.read().then((saved) => {
-      for (const mark of saved?.marks ?? []) this.#marks.set(placeOf(mark.note, mark.key), mark);
-      this.#count();
-    });
+    this.#loading ??= this.#file.read().then(
+      (saved) => {
+        for (const mark of saved?.marks ?? []) this.#marks.set(placeOf(mark.note, mark.key), mark);
+        this.#count();
+      },
+      (error: unknown) => {
+        this.#loading = null;
+        throw fileError(error, 'file-unreadable');
+      },
+    );
     return this.#loading;
   }
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { attachmentLimits, isAttachmentName, typeOfAttachment } from '../../../api/attachments/attachments.ts';
 import { listIfPresent } from '../../../storage/archive.ts';
-import { errorCode, isDiskFull } from '../../../storage/errors.ts';
+import { isDiskFull, nullIfMissing } from '../../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../../storage/files/durable-file.ts';
 import { nodeFiles, readWhole, type FileLayer } from '../../../storage/files/file-layer.ts';
 import { systemClock, type LaptopClock, type Timer } from '../../../system/clock.ts';
@@ -103,7 +103,7 @@ export class AttachmentStore {
 
   /** Returns unverified bytes of a file that has passed `check`, or none if the file is gone. */
   async readRange(name: string, offset: number, size: number): Promise<Uint8Array> {
-    const file = this.#isClosed ? null : await ifPresent(this.#files.open(join(this.#folder, name), 'read'));
+    const file = this.#isClosed ? null : await this.#files.open(join(this.#folder, name), 'read').catch(nullIfMissing);
     if (file === null) return new Uint8Array();
     const bytes = new Uint8Array(size);
     return bytes.subarray(0, await file.read(bytes, offset).finally(() => file.close()));
@@ -129,7 +129,9 @@ export class AttachmentStore {
 
   /** Returns the unverified bytes of an interrupted transfer. */
   async readPartial(name: string): Promise<Uint8Array> {
-    return (await ifPresent(readWhole(join(this.#folder, name + partialSuffix), this.#files))) ?? new Uint8Array();
+    return (
+      (await readWhole(join(this.#folder, name + partialSuffix), this.#files).catch(nullIfMissing)) ?? new Uint8Array()
+    );
   }
 
   /** Saves received bytes. Offset 0 discards the earlier ones. */
@@ -165,7 +167,7 @@ export class AttachmentStore {
   async #verify(name: string, hashAt: (path: string) => Promise<string>): Promise<boolean> {
     if (!isAttachmentName(name) || this.#isClosed) return false;
     const entry = this.get(name);
-    const hash = await ifPresent(hashAt(join(this.#folder, name)));
+    const hash = await hashAt(join(this.#folder, name)).catch(nullIfMissing);
     if (hash !== null && name.startsWith(hash)) return true;
     // The other members then send the file again. The damaged file stays until then, because it may be the only one.
     if (entry === this.get(name)) this.#forget(name);
@@ -254,14 +256,6 @@ export class AttachmentStore {
   #report(error: unknown): void {
     console.error(`raftpad: a file in ${this.#folder} could not be used: ${messageOf(error)}`);
   }
-}
-
-/** Returns null for a file that is missing, or that the disk cannot read. */
-function ifPresent<T>(reading: Promise<T>): Promise<T | null> {
-  return reading.catch((error: unknown) => {
-    if (errorCode(error) === 'ENOENT' || errorCode(error) === 'EIO') return null;
-    throw error;
-  });
 }
 
 const imagesFullError = (): ApiError =>

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { attachmentAddress } from '../../../api/attachments/attachments.ts';
 import { numbered } from '../../../api/files/file-names.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import { errorCode } from '../../../storage/errors.ts';
+import { isIoError, nullIfMissing } from '../../../storage/errors.ts';
 import { nodeFiles } from '../../../storage/files/file-layer.ts';
 import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
 import { comparable } from '../shared/file-names.ts';
@@ -13,7 +13,8 @@ import type { MirrorLedger, MirrorSettings } from './mirror-ledger.ts';
 import { folderIdOf, mark } from './mirror-marker.ts';
 import { maxNoteBytes, readUserFile, removeUnfinishedFiles, writeUserFile } from '../shared/user-files.ts';
 
-const unreadable = 'unreadable';
+/** Replaces the hash of something that the mirror cannot have written: a link, a folder, or a file larger than a note. */
+const foreign = 'foreign';
 
 /**
  * The Markdown files in the folder of a mirror. Replaces or removes a file only while it has the content that the mirror
@@ -57,8 +58,8 @@ export class MirrorFiles {
     for (const name of await readdir(this.#folder)) {
       const hashes = this.#ledger.files.get(name)?.hashes;
       if (hashes === undefined) continue;
-      const bytes = await readUserFile(join(this.#folder, name), maxNoteBytes).catch(() => null);
-      if (bytes !== null && hashes.includes(hashOf(bytes))) return void (await mark(this.#folder, this.#folderId));
+      const found = await hashOfFile(join(this.#folder, name)).catch(nullIfMissing);
+      if (found !== null && hashes.includes(found)) return void (await mark(this.#folder, this.#folderId));
     }
   }
 
@@ -66,7 +67,13 @@ export class MirrorFiles {
   async checkLeftovers(): Promise<void> {
     await removeUnfinishedFiles(this.#folder);
     await removeUnfinishedFiles(join(this.#folder, attachmentAddress(''))).catch(() => undefined); // there may be no images
-    for (const [name, { note }] of this.#ledger.files) if (note === null) await this.#removeFile(name);
+    for (const [name, { note }] of this.#ledger.files) {
+      // One unreadable file must not hold up all notes. The next check tries it again.
+      if (note === null)
+        await this.#removeFile(name).catch((error: unknown) => {
+          if (!isIoError(error)) throw error;
+        });
+    }
   }
 
   /** `stem`: the wanted file name without its ending. */
@@ -111,7 +118,8 @@ export class MirrorFiles {
     for (let count = 1; ; count += 1) {
       const name = `${numbered(stem, count)}.md`;
       if (this.#takenNames.has(comparable(name))) continue;
-      if ((await this.#hashOnDisk(name)) !== null) continue;
+      if ((await lstat(join(this.#folder, name)).catch(nullIfMissing)) !== null) continue;
+      await this.requireFolder(); // on an absent disk, every name seems unused
       await this.#ledger.record(name, { note, stem, hashes: [hash] });
       this.#takenNames.add(comparable(name));
       this.#nameOf.set(note, name);
@@ -139,17 +147,18 @@ export class MirrorFiles {
   /** Null: the file does not exist. */
   async #hashOnDisk(name: string): Promise<string | null> {
     try {
-      const bytes = await readUserFile(join(this.#folder, name), maxNoteBytes);
-      return bytes === null ? unreadable : hashOf(bytes);
+      return await hashOfFile(join(this.#folder, name));
     } catch (error) {
       // The files on an absent disk must not count as deleted.
       await this.requireFolder();
-      if (errorCode(error) === 'ENOENT') return null;
-      // Fails if the problem is the folder instead of this file.
-      await lstat(join(this.#folder, name));
-      return unreadable;
+      return nullIfMissing(error);
     }
   }
+}
+
+async function hashOfFile(path: string): Promise<string> {
+  const bytes = (await lstat(path)).isFile() ? await readUserFile(path, maxNoteBytes) : null;
+  return bytes === null ? foreign : hashOf(bytes);
 }
 
 function hashOf(content: string | Uint8Array): string {

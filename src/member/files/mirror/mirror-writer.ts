@@ -9,7 +9,7 @@ import type { MirrorLedger, MirrorSettings } from './mirror-ledger.ts';
 
 /** Collects keystrokes. With the 250 ms of the note list, over a second is left of the promised two. */
 const delayMs = 500;
-const retryMs = 5_000;
+export const retryMs = 5_000;
 
 export interface MirrorWriterOptions {
   readonly cluster: Cluster;

@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { lstat, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MirrorLine } from '../../../api/contract.ts';
 import { temporaryIn } from '../../../storage/files/temporary-names.ts';
+import { isIoError, nullIfMissing } from '../../../storage/errors.ts';
 import { messageOf } from '../../errors.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -11,7 +11,7 @@ import { fileError } from '../../shared/file-errors.ts';
 import { MirrorFiles } from './mirror-files.ts';
 import { MirrorLedger } from './mirror-ledger.ts';
 import { claimFolder } from './mirror-marker.ts';
-import { MirrorWriter } from './mirror-writer.ts';
+import { MirrorWriter, retryMs } from './mirror-writer.ts';
 import { requireOutside, writeUserFile } from '../shared/user-files.ts';
 
 /** A slow network disk must not keep the app from closing. */
@@ -25,6 +25,7 @@ export class Mirror {
   readonly #switches = new SerialQueue();
   #ledger: MirrorLedger | null = null;
   #writer: MirrorWriter | null = null;
+  #retryTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
   constructor(dataDirectory: string, lifecycle: Lifecycle) {
@@ -43,7 +44,7 @@ export class Mirror {
     try {
       const probe = temporaryIn(folder);
       await requireOutside(this.#dataDirectory, probe);
-      await this.#switches.idle(); // the ledger may still be opening
+      await this.#switches.run(() => this.#openLedger());
       const folderId = await this.#claim(folder, parts.consensus.status().self);
       await writeUserFile(probe, '');
       await rm(probe, { force: true });
@@ -61,6 +62,7 @@ export class Mirror {
   /** The files stay. */
   stop(): Promise<void> {
     return this.#switch(async () => {
+      await this.#openLedger();
       const settings = this.#ledger?.settings ?? null;
       if (settings !== null) await this.#ledger?.configure({ ...settings, isOn: false });
     });
@@ -89,11 +91,23 @@ export class Mirror {
   }
 
   #resume(): void {
-    this.#switch(async () => {
-      if (existsSync(this.#ledgerPath)) this.#ledger ??= await MirrorLedger.open(this.#ledgerPath);
-    }).catch((error: unknown) => {
-      console.error(`raftpad: the mirror is off. Its files stay. Choose an empty folder: ${messageOf(error)}`);
+    clearTimeout(this.#retryTimer);
+    this.#switch(() => this.#openLedger()).catch((error: unknown) => {
+      if (this.#retryTimer === undefined) console.error(`raftpad: the mirror is paused: ${messageOf(error)}`);
+      this.#retryTimer = setTimeout(() => this.#resume(), retryMs).unref();
     });
+  }
+
+  /** Leaves a missing or damaged ledger closed. Throws ApiError after an I/O error. */
+  async #openLedger(): Promise<void> {
+    if (this.#ledger !== null) return;
+    try {
+      if ((await lstat(this.#ledgerPath).catch(nullIfMissing)) === null) return;
+      this.#ledger = await MirrorLedger.open(this.#ledgerPath);
+    } catch (error) {
+      if (isIoError(error)) throw fileError(error, 'file-unreadable');
+      console.error(`raftpad: the mirror is off. Its files stay. Choose an empty folder: ${messageOf(error)}`);
+    }
   }
 
   /** Changes the ledger while no writer uses it. */

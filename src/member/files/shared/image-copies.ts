@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { attachmentAddress, attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
 import { writeUserFile } from './user-files.ts';
+import { nullIfMissing } from '../../../storage/errors.ts';
 
 /**
  * Copies the images of a text to the place where its addresses point, relative to `folder`. Replaces no files.
@@ -27,5 +28,5 @@ export async function copyImages(text: string, attachments: AttachmentReader, fo
 }
 
 async function exists(path: string): Promise<boolean> {
-  return (await lstat(path).catch(() => null)) !== null;
+  return (await lstat(path).catch(nullIfMissing)) !== null;
 }

@@ -3,9 +3,8 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { sharedScope, visitAccess } from '../../../api/visits/visits.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
-import { errorCode } from '../../../storage/errors.ts';
 import { removeTemporaries, writeFileDurably } from '../../../storage/files/durable-file.ts';
-import { readWhole } from '../../../storage/files/file-layer.ts';
+import { readOptionalJson } from '../../../storage/files/optional-json.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { Lifetime, Stopwatch, timeSince, type SavedTime } from '../../../system/durations.ts';
 import { isSecret, linkKeys, type LinkKeys } from '../../../visit/link-keys.ts';
@@ -48,17 +47,10 @@ export interface VisitLink extends Readonly<Omit<SavedLink, 'createdAtMs' | 'exp
 
 type Directory = Pick<DataDirectory, 'path' | 'files'>;
 
-/** Returns no links if the file is missing or unreadable. People then share their notes again. */
+/** Returns no links if the file is missing or damaged. People then share their notes again. Throws I/O errors. */
 export async function readLinks({ path, files }: Directory): Promise<SavedVisits> {
-  try {
-    await removeTemporaries(path, fileName, files);
-    const json = Buffer.from(await readWhole(join(path, fileName), files)).toString('utf8');
-    return savedVisits.parse(JSON.parse(json));
-  } catch (error) {
-    // The message of a parser could quote a secret.
-    if (errorCode(error) !== 'ENOENT') console.error(`raftpad: ${fileName} is unreadable, so its links have ended`);
-    return { port: null, links: [] };
-  }
+  await removeTemporaries(path, fileName, files);
+  return (await readOptionalJson(join(path, fileName), savedVisits, files)) ?? { port: null, links: [] };
 }
 
 /** If the clock was set back since `savedAt`, the link expires that much sooner. */

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { mostUnsentNotes, UnsentWords, type UnsentStorage } from '../../../../renderer/state/notes/unsent-words.ts';
 import type { UnsentInNote } from '../../../../src/api/notes/unsent.ts';
 
@@ -40,6 +40,17 @@ it('a note without words leaves nothing behind', async () => {
   words.keepTitle('a', null);
   await words.save();
   expect(await disk.read()).toEqual([]);
+});
+
+it('stored words survive a failed read', async () => {
+  const disk = new Disk();
+  (await disk.openPage()).keepTitle('a', 'Trip');
+  vi.spyOn(disk, 'read').mockRejectedValueOnce(new Error('locked'));
+  const words = new UnsentWords(disk, () => undefined);
+  await expect(words.load()).rejects.toThrow('locked');
+  words.keepTitle('b', 'Costs');
+  await words.save();
+  expect((await disk.read()).map(({ typedTitle }) => typedTitle).sort()).toEqual(['Costs', 'Trip']);
 });
 
 it('a failed write is reported, and the next connection repeats it', async () => {

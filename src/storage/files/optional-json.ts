@@ -1,0 +1,20 @@
+import type { z } from 'zod';
+import { nullIfMissing } from '../errors.ts';
+import { readWhole, type FileLayer } from './file-layer.ts';
+
+/**
+ * Reads a JSON file that a member can do without. Returns null if the file is missing or its content is invalid.
+ *
+ * @throws I/O errors, because the caller would otherwise overwrite an intact file
+ */
+export async function readOptionalJson<T>(path: string, schema: z.ZodType<T>, files: FileLayer): Promise<T | null> {
+  const bytes = await readWhole(path, files).catch(nullIfMissing);
+  if (bytes === null) return null;
+  try {
+    return schema.parse(JSON.parse(Buffer.from(bytes).toString('utf8')));
+  } catch {
+    // The parser's message could quote a secret or a note.
+    console.error(`raftpad: ${path} is damaged and was ignored`);
+    return null;
+  }
+}
