@@ -1,4 +1,5 @@
 import type { FirewallLine, Platform } from '../../../api/cluster/network.ts';
+import { windowsFirewallRule } from '../../../system/windows-firewall.ts';
 
 const mdnsPort = 5353;
 
@@ -34,24 +35,25 @@ export function firewallCommands(
 
 /**
  * If a person cancels the question of Windows about a program, Windows adds rules that block the program. They are
- * stronger than rules that allow a port, so they must be removed first. The new rule applies to the local subnet only, but
- * to every network profile of Windows.
+ * stronger than rules that allow a port, so they must be removed first. netsh cannot select rules by their action, so
+ * it replaces all rules of the program. The new rule applies to every network profile of Windows.
  */
 function windowsLines(program: string): readonly FirewallLine[] {
+  const { name, remoteAddresses } = windowsFirewallRule;
   const quoted = `'${program.replaceAll("'", "''")}'`;
   return [
     {
       firewall: 'windows',
       command: [
-        `Get-NetFirewallApplicationFilter -Program ${quoted} -ErrorAction SilentlyContinue | Get-NetFirewallRule | Remove-NetFirewallRule`,
-        `New-NetFirewallRule -DisplayName Raftpad -Direction Inbound -Action Allow -Program ${quoted} -RemoteAddress LocalSubnet`,
+        `Get-NetFirewallApplicationFilter -Program ${quoted} -ErrorAction SilentlyContinue | Get-NetFirewallRule | Where-Object Action -eq Block | Remove-NetFirewallRule`,
+        `New-NetFirewallRule -DisplayName ${name} -Direction Inbound -Action Allow -Program ${quoted} -RemoteAddress ${remoteAddresses}`,
       ].join('; '),
     },
     {
       firewall: 'windows-netsh',
       command: [
         `netsh advfirewall firewall delete rule name=all program="${program}"`,
-        `netsh advfirewall firewall add rule name=Raftpad dir=in action=allow program="${program}" remoteip=localsubnet`,
+        `netsh advfirewall firewall add rule name=${name} dir=in action=allow program="${program}" remoteip=${remoteAddresses}`,
       ].join(' & '),
     },
   ];

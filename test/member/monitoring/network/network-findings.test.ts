@@ -266,6 +266,13 @@ describe('Firewall commands', () => {
     expect(netsh?.command).toMatch(/delete rule name=all program="D:.*" & netsh .* add rule .*program="D:/);
   });
 
+  test('allow private networks and VPNs on Windows', () => {
+    const scope = 'LocalSubnet,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10,fc00::/7';
+    const [powershell, netsh] = firewallCommands([47101], 'windows', 'Raftpad.exe');
+    expect(powershell?.command).toContain(`-RemoteAddress ${scope}`);
+    expect(netsh?.command).toContain(`remoteip=${scope}`);
+  });
+
   test('quote the path of the program', () => {
     const [line] = firewallCommands([47101], 'macos', "/Applications/Ana's $(apps)/Raftpad");
     expect(line?.command).toContain(String.raw`--add '/Applications/Ana'\''s $(apps)/Raftpad' &&`);
