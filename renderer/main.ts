@@ -10,11 +10,13 @@ import { listenForMemberPort } from './client/member-port.ts';
 import { runMenuCommand } from './screens/commands/commands.ts';
 import { guardDoubleClicks } from './ui/input/double-clicks.ts';
 import { keepFocus } from './ui/input/keep-focus.ts';
+import { guardMiddleClicks } from './ui/input/middle-clicks.ts';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
 
 guardDoubleClicks();
+guardMiddleClicks();
 keepFocus(target);
 // No `await` at the top: the late texts import this script, and would wait for its end.
 void loadTexts(i18n.language, 'plain').then(() => start(target));

@@ -111,6 +111,18 @@ describe('the editor', () => {
     expect(await app.get('list-filter').count()).toBe(0);
   });
 
+  it('pastes at a middle click on text, but not on links', { tags: ['electron', 'linux'] }, async () => {
+    const text = '[map](https://example.org) [[Plan]] #trip\n\n- [ ] tents\n\nEnd';
+    await write('Middle button', text);
+    // Selecting the last line makes it the primary selection.
+    for (const key of ['ControlOrMeta+End', 'Shift+Home', 'End']) await press(key);
+    for (const target of ['.cm-link[data-address]', '.cm-note-link', '.cm-tag', '.cm-content input'])
+      await app.page.locator(target).click({ button: 'middle' });
+    await app.page.locator('.cm-line').last().click({ button: 'middle' });
+    await expect.poll(() => markdownOf('Middle button')).toContain('EndEnd');
+    expect(await markdownOf('Middle button')).toBe(`${text}End`);
+  });
+
   it('edits a table by keyboard', async () => {
     await write('Typed table', sample);
     await press('ControlOrMeta+Home');

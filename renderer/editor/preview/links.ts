@@ -3,6 +3,7 @@ import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { imageNodes, isAmong } from '../../../src/notes/markdown/node-kinds.ts';
 import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
+import { isMiddleClick } from '../../ui/input/middle-clicks.ts';
 import { completeAddress, isOpenable } from '../../../src/notes/markdown/addresses.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { decorateFile } from './file-chips.ts';
@@ -44,6 +45,8 @@ export function linkAt(state: EditorState, position: number): string | null {
   return addresses.map(completeAddress).find(isOpenable) ?? null;
 }
 
+const clickableText = '.cm-link, .cm-note-link, .cm-tag, .cm-file';
+
 /** Opens links in the browser with Alt+Enter and Ctrl+click, or Cmd+click on macOS. */
 export function openLinks(open: (address: string) => void): Extension {
   const openAt = (state: EditorState, position: number | null): boolean => {
@@ -54,7 +57,12 @@ export function openLinks(open: (address: string) => void): Extension {
   return [
     keymap.of([{ key: editorKeys.openLink, run: ({ state }) => openAt(state, state.selection.main.head) }]),
     EditorView.domEventHandlers({
-      mousedown: (event, view) => isMainClick(event) && hasModKey(event) && openAt(view.state, view.posAtCoords(event)),
+      mousedown(event, view) {
+        // A middle click that counts as handled does not paste.
+        if (isMiddleClick(event))
+          return event.target instanceof Element && event.target.closest(clickableText) !== null;
+        return isMainClick(event) && hasModKey(event) && openAt(view.state, view.posAtCoords(event));
+      },
     }),
   ];
 }
