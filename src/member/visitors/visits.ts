@@ -173,7 +173,9 @@ export class Visits {
     const self = this.#options.lifecycle.cluster?.parts.self;
     const elsewhere = ofGroup.filter(({ host }) => host.member !== self);
     const visits = [...this.#links.values()].reverse().map((link) => this.#line(link, ofGroup));
-    return { visits, port: this.port, ...(elsewhere.length > 0 && { elsewhere }) };
+    // The server starts before the first link is saved, and stops after the end of the last one is saved.
+    const port = visits.length === 0 ? null : this.port;
+    return { visits, port, ...(elsewhere.length > 0 && { elsewhere }) };
   }
 
   /** Needs no cluster while there is no link. */

@@ -24,6 +24,17 @@ describe('a link', () => {
     expect(await call(ana, 'visits.list', {})).toEqual({ visits: [], port: null });
   });
 
+  it('that was the last one leaves the list together with the port, even while the disk is busy', async () => {
+    const { time, ana, visit, call } = await sharedWork();
+    let releaseDisk = (): void => undefined;
+    vi.spyOn(ana.disk, 'removeTree').mockReturnValue(new Promise((resolve) => (releaseDisk = resolve)));
+    const ending = ana.call('visits.end', { visit });
+    const list = await call(ana, 'visits.list', {});
+    releaseDisk();
+    await time.finish(ending);
+    expect(list).toEqual({ visits: [], port: null });
+  });
+
   it('that expires while its extension is being saved stays ended', async () => {
     const { time, ana, visit } = await sharedWork();
     const { clock } = ana.member.lifecycle.requireCluster().parts;
