@@ -11,6 +11,7 @@ import { step, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import { checkScreen } from './support/appearance.ts';
+import { isCopyable } from '../storage/support/data-files.ts';
 
 const execFile = promisify(execFileWithCallback);
 
@@ -28,7 +29,7 @@ describe('the window shows', () => {
     // Both apps belong to the same person, and so share the state directory.
     for (const folder of ['member', '../state']) {
       const [from, to] = ['Original', 'Copy'].map((name) => join(desktop.dataFolder(name), folder)) as [string, string];
-      await cp(from, to, { recursive: true, filter: (path) => !path.endsWith('.sock') });
+      await cp(from, to, { recursive: true, filter: isCopyable });
     }
     const copy = await desktop.start('Copy', '--no-mdns');
     await copy.get('copied').waitFor();

@@ -6,8 +6,12 @@ import { isThorough } from '../thorough.ts';
 export default defineConfig({
   test: {
     ...sharedOptions,
-    // A virtual display draws each frame of an animation with the processor, also while a test only waits.
-    env: { ...sharedOptions.env, RAFTPAD_REDUCED_MOTION: String(!isThorough) },
+    env: {
+      ...sharedOptions.env,
+      // A virtual display draws each frame of an animation with the processor, also while a test only waits.
+      RAFTPAD_REDUCED_MOTION: String(!isThorough),
+      RAFTPAD_USUAL_SIZE: 'true',
+    },
     include: ['test/desktop/**/*.test.ts'],
     exclude: ['test/desktop/packaged/**'],
     testTimeout: 240_000,

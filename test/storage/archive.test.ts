@@ -17,6 +17,7 @@ import {
 } from '../../src/storage/archive.ts';
 import { openSnapshotStore } from '../../src/storage/snapshot/snapshot-store.ts';
 import { append, command } from './log/log-helpers.ts';
+import { dataFilesIn } from './support/data-files.ts';
 
 let root: string;
 beforeEach(() => {
@@ -79,7 +80,7 @@ describe('archiving a copied member', () => {
     const second = await archiveCopiedMember(directory, now);
     expect(second).toBe(first);
     expect(readdirSync(first).sort()).toEqual(['identity.key', 'log', 'member.json']);
-    expect(readdirSync(directory.path).sort()).toEqual(['left', 'lock']);
+    expect(dataFilesIn(directory.path)).toEqual(['left', 'lock']);
     await directory.release();
   });
 });

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { cp, rm } from 'node:fs/promises';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openDataDirectory } from '../../src/storage/data-directory.ts';
 import { DataDirectoryInUseError, DataDirectoryUnsafeError } from '../../src/storage/errors.ts';
+import { dataFilesIn, isCopyable } from './support/data-files.ts';
 
 let root: string;
 let path: string;
@@ -54,7 +55,7 @@ describe('a data directory', () => {
     expect(statSync(path).mode & 0o777).toBe(0o700);
     expect(statSync(lockFile()).mode & 0o777).toBe(0o600);
     await directory.release();
-    expect(readdirSync(path)).toEqual([]);
+    expect(dataFilesIn(path)).toEqual([]);
   });
 
   it('of this account is closed to other accounts', { tags: 'posix' }, async () => {
@@ -89,7 +90,7 @@ describe('the lock', () => {
     await first.release();
     const second = await openDataDirectory(path);
     await first.release();
-    expect(readdirSync(path)).toEqual(['lock']); // a repeated release of the first lock does not remove the second
+    expect(dataFilesIn(path)).toEqual(['lock']); // a repeated release of the first lock does not remove the second
     await second.release();
   });
 
@@ -121,7 +122,7 @@ describe('the lock', () => {
   it('is invalid in a copy of the directory', async () => {
     const running = await openDataDirectory(path);
     const copy = `${path}-copy`;
-    await cp(path, copy, { recursive: true });
+    await cp(path, copy, { recursive: true, filter: isCopyable });
     const copied = await openDataDirectory(copy);
     await expect(openDataDirectory(copy)).rejects.toBeInstanceOf(DataDirectoryInUseError);
     await copied.release();
@@ -136,7 +137,7 @@ describe('the lock', () => {
       const holders = starts.flatMap((start) => (start.status === 'fulfilled' ? [start.value] : []));
       expect(holders).toHaveLength(1);
       await holders[0]!.release();
-      expect(readdirSync(path)).toEqual([]);
+      expect(dataFilesIn(path)).toEqual([]);
     }
   });
 
@@ -160,7 +161,7 @@ describe('the lock', () => {
     };
     writeFileSync(join(path, 'lock.ab.claim'), JSON.stringify(dead));
     const directory = await openDataDirectory(path);
-    expect(readdirSync(path)).toEqual(['lock']);
+    expect(dataFilesIn(path)).toEqual(['lock']);
     await directory.release();
   });
 

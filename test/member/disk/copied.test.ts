@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { idOf, Laptops } from '../support/harness.ts';
+import { isCopyable } from '../../storage/support/data-files.ts';
 
 const laptops = new Laptops();
 let elsewhere: string;
@@ -24,10 +25,9 @@ describe('A copied data directory', () => {
       const original = await laptops.clusterOf([{ name: 'Ana', stateHome }]).then(([ana]) => ana!);
       const { note } = await original.call('notes.create', { title: 'Camp' });
       const copyPath = join(elsewhere, 'copy');
-      const filter = (path: string): boolean => !path.endsWith('.sock');
       // The process is paused, so that no file disappears during the copy.
       original.child.kill('SIGSTOP');
-      await cp(original.dataDirectory, copyPath, { recursive: true, preserveTimestamps: true, filter });
+      await cp(original.dataDirectory, copyPath, { recursive: true, preserveTimestamps: true, filter: isCopyable });
       original.child.kill('SIGCONT');
 
       const copy = await laptops.startIn(copyPath, { name: 'Ana’s copy', stateHome });

@@ -8,6 +8,7 @@ import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { defaultStateDirectory } from '../../../src/storage/restore-detector.ts';
 import { memoryFolder } from '../../memory-folder.ts';
 import { append, command } from '../../storage/log/log-helpers.ts';
+import { isCopyable } from '../../storage/support/data-files.ts';
 
 const thisMachine = (): Promise<string> => Promise.resolve('this machine');
 const otherMachine = (): Promise<string> => Promise.resolve('another machine');
@@ -43,7 +44,7 @@ async function write({ directory: { logPath }, record }: OpenedMember, entry: Lo
 
 function copy(): string {
   const path = join(laptop, 'copy');
-  cpSync(directory, path, { recursive: true, preserveTimestamps: true });
+  cpSync(directory, path, { recursive: true, preserveTimestamps: true, filter: isCopyable });
   return path;
 }
 

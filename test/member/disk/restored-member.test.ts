@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { readMemberFile } from '../../../src/storage/identity/member-file.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
+import { isCopyable } from '../../storage/support/data-files.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -11,7 +12,7 @@ type Cluster = [MemberProcess, MemberProcess, MemberProcess];
 
 async function copyOf({ dataDirectory }: MemberProcess): Promise<string> {
   const copy = join(await laptops.folder(), 'copy');
-  cpSync(dataDirectory, copy, { recursive: true, filter: (path) => !path.endsWith('.sock') });
+  cpSync(dataDirectory, copy, { recursive: true, filter: isCopyable });
   return copy;
 }
 

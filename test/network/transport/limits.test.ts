@@ -205,11 +205,7 @@ describe('a peer dials back', () => {
   const closedPort = 1_025;
   const loopback = (n: number): string => `127.0.0.${n + 1}`;
 
-  test.each([
-    ['4 times for a peer', { ...onePeer, host: () => loopback(0) }, 4],
-    ['12 times for an address', { ...oneHost, host: () => loopback(0) }, 12],
-    ['30 times in total', { ...everywhere, host: loopback }, 30],
-  ])('%s', async (_claim, { peer, host }, limit) => {
+  async function expectLimit({ peer, host }: Crowd, limit: number): Promise<void> {
     const handler = await reachHandler();
     for (let n = 0; ; n += 1) {
       const outcome = ask(handler, peer(n), host(n), closedPort);
@@ -217,7 +213,12 @@ describe('a peer dials back', () => {
       if (outcome() === 'busy') return expectAbout(n, limit);
       if (n > 1.2 * limit + 2) throw new Error(`dialed ${n} times`);
     }
-  });
+  }
+
+  test('4 times for a peer', () => expectLimit({ ...onePeer, host: () => loopback(0) }, 4));
+  test('12 times for an address', () => expectLimit({ ...oneHost, host: () => loopback(0) }, 12));
+  // On macOS, 127.0.0.1 is the only loopback address that answers.
+  test('30 times in total', { tags: 'linux' }, () => expectLimit({ ...everywhere, host: loopback }, 30));
 
   test('for 4 peers at a time, once each', async () => {
     // Accepts connections and never completes a handshake.

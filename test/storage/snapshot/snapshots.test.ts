@@ -1,3 +1,4 @@
+import { normalize } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { asLogIndex, asTerm } from '../../../src/raft/types.ts';
 import { DiskFullError, NewerFormatError, SnapshotDamagedError } from '../../../src/storage/errors.ts';
@@ -135,7 +136,7 @@ describe('a damaged snapshot', () => {
         if (Buffer.from(bytes).equals(sound)) continue;
         disk.setContent(path, bytes);
         const opened = await openSnapshotStore(directory, { files: disk });
-        expect(opened.damaged.map(({ file }) => file)).toEqual([path]);
+        expect(opened.damaged.map(({ file }) => file)).toEqual([normalize(path)]);
         expect(opened.store.newest?.id.index).toBe(1);
         expect(disk.contentOf(path)).toBe(bytes);
       }
