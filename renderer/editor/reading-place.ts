@@ -63,6 +63,11 @@ export function savePlace(note: string, place: ReadingPlace): void {
   remember(groupKey(key), Object.fromEntries([...others.slice(1 - mostNotes), [note, place]]));
 }
 
+/** A place quotes two lines of its note, so it must not outlive the note. */
+export function forgetPlaces(isGone: (note: string) => boolean): void {
+  remember(groupKey(key), Object.fromEntries(Object.entries(places()).filter(([note]) => !isGone(note))));
+}
+
 export function returnToPlace(view: EditorView, place: ReadingPlace): void {
   const { selection, scrollTo } = showing(place, view.state.doc);
   view.dispatch({ selection, effects: scrollTo });

@@ -2,7 +2,7 @@ import { privateFolder } from '../../src/api/shell/groups.ts';
 import type { Shell } from '../../src/api/shell/shell.ts';
 import type { EditorView } from '@codemirror/view';
 import { createContext, untrack } from 'svelte';
-import { readingPlaceOf, returnToPlace, savePlace } from '../editor/reading-place.ts';
+import { forgetPlaces, readingPlaceOf, returnToPlace, savePlace } from '../editor/reading-place.ts';
 import { removeEmptyNotes } from './notes/empty-notes.ts';
 import type { TrailDirection, TrailStop } from './notes/note-trail.svelte.ts';
 import { rememberedNotes, type EditedNote, type Pane, type Panes } from './notes/panes.svelte.ts';
@@ -256,9 +256,12 @@ export class AppState {
 
   async tidyUp(): Promise<void> {
     this.unread.save();
-    if (this.notes.notes !== null || this.member.status?.cluster === null)
-      forgetSeenTexts((note) => this.notes.find(note) === null);
     for (const stop of this.panes.all.map(stopIn)) if (stop?.place) savePlace(stop.note, stop.place);
+    if (this.notes.notes !== null || this.member.status?.cluster === null) {
+      const isGone = (note: string): boolean => this.notes.find(note) === null;
+      forgetSeenTexts(isGone);
+      forgetPlaces(isGone);
+    }
     await removeEmptyNotes(this, () => false);
     await this.unsent.save();
   }

@@ -61,7 +61,7 @@ export const frameEn = {
       clearText:
         'Its notes are permanently erased from every laptop in the group. Offline laptops erase them when they reconnect.',
       clearLimits:
-        'Copies can remain in backups, exports, kept notes, recovered text and files set aside by a repair or update, on removed laptops or those with an older Raftpad, and in a colleague’s unsent edits.',
+        'Copies can remain in backups, exports, the app’s cache, kept notes, recovered text and files set aside by a repair or update, on removed laptops or those with an older Raftpad, and in a colleague’s unsent edits.',
       purgeNeedsSpace:
         'Deleted notes are still on this laptop because its disk is full. Free some space, and they will be erased automatically.',
       clearAction: 'Delete them',

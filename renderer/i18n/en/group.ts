@@ -294,7 +294,7 @@ export const groupEn = {
     },
     elsewhereText: {
       behind: (laptops: readonly string[], time: string): string =>
-        `${verb(laptops, 'has', 'have')} newer notes since ${time}. Join again to get them.`,
+        `${verb(laptops, 'has', 'have')} newer notes since ${time}. Rejoin to get them.`,
       apart: (laptops: readonly string[], time: string): string =>
         `There are two groups since ${time}. ${verb(laptops, 'is', 'are')} in the other one.`,
       original: (laptops: readonly string[], time: string): string =>
@@ -309,7 +309,7 @@ export const groupEn = {
       steps: [
         'Update Raftpad on the other laptops too.',
         'Choose “Go on here” on one laptop only, best on the one that was used last.',
-        'The others then show “Join again”. Each keeps the texts that only it has.',
+        'The others then show “Rejoin”. Each keeps the texts that only it has.',
       ],
       others: 'The other laptops',
       here: 'here and updated',
@@ -320,9 +320,9 @@ export const groupEn = {
       recoverReturn: 'The other laptops can join at any time, without an approval.',
       recoverAction: 'Go on here',
       elsewhere: (by: string): string => `${by} went on after the update`,
-      elsewhereText: 'Join again to write together.',
+      elsewhereText: 'Rejoin to write together.',
     },
-    goOver: 'Join again',
+    goOver: 'Rejoin',
     goOverTo: (by: string): string => `Join ${by} again`,
     goOverText: 'Your changes are merged with theirs. Anything that can’t be merged is kept for you to review.',
     stillWorks: 'This laptop’s group still works too. Agree on which side rejoins the other.',

@@ -22,7 +22,7 @@ export const groupsEn = {
   privateBin: 'You can restore a note, with its history.',
   clearPrivateBin: 'Its notes are deleted for good.',
   clearPrivateBinLimits:
-    'Copies can remain in backups, exports, kept notes, recovered text and files set aside by a repair or update.',
+    'Copies can remain in backups, exports, the app’s cache, kept notes, recovered text and files set aside by a repair or update.',
   pinPrivate: 'Pin',
   copied: {
     title: 'Your private notes came from another laptop',

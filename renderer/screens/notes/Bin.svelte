@@ -40,7 +40,10 @@
   }
 
   async function empty(upTo: number): Promise<void> {
-    if (await emptying.run(() => app.bin.empty(upTo))) askedAt = null;
+    if (!(await emptying.run(() => app.bin.empty(upTo)))) return;
+    askedAt = null;
+    // The toast may still offer to undo the last deletion.
+    app.toast.close();
   }
 </script>
 
