@@ -166,17 +166,17 @@ it('unsent edits, titles, pins, deletions and restored notes of a laptop that wa
 });
 
 it('an entry that only the recovering leader had is not mistaken for the team’s entry at the same index', async () => {
-  const group = await SplitGroup.open({ laptops: 3 });
-  const [ana, , chen] = group.laptops;
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, , chen, , eva] = group.laptops;
   const note = await group.office.createNote(plan);
   if (clusterOf(chen).role !== 'leader') await group.call(chen, 'handOver', { to: chen.member.self });
   await group.office.gather();
-  group.office.arrange('AB');
-  await group.replace(chen, note, '10', '15');
-  await group.arrange('AB');
+  group.office.arrange('ABD', 'CE');
+  await group.replace(eva, note, '10', '15');
+  await group.arrange('ABD');
   await group.recover(chen);
   await group.replace(ana, note, 'Monday', 'Friday');
-  await group.arrange('ABC');
+  await group.arrange('ABCD');
   await group.rejoin(chen);
   expect(textsOn(ana)).toEqual(['We leave on Friday.\n\nThe bus costs 15 euros.\n']);
 });
