@@ -99,7 +99,7 @@ export class LogMode {
     this.#state.late?.missed(version);
   }
 
-  /** Returns the edits that need a review, once. Requires that nothing waits. */
+  /** Returns the edits that need a review, and forgets them. */
   takeLateEdits(): LateEdits | null {
     const { late } = this.#state;
     this.#state.late = null;
