@@ -33,13 +33,18 @@ export function commonText(theirs: StampedNote, own: StampedNote, arrived: reado
   if (lines === null) return null;
 
   const text = textOf(lines);
+  const included = new Set(lines.map(({ id }) => id));
   let lateKeys = ChangeSet.empty(text.length);
   for (const step of arrived.flatMap((edit) => stepOf(edit, own) ?? []).filter((each) => !isCommon(each))) {
     const withKey = linesAfter(known, isCommon, step);
     if (withKey === null) return null;
+    for (const { id } of withKey) included.add(id);
     lateKeys = lateKeys.compose(changeByWord(text, textOf(withKey)).map(lateKeys));
   }
-  return applyChanges(lateKeys, text);
+  // A line that both sides have would count as two new ones if the common text lacked it.
+  const secondIds = new Set(secondLines.map(({ id }) => id));
+  const isComplete = firstLines.every(({ id, text: line }) => included.has(id) || line === '' || !secondIds.has(id));
+  return isComplete ? applyChanges(lateKeys, text) : null;
 }
 
 export function changeByWord(before: Text, after: Text): ChangeSet {

@@ -1,5 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
+import { commonText } from '../../../src/notes/merging/common-text.ts';
 import { clockAfter, nextStamp } from '../../../src/notes/stamps/clock.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
@@ -266,4 +267,12 @@ it('names that were merged criss-cross give no conflict if the log gets the shor
   const two = merge(ana, chen, 'third').note;
   const logged = { ...two, earlier: [], clock: clockAfter(two.clock, nextStamp(two.clock, log)) };
   expect(merged(logged, all).text.toString()).toBe('Coming: Eva, Ana, Bo, Chen');
+});
+
+it('a text that lacks the line of an unanswered edit is no base, if both sides have that line', () => {
+  const start = committed('- tent\n- map');
+  const [enter, name] = [changesOf(start, 'tent{>\n- }'), editBy('Bo')];
+  const logged = applyStep(start, enter, nextStamp(start.clock, log), name);
+  const draft = edited(repeatEdit(start, enter, nextStamp(start.clock, 'Bo'), name, true), 'Bo', ['- {>peg}\n']);
+  expect(commonText(logged, draft, [])).toBeNull();
 });
