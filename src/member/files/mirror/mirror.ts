@@ -1,9 +1,10 @@
-import { lstat, rm } from 'node:fs/promises';
+import { lstatSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MirrorLine } from '../../../api/contract.ts';
 import { temporaryIn } from '../../../storage/files/temporary-names.ts';
-import { isIoError, nullIfMissing } from '../../../storage/errors.ts';
+import { isIoError } from '../../../storage/errors.ts';
 import { messageOf } from '../../errors.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -102,7 +103,8 @@ export class Mirror {
   async #openLedger(): Promise<void> {
     if (this.#ledger !== null) return;
     try {
-      if ((await lstat(this.#ledgerPath).catch(nullIfMissing)) === null) return;
+      // Synchronous, because a member in virtual time cannot wait for real I/O.
+      if (lstatSync(this.#ledgerPath, { throwIfNoEntry: false }) === undefined) return;
       this.#ledger = await MirrorLedger.open(this.#ledgerPath);
     } catch (error) {
       if (isIoError(error)) throw fileError(error, 'file-unreadable');
