@@ -6,6 +6,7 @@ import { changeBetweenTexts } from '../stamps/difference.ts';
 import { orderOf } from '../stamps/draft-versions.ts';
 import type { EarlierLine } from '../stamps/earlier-lines.ts';
 import { sameEdit, type EditName, type LineId, type StampedLine } from '../stamps/lines.ts';
+import { isRepeated } from '../stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { asSides } from './gate/gate.ts';
@@ -30,7 +31,13 @@ export function commonText(theirs: StampedNote, own: StampedNote, arrived: reado
   const known = { present: [...firstLines, ...secondLines], earlier, order: orderOf(firstLines, earlier, secondLines) };
   const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp);
   const lines = linesAfter(known, isCommon);
-  if (lines === null) return null;
+  // The other side has a copy of an edit that was made again. Unless the common text gets it below, it would apply twice.
+  const hasCopy = (others: readonly StampedLine[], { repeated }: StampedNote): boolean =>
+    others.some(
+      (line) =>
+        isRepeated(repeated, line) && !isCommon(line.stamp) && !arrived.some((edit) => sameEdit(edit, line.edit)),
+    );
+  if (lines === null || hasCopy(firstLines, second) || hasCopy(secondLines, first)) return null;
 
   const text = textOf(lines);
   const included = new Set(lines.map(({ id }) => id));

@@ -269,10 +269,13 @@ it('names that were merged criss-cross give no conflict if the log gets the shor
   expect(merged(logged, all).text.toString()).toBe('Coming: Eva, Ana, Bo, Chen');
 });
 
-it('a text that lacks the line of an unanswered edit is no base, if both sides have that line', () => {
+it.each([
+  ['a new line', 'tent{>\n- }', '- {>peg}\n', true],
+  ['a new word', 'tent{> pegs}', 'peg{s>}', false],
+])('the text before an unanswered edit is no base if both sides have that edit: %s', (_name, sent, next, isKnown) => {
   const start = committed('- tent\n- map');
-  const [enter, name] = [changesOf(start, 'tent{>\n- }'), editBy('Bo')];
-  const logged = applyStep(start, enter, nextStamp(start.clock, log), name);
-  const draft = edited(repeatEdit(start, enter, nextStamp(start.clock, 'Bo'), name, true), 'Bo', ['- {>peg}\n']);
-  expect(commonText(logged, draft, [])).toBeNull();
+  const [changes, name] = [changesOf(start, sent), editBy('Bo')];
+  const logged = applyStep(start, changes, nextStamp(start.clock, log), name);
+  const draft = edited(repeatEdit(start, changes, nextStamp(start.clock, 'Bo'), name, true), 'Bo', [next]);
+  expect(commonText(logged, draft, isKnown ? [name] : [])).toBeNull();
 });
