@@ -1,5 +1,14 @@
 /** Turns a note from an abandoned log into a draft that merges like offline work. */
-import { covers, hasSeen, newestStamp, type Stamp, type Writer } from '../stamps/clock.ts';
+import {
+  covers,
+  hasSeen,
+  isVouchingLog,
+  logWriter,
+  newestStamp,
+  vouchingLogWriter,
+  type Stamp,
+  type Writer,
+} from '../stamps/clock.ts';
 import { joinEarlier } from '../stamps/earlier-lines.ts';
 import { LineRuns } from '../stamps/line-runs.ts';
 import type { EditName, Stamped } from '../stamps/lines.ts';
@@ -43,10 +52,12 @@ export function inferredBase(theirs: StampedNote, own: StampedNote): StampedNote
 const opposite = { theirs: 'own', own: 'theirs' } as const;
 
 /**
- * Credits the steps that `shared.writer` made after `shared.step` to the writer `alias`. Two logs that fork within an epoch use the
- * same stamps for different edits, and each would take the other's lines for ones that it has deleted.
+ * Credits the steps that `shared.writer` made after `shared.step` to a log writer named after `id`. Two logs that fork within an
+ * epoch use the same stamps for different edits, and each would take the other's lines for ones that it has deleted.
  */
-export function withForkedWriter(version: StampedNote, shared: Stamp, alias: Writer): StampedNote {
+export function withForkedWriter(version: StampedNote, shared: Stamp, id: number): StampedNote {
+  // A `logged` stamp is only valid with a vouching writer.
+  const alias = isVouchingLog(shared.writer) ? vouchingLogWriter(id) : logWriter(id);
   const isForked = ({ writer, step }: Stamp): boolean => writer === shared.writer && step > shared.step;
   const renamed = (stamp: Stamp): Stamp => ({
     writer: isForked(stamp) ? alias : stamp.writer,

@@ -7,7 +7,7 @@ import {
 } from '../../../notes/drafts/abandoned-version.ts';
 import { OwnWriter } from '../../../notes/drafts/own-writer.ts';
 import { NoteSession } from '../../../notes/session/note-session.ts';
-import { covers, hasSeen, logWriter, type Clock } from '../../../notes/stamps/clock.ts';
+import { covers, hasSeen, type Clock } from '../../../notes/stamps/clock.ts';
 import { derivedId } from '../../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -77,20 +77,32 @@ export class AbandonedNotes {
     const { note } = session;
     const isChanged = (notes.summary(note)?.changedIndex ?? notes.deletedIndex(note) ?? 0) > commonIndex;
     const isRelinked = (notes.clock(note)?.get(notes.logWriter ?? '') ?? 0) > commonIndex;
-    const committed = isChanged || isRelinked ? notes.stamped(note) : null;
+    const committed = isChanged || isRelinked ? this.#loggedVersion(note) : null;
     const unsent = this.#unsentVersion(session);
     if (committed === null || unsent === null) return [committed ?? unsent ?? []].flat();
     return covers(unsent.clock, committed.clock) ? [unsent] : [committed, unsent];
   }
 
+  /**
+   * Returns the note at the end of the abandoned log. Another laptop of that epoch can have different entries after the commit index,
+   * with the same stamps, so these steps get their own writer. Logs that end in the same term agree, and share that writer.
+   */
+  #loggedVersion(note: NoteId): StampedNote | null {
+    const { notes, entries, epoch, committed, commonIndex } = this.#abandoned;
+    const [version, writer, last] = [notes.stamped(note), notes.logWriter, entries.at(-1)];
+    const step = Math.max(committed, commonIndex);
+    if (version === null || writer === null || last === undefined || last.index <= step) return version;
+    return withForkedWriter(version, { writer, step }, derivedId(writer, epoch, last.term));
+  }
+
   #unsentVersion(session: NoteSession): StampedNote | null {
     if (!session.hasDraft && !session.hasWaitingText && !session.isNew) return null;
-    const { notes, folder } = this.#abandoned;
+    const { folder } = this.#abandoned;
     // A second attempt after a crash must produce the same stamps, or it would insert the text twice.
     let draws = 0;
     const seed = [this.#surviving.self, basename(folder), session.note];
     const writer = new OwnWriter(() => (derivedId(...seed, draws++) % 2 ** 32) / 2 ** 32);
-    const committed = notes.stamped(session.note) ?? newNote(session.title ?? '', null);
+    const committed = this.#loggedVersion(session.note) ?? newNote(session.title ?? '', null);
     const draft = session.draft ?? session.drafting.begin(committed, writer, 0);
     draft.takeWaiting(writer);
     return draft.version;
@@ -109,8 +121,8 @@ export class AbandonedNotes {
   }
 
   #mergeBase(note: NoteId, theirs: StampedNote, own: StampedNote): StampedNote | null {
-    const { notes, base } = this.#abandoned;
-    const committed = this.#withUniqueStamps(note, notes.stamped(note) ?? newNote('', null));
+    const { base } = this.#abandoned;
+    const committed = this.#withUniqueStamps(note, this.#loggedVersion(note) ?? newNote('', null));
     if (covers(theirs.clock, committed.clock)) return committed;
     return base?.stamped(note) ?? inferredBase(theirs, own);
   }
@@ -121,7 +133,7 @@ export class AbandonedNotes {
     if (!hasRivalEntries || writer === null) return version;
     // The log rejects a clock that claims a step beyond the last one of its note.
     const step = Math.min(commonIndex, this.#surviving.notes.clock(note)?.get(writer) ?? 0);
-    return withForkedWriter(version, { writer, step }, logWriter(derivedId(writer, epoch)));
+    return withForkedWriter(version, { writer, step }, derivedId(writer, epoch));
   }
 
   #hasLinesOfRemoved({ title, runs }: StampedNote, known: Clock): boolean {

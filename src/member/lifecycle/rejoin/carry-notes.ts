@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { withForkedWriter } from '../../../notes/drafts/abandoned-version.ts';
-import { covers, logWriter } from '../../../notes/stamps/clock.ts';
+import { covers, hasSeen } from '../../../notes/stamps/clock.ts';
 import { derivedId } from '../../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -31,7 +31,9 @@ export class NoteCarrier {
     this.#abandoned = abandoned;
     this.#surviving = surviving;
     this.#attachments = new AttachmentStore(join(abandoned.folder, 'attachments'), files, surviving.clock);
-    this.#knownIndex = Math.max(abandoned.commonIndex, surviving.admissions.rejoins.mergedIndex(abandoned.epoch));
+    // After the commit index, the log that was merged may differ from this one.
+    const merged = Math.min(surviving.admissions.rejoins.mergedIndex(abandoned.epoch), abandoned.committed);
+    this.#knownIndex = Math.max(abandoned.commonIndex, merged);
   }
 
   /** Carries text, titles, attachments, pins and the bin. Returns the notes that could not be merged. */
@@ -68,7 +70,7 @@ export class NoteCarrier {
   /** Returns false if the note must stay, because its changes are nowhere else. */
   async #rescueUnseenChanges(note: NoteId): Promise<boolean> {
     const { notes } = this.#surviving;
-    if (writtenIndex(notes, note) <= this.#abandoned.commonIndex) return true;
+    if (writtenIndex(notes, note) <= this.#abandoned.commonIndex || this.#hasOnlyAbandonedChanges(note)) return true;
     // Someone may still be typing.
     for (let rescued: StampedNote | null = null; rescued === null || rescued !== notes.stamped(note);) {
       rescued = notes.stamped(note);
@@ -76,6 +78,17 @@ export class NoteCarrier {
       await this.#committed(this.#successorOf(note));
     }
     return notes.document(this.#successorOf(note)) !== null;
+  }
+
+  /** True if the note's new text came from the abandoned log, through a laptop that had missed the deletion and rejoined earlier. */
+  #hasOnlyAbandonedChanges(note: NoteId): boolean {
+    const { notes, committed, commonIndex, hasRivalEntries, ofCommonEpoch } = this.#abandoned;
+    const [version, writer] = [this.#surviving.notes.stamped(note), notes.logWriter];
+    if (version === null || writer === null || hasRivalEntries) return false;
+    if (!hasSeen(version.clock, { writer, step: commonIndex + 1 })) return false;
+    const seen = new Map(this.#abandoned.base?.clock(note));
+    seen.set(ofCommonEpoch?.logWriter ?? writer, commonIndex).set(writer, committed);
+    return [version.title, ...version.runs.slice()].every(({ stamp }) => hasSeen(seen, stamp));
   }
 
   async #carry(own: AbandonedNote, pinned: boolean | undefined): Promise<boolean> {
@@ -109,16 +122,15 @@ export class NoteCarrier {
     if (!session.isDeleted && (this.#abandoned.notes.deletedIndex(note) ?? 0) <= this.#knownIndex) return false;
     if (writtenIndex(notes, note) <= this.#abandoned.commonIndex) return true;
     const clock = notes.clock(note) ?? new Map<string, number>();
-    const hasSeen = (own: StampedNote): boolean =>
+    const includesTheirs = (own: StampedNote): boolean =>
       covers(own.clock, clock) || (own.text.eq(theirs.text) && own.title.text === theirs.title);
-    return drafts?.some(hasSeen) === true;
+    return drafts?.some(includesTheirs) === true;
   }
 
   /** Continues a permanently deleted note as a new one, in which the log has not made any step yet. */
   #rescue(note: NoteId, versions: readonly StampedNote[]): Promise<boolean> {
     const writer = this.#surviving.notes.logWriter ?? '';
-    const alias = logWriter(derivedId(writer, note));
-    const drafts = versions.map((version) => withForkedWriter(version, { writer, step: 0 }, alias));
+    const drafts = versions.map((version) => withForkedWriter(version, { writer, step: 0 }, derivedId(writer, note)));
     return this.#bring(this.#successorOf(note), drafts);
   }
 
