@@ -45,6 +45,8 @@ export interface LevelRules {
   readonly guardsBin: boolean;
   /** `empty-bin` can name a single note. */
   readonly purgesById: boolean;
+  /** `reopen-invite` exists, so a member's invites survive its repair. */
+  readonly reopensInvites: boolean;
   /** The size and the number of the revisions of one note. The oldest revisions leave first. */
   readonly noteRevisionBytes: number;
   readonly noteRevisions: number;
@@ -71,6 +73,7 @@ const level1: LevelRules = {
   knowsTypists: false,
   guardsBin: false,
   purgesById: false,
+  reopensInvites: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
   revisionPlaces: Infinity,
@@ -95,6 +98,7 @@ const level2: LevelRules = {
   knowsTypists: false,
   guardsBin: false,
   purgesById: false,
+  reopensInvites: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
   noteRevisionBytes: 8 * 1024 * 1024,
   // The bytes of level 1 allow almost these numbers, so a note has at most these when the level rises.
@@ -123,7 +127,7 @@ const level4: LevelRules = {
 /** Released with e4f8245. */
 const level5: LevelRules = { ...level4, snapshotFormat: 5, knowsTypists: true };
 
-const level6: LevelRules = { ...level5, purgesById: true };
+const level6: LevelRules = { ...level5, purgesById: true, reopensInvites: true };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */
 export function rulesOf(featureLevel: number): LevelRules {

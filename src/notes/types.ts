@@ -208,7 +208,9 @@ export type Command =
     }
   /** Reserves an invite for `newcomer`. */
   | { readonly type: 'claim-invite'; readonly invite: string; readonly newcomer: string }
-  | { readonly type: 'end-invite'; readonly invite: string; readonly how: 'revoked' | 'expired' };
+  | { readonly type: 'end-invite'; readonly invite: string; readonly how: 'revoked' | 'expired' }
+  /** From feature level 6 on: undoes the revocation that the repair of the inviter has caused. */
+  | { readonly type: 'reopen-invite'; readonly invite: string };
 
 /** Reason for a command without effect, the same on every member. The sender receives the reason. */
 export type NoEffectReason =

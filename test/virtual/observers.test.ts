@@ -166,6 +166,7 @@ it('the lecturer refuses the same from a guest whose program does not check', as
     { type: 'create-invite', invite: 'ab'.repeat(16), publicKey: new Uint8Array(32), durationMs: 60_000 },
     { type: 'end-invite', invite, how: 'revoked' },
     { type: 'end-invite', invite, how: 'expired' },
+    { type: 'reopen-invite', invite },
     { type: 'empty-bin', upTo: 1_000 },
     { type: 'claim-invite', invite, newcomer: changes[2].member },
     { type: 'set-register', name: ownRegisters.admissions, value: new Uint8Array(0) },

@@ -60,10 +60,11 @@ export class LogApplier implements Replica {
     for (const { entry, disposition } of entries) {
       if (events.isOver) return;
       if (entry.kind === 'configuration') {
+        const invitesBefore = this.#parts.notes.invites();
         this.configured(entry.configuration);
         noteRecovery(this.#parts.notes, entry);
         absences.configured(entry);
-        admissions.committed(entry, !this.#isNews(entry.index));
+        admissions.committed(entry, !this.#isNews(entry.index), invitesBefore);
         if (this.#isOwnAdmission(entry.index)) this.#parts.mentionWatch.takeTextsAsKnown();
         events.updateStatus();
       } else if (entry.kind === 'command' && disposition === 'apply') {

@@ -122,6 +122,7 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
     case 'create-invite':
     case 'claim-invite':
     case 'end-invite':
+    case 'reopen-invite':
       return { type: 'invites' };
     case 'digest-mark':
       return { type: 'digest-mark' };

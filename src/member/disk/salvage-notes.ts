@@ -229,6 +229,7 @@ class LogReplay {
       case 'create-invite':
       case 'claim-invite':
       case 'end-invite':
+      case 'reopen-invite':
         return true;
       default:
         return command satisfies never;

@@ -16,7 +16,7 @@ import { raftpad } from '../../wire/generated/raftpad.js';
 /** Raise the level of a command when its meaning changes after a release. */
 function levelOf(command: LogCommand): number {
   const { type } = command;
-  if (type === 'empty-bin' && command.only !== undefined) return 6;
+  if (type === 'reopen-invite' || (type === 'empty-bin' && command.only !== undefined)) return 6;
   if (type === 'settle-doubt') return 4;
   return type === 'merge-note' || type === 'update-links' || type === 'withhold-lines' ? 2 : 1;
 }
@@ -132,6 +132,8 @@ function commandToWire(command: LogCommand): raftpad.Command {
       return { claimInvite: { invite: Buffer.from(command.invite, 'hex'), newcomer: command.newcomer } };
     case 'end-invite':
       return { endInvite: { invite: Buffer.from(command.invite, 'hex'), isExpired: command.how === 'expired' } };
+    case 'reopen-invite':
+      return { reopenInvite: { invite: Buffer.from(command.invite, 'hex') } };
     case 'withhold-lines': {
       const { note, title, names } = command;
       return { withholdLines: { note, title, names: [...names], text: command.text } };
@@ -245,6 +247,7 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
       how: wire.endInvite.isExpired === true ? 'expired' : 'revoked',
     };
   }
+  if (wire.reopenInvite) return { type: 'reopen-invite', ...inviteIdFrom(wire.reopenInvite) };
   if (wire.withholdLines) return withheldFromWire(wire.withholdLines);
   if (wire.digestMark) return { type: 'digest-mark' };
   if (wire.digestReport) {

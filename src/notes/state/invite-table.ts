@@ -1,5 +1,6 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
+import type { LevelRules } from '../feature-levels.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason } from '../types.ts';
 
@@ -75,11 +76,20 @@ export class InviteTable {
     return null;
   }
 
-  end(id: string, how: 'revoked' | 'expired', member: string): NoEffectReason | null {
+  end(id: string, how: 'revoked' | 'expired', member: string, rules: LevelRules): NoEffectReason | null {
     const invite = this.#invites.get(id);
     if (invite === undefined) return 'unknown-invite';
     if (invite.state.type === 'used') return 'invite-used';
-    if (isOpen(invite)) this.#set(invite, { type: how, member });
+    if (isOpenOrReopenable(invite, rules)) this.#set(invite, { type: how, member });
+    return null;
+  }
+
+  /** Reopens an invite once its inviter is a member again, unless someone else has ended it. */
+  reopen(id: string, members: readonly string[]): NoEffectReason | null {
+    const invite = this.#invites.get(id);
+    if (invite === undefined) return 'unknown-invite';
+    if (!isRevokedAsInviter(invite) || !members.includes(invite.inviter)) return 'invite-revoked';
+    this.#set(invite, { type: 'open' });
     return null;
   }
 
@@ -114,4 +124,14 @@ export class InviteTable {
 /** Returns true if a newcomer can still join with the invite. */
 export function isOpen({ state }: Invite): boolean {
   return state.type === 'open' || state.type === 'claimed';
+}
+
+/** Revocations and removals must also cover an invite that is only closed because of a repair or a recovery. */
+export function isOpenOrReopenable(invite: Invite, rules: LevelRules): boolean {
+  return isOpen(invite) || (rules.reopensInvites && isRevokedAsInviter(invite));
+}
+
+/** Returns true if the inviter has revoked the invite, or has lost its membership. The state is the same for both. */
+export function isRevokedAsInviter({ inviter, state }: Invite): boolean {
+  return state.type === 'revoked' && state.member === inviter;
 }

@@ -28,6 +28,7 @@ export function isOpenToObservers(command: Command, { member }: ApplyContext, ru
     case 'create-invite':
     case 'claim-invite':
     case 'end-invite':
+    case 'reopen-invite':
       return false;
   }
 }

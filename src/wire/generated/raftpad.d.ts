@@ -1451,6 +1451,7 @@ export declare namespace raftpad {
         updateLinks?: raftpad.UpdateLinks;
         withholdLines?: raftpad.WithholdLines;
         settleDoubt?: raftpad.SettleDoubt;
+        reopenInvite?: raftpad.ReopenInvite;
     }
     namespace Command {
         const codec: () => Codec<Command>;
@@ -1684,6 +1685,14 @@ export declare namespace raftpad {
         const codec: () => Codec<EndInvite>;
         function encode(obj: Partial<EndInvite>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<EndInvite>): EndInvite;
+    }
+    interface ReopenInvite {
+        invite?: Uint8Array;
+    }
+    namespace ReopenInvite {
+        const codec: () => Codec<ReopenInvite>;
+        function encode(obj: Partial<ReopenInvite>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<ReopenInvite>): ReopenInvite;
     }
     interface WithholdLines {
         note?: string;

@@ -9177,6 +9177,10 @@ export var raftpad;
                         w.uint32(178);
                         raftpad.SettleDoubt.codec().encode(obj.settleDoubt, w);
                     }
+                    if (obj.reopenInvite != null) {
+                        w.uint32(186);
+                        raftpad.ReopenInvite.codec().encode(obj.reopenInvite, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -9318,6 +9322,12 @@ export var raftpad;
                                 });
                                 break;
                             }
+                            case 23: {
+                                obj.reopenInvite = raftpad.ReopenInvite.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.reopenInvite
+                                });
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -9325,6 +9335,8 @@ export var raftpad;
                         }
                     }
                     let found = 0;
+                    if (obj.reopenInvite != null && found++ > 0)
+                        delete obj.reopenInvite;
                     if (obj.settleDoubt != null && found++ > 0)
                         delete obj.settleDoubt;
                     if (obj.withholdLines != null && found++ > 0)
@@ -10856,6 +10868,52 @@ export var raftpad;
         }
         EndInvite.decode = decode;
     })(EndInvite = raftpad.EndInvite || (raftpad.EndInvite = {}));
+    let ReopenInvite;
+    (function (ReopenInvite) {
+        let _codec;
+        ReopenInvite.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.invite != null) {
+                        w.uint32(10);
+                        w.bytes(obj.invite);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.invite = reader.bytes();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, ReopenInvite.codec());
+        }
+        ReopenInvite.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, ReopenInvite.codec(), opts);
+        }
+        ReopenInvite.decode = decode;
+    })(ReopenInvite = raftpad.ReopenInvite || (raftpad.ReopenInvite = {}));
     let WithholdLines;
     (function (WithholdLines) {
         let _codec;

@@ -181,3 +181,98 @@ it.each([true, false])(
     expect([mia.titles, mia.hasSeen('earns')]).toEqual([['Offer'], false]);
   },
 );
+
+it('guests whom the traveller removed stay out, and the team’s invite for them ends', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const dee = await group.addLaptop();
+  await group.arrange('ABCD');
+  const { invite, link } = await group.call(ana, 'createInvite', { room: true, guestsVote: false });
+  await group.call(dee, 'joinByInvite', { link });
+  await group.office.gather();
+  await group.arrange('ABD');
+  await group.recover(chen);
+  await group.call(chen, 'removeGuests', { invite });
+  await group.arrange('ABCD');
+  await group.rejoin(chen);
+  expect([membersOn(ana), notesOn(ana).invite(invite)?.state.type]).toEqual([['Ana', 'Bo', 'Chen'], 'revoked']);
+});
+
+it('a guest whom only the traveller admitted needs an approval from the team', async () => {
+  const { group } = await hotel();
+  const [ana, , chen] = group.laptops;
+  const dee = await group.addLaptop();
+  await group.arrange('AB', 'CD');
+  const { link } = await group.call(chen, 'createInvite', { room: true, guestsVote: false });
+  await group.call(dee, 'joinByInvite', { link });
+  await group.arrange('ABCD');
+  await group.rejoin(chen);
+  await group.beginRejoin(dee);
+  await group.until('Dee needs an approval', () => stepOf(dee) === 'approval');
+  expect(membersOn(ana)).toEqual(['Ana', 'Bo', 'Chen']);
+});
+
+it('a link that the traveller ended stays ended', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [, , chen] = group.laptops;
+  const { visit } = await group.call(chen, 'visits.create', { scope: { type: 'all' }, access: 'read' });
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.call(chen, 'visits.end', { visit });
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+  expect(await group.call(chen, 'visits.list', {})).toEqual({ visits: [], port: null });
+});
+
+it('a note that the traveller withdrew also leaves a link of the team, although the team has edited it', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  await group.office.createNote('Tents\n\n#work', 'Offer');
+  const note = await group.office.createNote('Draft\n\nAmounts\n\n#work', 'Salaries');
+  const { visit } = await group.call(ana, 'visits.create', { scope: { type: 'tag', tag: 'work' }, access: 'read' });
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.replace(chen, note, '#work', '');
+  await group.replace(chen, note, 'Amounts', 'Bo earns 71,000.');
+  await group.replace(ana, note, '#work', '#work #urgent');
+  const mia = new Reader(ana, visit);
+  await group.office.time.finish(mia.connect());
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+  await group.office.time.pass(30_000);
+  expect([mia.titles, mia.hasSeen('earns')]).toEqual([['Offer'], false]);
+});
+
+it('work and revocations from before a second recovery carry over', async () => {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, , chen, dee, eva] = group.laptops;
+  const [note, purged] = [
+    await group.office.createNote('one\n\ntwo\n\nthree'),
+    await group.office.createNote('secret'),
+  ];
+  const { invite } = await group.call(chen, 'createInvite', {});
+  await group.arrange('ABD', 'CE');
+  await group.recover(chen);
+  await group.rejoin(eva);
+  await group.remove(chen, dee);
+  await group.replace(chen, note, 'one', 'first');
+  await group.purge(chen, purged);
+  await group.until('the logs are compacted', () =>
+    [chen, eva].every((laptop) => clusterOf(laptop).purge === undefined),
+  );
+  await group.call(chen, 'revokeInvite', { invite });
+  await group.arrange('ABD');
+  await group.recover(eva);
+  await group.replace(eva, note, 'two', 'second');
+  await group.replace(ana, note, 'three', 'third');
+  await group.arrange('ABDE');
+  await group.beginRejoin(eva);
+  await group.arrange('ABDE');
+  expect(clusterOf(ana).proposedRemovals).toMatchObject([{ name: 'Dee' }]);
+  await group.remove(ana, dee);
+  await group.rejoined(eva);
+  expect(notesOn(ana).invite(invite)?.state.type).toBe('revoked');
+  await group.arrange('ABCE');
+  await group.rejoin(chen);
+  expect([textsOn(ana), group.copies()]).toEqual([['first\n\nsecond\n\nthird'], []]);
+});

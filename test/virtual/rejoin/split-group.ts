@@ -22,6 +22,10 @@ export class SplitGroup {
     return this.office.laptops as [Laptop, Laptop, Laptop, Laptop, Laptop];
   }
 
+  addLaptop(): Promise<Laptop> {
+    return this.office.addLaptop(GreetingEndpoint);
+  }
+
   call<M extends Method>(laptop: Laptop, method: M, params: Params<M>): Promise<Results[M]> {
     return this.office.time.finish(laptop.call(method, params));
   }

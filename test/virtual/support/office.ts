@@ -99,8 +99,8 @@ export class Office {
   }
 
   /** Starts the next laptop, which is in no group. Only `arrange` brings it into a room. */
-  async addLaptop(): Promise<Laptop> {
-    await this.#startLaptops([new Map()], workDateMs, { laptops: 1 });
+  async addLaptop(endpoint = Endpoint): Promise<Laptop> {
+    await this.#startLaptops([new Map()], workDateMs, { laptops: 1, endpoint });
     return this.laptops.at(-1)!;
   }
 

@@ -8,6 +8,7 @@ import type {
   SignedAdmission,
   MembershipStatus,
 } from '../../../network/types.ts';
+import type { Invite } from '../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { isMember, isObserver } from '../../../raft/configuration.ts';
 import type { ConfigurationEntry, MemberId, SnapshotMetadata } from '../../../raft/types.ts';
@@ -29,6 +30,7 @@ import { Removals } from './joining/removals.ts';
 import type { Newcomers } from './peers/newcomers.ts';
 import { FormerMembers } from './recovery/former-members.ts';
 import { Readmissions } from './recovery/readmissions.ts';
+import { SuspendedInvites } from './recovery/suspended-invites.ts';
 import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './joining/signed-admissions.ts';
 import { RejoinRecord } from './joining/rejoin-record.ts';
 
@@ -73,6 +75,7 @@ export class Admissions {
   readonly #options: AdmissionsOptions;
   readonly #record: AdmissionRecord;
   readonly #readmissions: Readmissions;
+  readonly #suspendedInvites: SuspendedInvites;
   #configurationIndex = -1;
 
   constructor(options: AdmissionsOptions) {
@@ -84,7 +87,13 @@ export class Admissions {
     this.guests = new Guests({ ...options, self, record: this.#record, removals: this.removals });
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
     this.former = new FormerMembers({ ...options, guests: this.guests });
-    this.#readmissions = new Readmissions({ ...options, guests: this.guests, former: this.former });
+    this.#suspendedInvites = new SuspendedInvites(options);
+    this.#readmissions = new Readmissions({
+      ...options,
+      guests: this.guests,
+      former: this.former,
+      invites: this.#suspendedInvites,
+    });
   }
 
   stop(): void {
@@ -202,7 +211,7 @@ export class Admissions {
   }
 
   /** @param isReplay the entry was committed before this start, or before this laptop's admission */
-  committed(entry: ConfigurationEntry, isReplay: boolean): void {
+  committed(entry: ConfigurationEntry, isReplay: boolean, invitesBefore: readonly Invite[]): void {
     this.#options.trusted.committed(entry.configuration, entry.index);
     for (const change of entry.changes) {
       switch (change.type) {
@@ -212,7 +221,9 @@ export class Admissions {
           break;
         case 'remove':
           // In a joint configuration the member still has its vote.
-          if (!isMember(entry.configuration, change.member)) this.#removed(entry, change.member, isReplay);
+          if (isMember(entry.configuration, change.member)) break;
+          if (!isReplay) this.#suspendedInvites.removed(change.member, invitesBefore);
+          this.#removed(entry, change.member, isReplay);
           break;
         case 'promote':
         case 'demote':
@@ -231,6 +242,7 @@ export class Admissions {
   /** A snapshot replaced the state. */
   snapshotInstalled({ configuration, configurationIndex }: SnapshotMetadata): void {
     this.#options.trusted.committed(configuration, configurationIndex);
+    this.#suspendedInvites.clear();
     this.configurationChanged();
     this.#options.streams.update();
   }

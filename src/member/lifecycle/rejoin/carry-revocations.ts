@@ -1,8 +1,9 @@
-import { isOpen, type Invite } from '../../../notes/state/invite-table.ts';
+import { isOpen, isRevokedAsInviter, type Invite } from '../../../notes/state/invite-table.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import { readCommand } from '../../cluster/log-applier.ts';
 import { decodeFacts } from '../../cluster/membership/recovery/recovery-facts.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { waitUntil } from './wait-until.ts';
@@ -56,9 +57,17 @@ export function excludedIn(notes: NotesState): MemberId[] {
 }
 
 /** A recovery ends the invites of all laptops that it leaves out. No person has decided that, so it does not count. */
-function wasEnded(invite: Invite | null, { facts }: AbandonedEpoch): boolean {
-  if (invite === null || invite.state.type === 'open') return false;
-  const { inviter, state } = invite;
-  const isByRecovery = facts !== null && inviter !== facts.by && state.type === 'revoked' && state.member === inviter;
-  return !isOpen(invite) && !isByRecovery;
+function wasEnded(invite: Invite | null, abandoned: AbandonedEpoch): boolean {
+  if (invite === null || isOpen(invite)) return false;
+  const { facts } = abandoned;
+  const mayBeByRecovery = facts !== null && invite.inviter !== facts.by && isRevokedAsInviter(invite);
+  return !mayBeByRecovery || hasOwnRevocation(invite, abandoned);
+}
+
+function hasOwnRevocation({ id, inviter }: Invite, { entries, notes }: AbandonedEpoch): boolean {
+  return entries.some((entry) => {
+    if (entry.kind !== 'command' || entry.member !== inviter) return false;
+    const command = readCommand(entry.payload, notes.featureLevel);
+    return command?.type === 'end-invite' && command.invite === id;
+  });
 }

@@ -1,4 +1,4 @@
-import { isOpen } from '../../../../notes/state/invite-table.ts';
+import { isOpen, isOpenOrReopenable } from '../../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import type { MemberId } from '../../../../raft/types.ts';
 import { ApiError } from '../../../errors.ts';
@@ -6,7 +6,7 @@ import type { Consensus } from '../../../raft/consensus.ts';
 import type { AdmissionRecord } from './admission-record.ts';
 
 export interface RemovalsOptions {
-  readonly notes: Pick<NotesState, 'invites'>;
+  readonly notes: Pick<NotesState, 'invites' | 'rules'>;
   readonly consensus: Pick<Consensus, 'read'>;
   readonly record: AdmissionRecord;
 }
@@ -39,9 +39,9 @@ export class Removals {
    * @throws ApiError
    */
   async around(laptops: readonly MemberId[], timeoutMs: number, remove: () => Promise<void>): Promise<void> {
-    await this.#record(laptops, timeoutMs);
+    if (this.#options.notes.invites().some(isOpen)) await this.#record(laptops, timeoutMs);
     await remove();
-    // This laptop may have learned of another invite only now.
+    // This laptop may have learned of another invite only now, and a repair may reopen one.
     await this.#record(laptops, timeoutMs).catch((error: unknown) => {
       // The removal is committed, so the call must not fail.
       if (!(error instanceof ApiError)) throw error;
@@ -60,9 +60,10 @@ export class Removals {
   }
 
   #openInvites(): string[] {
-    return this.#options.notes
+    const { notes } = this.#options;
+    return notes
       .invites()
-      .filter(isOpen)
+      .filter((invite) => isOpenOrReopenable(invite, notes.rules))
       .map(({ id }) => id);
   }
 }

@@ -7,11 +7,13 @@ import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { FormerMembers } from './former-members.ts';
+import type { SuspendedInvites } from './suspended-invites.ts';
 
 export interface ReadmissionsOptions {
   readonly consensus: Pick<Consensus, 'read' | 'change'>;
   readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isIn' | 'removalOf'>;
   readonly former: Pick<FormerMembers, 'has' | 'mayReturn'>;
+  readonly invites: Pick<SuspendedInvites, 'reopen'>;
   readonly guests: { readmissionOf(member: MemberId): ConfigurationChange };
   readonly directory: Pick<MemberDirectory, 'approvalFor' | 'introduce'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast'>;
@@ -107,6 +109,8 @@ export class Readmissions {
     await consensus.change([addition], stepTimeoutMs);
     directory.introduce(peer, request.name, request.addresses);
     await consensus.read(stepTimeoutMs);
+    // Before the answer, so that a rejoining laptop finds the invites that it has to revoke.
+    await this.#options.invites.reopen(peer, stepTimeoutMs);
     return trusted.isNamed(peer) ? directory.approvalFor(peer) : busy;
   }
 

@@ -49,6 +49,7 @@ beforeEach(() => {
   nowMs = 1_000_000;
   errors = new Map();
   readmissions = new Readmissions({
+    invites: { reopen: () => Promise.resolve() },
     guests: { readmissionOf: (member) => ({ type: 'add-learner', member }) },
     consensus: {
       read: () => {

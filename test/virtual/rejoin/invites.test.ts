@@ -1,0 +1,81 @@
+import { expect, it, vi } from 'vitest';
+import type { Params } from '../../../src/api/contract.ts';
+import { membersOn, notesOn, SplitGroup } from './split-group.ts';
+
+/** Chen creates an invite, and then recovers alone while the others keep their majority. */
+async function hotel(params: Params<'createInvite'> = {}) {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, , chen] = group.laptops;
+  const { invite, link } = await group.call(chen, 'createInvite', params);
+  await group.arrange('ABDE');
+  await group.recover(chen);
+  const comeHome = async () => {
+    await group.arrange('ABCDEF');
+    await group.rejoin(chen);
+  };
+  return { group, invite, link, comeHome, state: () => notesOn(ana).invite(invite)?.state.type };
+}
+
+/** Runs `action` after the team has removed the traveller, and before it adds him again. */
+function duringRepair({ laptops }: SplitGroup, action: () => Promise<unknown>): void {
+  for (const { member } of laptops) {
+    const { consensus } = member.lifecycle.requireCluster().parts;
+    const change = consensus.change.bind(consensus);
+    const spy = vi.spyOn(consensus, 'change').mockImplementation(async (changes, timeoutMs) => {
+      if (changes[0]?.type === 'add-learner') {
+        spy.mockRestore();
+        await action();
+      }
+      await change(changes, timeoutMs);
+    });
+  }
+}
+
+it.each([false, true])('the traveller’s own invite still works after his return (room: %s)', async (room) => {
+  const { group, link, comeHome } = await hotel({ room });
+  const finn = await group.addLaptop();
+  await comeHome();
+  await group.call(finn, 'joinByInvite', { link });
+  await group.rejoined(finn);
+  expect(membersOn(group.laptops[0])).toContain('Finn');
+});
+
+it('his invite expires at the original time', async () => {
+  const { group, comeHome, state } = await hotel({ expiresInMs: 60_000 });
+  await comeHome();
+  expect(state()).toBe('open');
+  await group.office.time.pass(30_000);
+  expect(state()).toBe('expired');
+});
+
+it.each(['in the hotel', 'in the office', 'during the repair'])('an invite revoked %s stays revoked', async (when) => {
+  const { group, invite, comeHome, state } = await hotel();
+  const [ana, , chen] = group.laptops;
+  if (when === 'during the repair') duringRepair(group, () => ana.call('revokeInvite', { invite }));
+  else await group.call(when === 'in the hotel' ? chen : ana, 'revokeInvite', { invite });
+  await comeHome();
+  expect(state()).toBe('revoked');
+});
+
+it('his invite does not admit a laptop that was removed during the repair', async () => {
+  const { group, link, state } = await hotel();
+  const [ana, , chen, , eva] = group.laptops;
+  duringRepair(group, () => ana.call('remove', { members: [eva.member.self] }));
+  await group.arrange('ABCD');
+  await group.rejoin(chen);
+  await group.arrange('ABCDE');
+  expect(state()).toBe('open');
+  await expect(group.call(eva, 'joinByInvite', { link })).rejects.toMatchObject({ code: 'invite-revoked' });
+});
+
+it('his invites stay revoked if a person has removed him', async () => {
+  const { group, state } = await hotel();
+  const [ana, , chen] = group.laptops;
+  await group.remove(ana, chen);
+  await group.arrange('ABCDE');
+  await group.beginRejoin(chen);
+  await group.arrange('ABCDE');
+  await group.call(ana, 'approve', { members: [chen.member.self] });
+  await group.rejoined(chen);
+  expect(state()).toBe('revoked');
+});
