@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Method, Params } from '../../src/api/contract.ts';
 import { foldersWith } from './support/decoded-files.ts';
 import type { Laptop } from './support/laptop.ts';
@@ -62,6 +62,22 @@ describe('emptying the bin', () => {
     await office.time.finish(ana.start());
     await office.time.pass(purgeMs);
     await expectPurged();
+  });
+
+  it.each(['edit', 'draft'])(
+    'does not bring back a committed %s if the log is synced but the outbox is not',
+    async (kind) => {
+      const { ana, note } = await groupWithStalledOutbox(kind === 'draft' ? 'BC' : 'ABC');
+      await office.gather();
+      await purgeAndCutPower(note, ana);
+      await expectPurged();
+    },
+  );
+
+  it('keeps an unsent edit if the log is synced but the outbox is not', async () => {
+    const { ana, note } = await groupWithStalledOutbox('BC');
+    await purgeAndCutPower(note, ana);
+    expect((await office.gather()).map(({ text }) => text)).toContain(`Exam\n${secret}\n`);
   });
 
   it('is not repeated at the next startup', async () => {
@@ -167,6 +183,37 @@ async function groupWithDeletedNote(laptops: number, trailingEntries = 1_000, se
   await call(office.laptops.at(-1)!, 'notes.delete', { note });
   await office.time.pass(500);
   return [ana, bo];
+}
+
+/** Ana edits a note while the laptops in `room` are connected. Her outbox stalls once the log changes or deletes the note. */
+async function groupWithStalledOutbox(room: string) {
+  office = await Office.open({ laptops: 3 });
+  const ana = office.laptops[0]!;
+  await office.createNote('Keep this.');
+  const note = await office.createNote('Exam');
+  office.arrange(room);
+  await office.time.pass(15_000);
+  await call(ana, 'notes.append', { note, text: secret });
+  await office.time.pass(1_000);
+  const { outbox, notes } = ana.member.lifecycle.requireCluster().parts;
+  const [put, remove] = [outbox.put.bind(outbox), outbox.delete.bind(outbox)];
+  const never = new Promise<void>(() => undefined);
+  const isUnchanged = () => notes.note(note)?.text === 'Exam';
+  vi.spyOn(outbox, 'put').mockImplementation((key, value) => (isUnchanged() ? put(key, value) : never));
+  vi.spyOn(outbox, 'delete').mockImplementation((key) => (isUnchanged() ? remove(key) : never));
+  return { ana, note };
+}
+
+/** Bo deletes the note permanently, and `laptop` loses power during its purge. */
+async function purgeAndCutPower(note: string, laptop: Laptop): Promise<void> {
+  const bo = office.laptops[1]!;
+  await call(bo, 'notes.delete', { note });
+  await call(bo, 'bin.empty', {});
+  office.arrange('ABC');
+  await office.time.pass(2_500);
+  expect(await purgeOf(laptop)).toBe('running');
+  await restart(laptop);
+  await office.time.pass(purgeMs);
 }
 
 async function expectPurged(text: unknown = 'Keep this.'): Promise<void> {

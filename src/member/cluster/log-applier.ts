@@ -127,6 +127,7 @@ export class LogApplier implements Replica {
     // The list shows the name of the last author.
     const renamed = isRenamed ? notes.lastChangedBy(command.member) : [];
     const context = { index, member };
+    if (command.type === 'empty-bin') documents.beforeEmptyingBin();
     const applied =
       command.type === 'empty-bin' && isNews
         ? this.#parts.images.release.during(notes.deletedNotes(), index, () => notes.apply(command, context))

@@ -18,7 +18,7 @@ export interface PurgeOptions {
   readonly consensus: Pick<Consensus, 'status' | 'input' | 'persistCommitIndex' | 'purgeLog'>;
   readonly snapshots: Pick<Snapshots, 'cover' | 'lacksSpace'>;
   readonly snapshotStore: Pick<SnapshotStore, 'keepTwice' | 'removeBefore'>;
-  readonly documents: Pick<Documents, 'isRestored' | 'purgeOutbox'>;
+  readonly documents: Pick<Documents, 'isRestored' | 'syncOutbox' | 'purgeOutbox'>;
   readonly record: PurgeRecord;
   readonly disk: Pick<Disk, 'hasRoom'>;
   readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;
@@ -86,6 +86,8 @@ export class Purge {
     const { consensus, snapshots, documents } = this.#options;
     // No snapshot can be taken before the current term is durable.
     await consensus.persistCommitIndex();
+    // A startup from the clean snapshot could not tell that an edit in the outbox is committed, and would rescue it.
+    await documents.syncOutbox();
     const target = this.#target;
     if (target === null) return;
     // During a repair, the outbox is only read once the notes have arrived.

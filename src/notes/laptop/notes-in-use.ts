@@ -1,7 +1,7 @@
 import type { DocumentChange } from '../session/document-change.ts';
 import type { NoteCommand } from '../session/listed-commands.ts';
 import { NoteSession } from '../session/note-session.ts';
-import { savedSessions, type OutboxEntries } from '../session/outbox-records.ts';
+import { savedSession, savedSessions, type OutboxEntries } from '../session/outbox-records.ts';
 import { savedText, savedTitle, unsentText, type LostEdits } from '../session/saved-session.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteDocument } from '../state/notebook.ts';
@@ -45,6 +45,8 @@ export class NotesInUse {
   readonly #behind = new Map<NoteId, unknown>();
   /** Notes that were read from the outbox or rescued, and have not sent anything yet. */
   readonly #arrived: NoteInUse[] = [];
+  /** Deleted notes whose changes in the outbox are all committed: see `checkBin`. */
+  readonly #committedInBin = new Set<NoteId>();
   /** The number of sessions at which the idle ones are dropped. */
   #dropAt = idleSessions;
 
@@ -62,8 +64,25 @@ export class NotesInUse {
 
   /** `unsent`: a damaged outbox. Some commands may be missing, so their text is shown to the person instead of sent. */
   restore(entries: OutboxEntries, unsent: OutboxEntries): void {
-    for (const [note, kept] of savedSessions(entries)) this.#restoreNote(note, kept);
+    for (const [note, kept] of savedSessions(entries)) {
+      if (this.#committedInBin.has(note) && this.isPurged(note)) this.#parts.outbox.forget(note);
+      else this.#restoreNote(note, kept);
+    }
     for (const [note, kept] of savedSessions(unsent)) this.#reportUnsent(note, kept);
+  }
+
+  /**
+   * Call this before `restore` whenever the log is about to empty the bin. Without the note, its committed changes in the outbox would
+   * look unsent, and be rescued.
+   */
+  checkBin(entries: OutboxEntries): void {
+    const { notes, self: editor } = this.#parts;
+    for (const note of entries.keys()) {
+      if (notes.deletedIndex(note) === null) continue;
+      const result = NoteSession.open(notes, { note, editor, epoch: '', saved: savedSession(entries, note) });
+      if (result.type !== 'open' || result.lost !== null) continue;
+      if (!result.session.hasDraft && !result.session.hasWaitingText) this.#committedInBin.add(note);
+    }
   }
 
   /** Tries again to restore the commands of a note that was behind. */
