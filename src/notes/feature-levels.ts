@@ -45,7 +45,9 @@ export interface LevelRules {
   readonly guardsBin: boolean;
   /** `empty-bin` can name a single note. */
   readonly purgesById: boolean;
-  /** `reopen-invite` exists, so a member's invites survive its repair. */
+  /** A permanently deleted note leaves a tombstone (tombstone.ts). */
+  readonly keepsTombstones: boolean;
+  /** Automatic revocations are marked and `reopen-invite` exists, so a member's invites survive its repair. */
   readonly reopensInvites: boolean;
   /** The size and the number of the revisions of one note. The oldest revisions leave first. */
   readonly noteRevisionBytes: number;
@@ -73,6 +75,7 @@ const level1: LevelRules = {
   knowsTypists: false,
   guardsBin: false,
   purgesById: false,
+  keepsTombstones: false,
   reopensInvites: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
@@ -98,6 +101,7 @@ const level2: LevelRules = {
   knowsTypists: false,
   guardsBin: false,
   purgesById: false,
+  keepsTombstones: false,
   reopensInvites: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
   noteRevisionBytes: 8 * 1024 * 1024,
@@ -127,7 +131,13 @@ const level4: LevelRules = {
 /** Released with e4f8245. */
 const level5: LevelRules = { ...level4, snapshotFormat: 5, knowsTypists: true };
 
-const level6: LevelRules = { ...level5, purgesById: true, reopensInvites: true };
+const level6: LevelRules = {
+  ...level5,
+  snapshotFormat: 6,
+  purgesById: true,
+  keepsTombstones: true,
+  reopensInvites: true,
+};
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */
 export function rulesOf(featureLevel: number): LevelRules {

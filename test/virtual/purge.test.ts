@@ -3,6 +3,7 @@ import type { Method, Params } from '../../src/api/contract.ts';
 import { foldersWith } from './support/decoded-files.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
+import { commitUnconfirmed } from './support/unconfirmed-change.ts';
 
 let office: Office;
 afterEach(() => office.close());
@@ -111,6 +112,38 @@ describe('emptying the bin', () => {
     ana.disk.spaceBytes = Infinity;
     await office.time.pass(purgeMs);
     await expectPurged();
+  });
+});
+
+describe.each(['stays on', 'loses power'])('an author who misses a confirmation, %s, and gets a snapshot', (how) => {
+  /** Ana is cut off as soon as Bo has her change. Bo then deletes the note permanently. */
+  async function purgeUnconfirmed(kind: string, meanwhile?: (ana: Laptop, note: string) => Promise<unknown>) {
+    office = await Office.open({ laptops: 3 });
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    await office.createNote('Keep this.');
+    const note = await office.createNote('Exam');
+    await commitUnconfirmed(office, 'BC', { author: ana, witness: bo, note, text: secret, asDraft: kind === 'draft' });
+    await meanwhile?.(ana, note);
+    await office.time.pass(100);
+    if (how === 'loses power') ana.cutPower();
+    await office.time.pass(15_000);
+    expect((await call(bo, 'notes.read', { note })).text).toContain(secret);
+    await call(bo, 'notes.delete', { note });
+    await call(bo, 'bin.empty', {});
+    await office.time.pass(purgeMs);
+    if (how === 'loses power') await office.time.finish(ana.start());
+    await office.gather();
+    await office.time.pass(purgeMs);
+  }
+
+  it.each(['edit', 'draft'])('does not bring back the committed %s', async (kind) => {
+    await purgeUnconfirmed(kind);
+    await expectPurged();
+  });
+
+  it.each(['edit', 'draft'])('keeps the text that she typed after the %s', async (kind) => {
+    await purgeUnconfirmed(kind, (ana, note) => call(ana, 'notes.append', { note, text: 'Unsent' }));
+    expect((await office.gather()).map(({ text }) => text)).toContain(`Exam\n${secret}\nUnsent\n`);
   });
 });
 

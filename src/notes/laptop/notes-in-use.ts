@@ -2,10 +2,11 @@ import type { DocumentChange } from '../session/document-change.ts';
 import type { NoteCommand } from '../session/listed-commands.ts';
 import { NoteSession } from '../session/note-session.ts';
 import { savedSession, savedSessions, type OutboxEntries } from '../session/outbox-records.ts';
-import { savedText, savedTitle, unsentText, type LostEdits } from '../session/saved-session.ts';
+import { savedText, savedTitle, soleSentEdit, unsentText, type LostEdits } from '../session/saved-session.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteDocument } from '../state/notebook.ts';
 import type { NotesState } from '../state/state-machine.ts';
+import { containedEdit } from '../state/tombstone.ts';
 import type { EditorId, NoEffectReason, NoteId } from '../types.ts';
 import type { LocalHost } from './host.ts';
 import type { OutboxWriter } from './outbox-writer.ts';
@@ -223,15 +224,15 @@ export class NotesInUse {
   /**
    * The note left the bin for ever. Waiting changes of this laptop go into a new note, with the local text.
    *
-   * @param isRescued a draft of another note has these changes already
+   * @param isSettled these changes were committed, or a draft of another note has them already
    */
-  purged(note: NoteId, index: number, isRescued: boolean): void {
+  purged(note: NoteId, index: number, isSettled: boolean): void {
     const kept = this.#behind.get(note);
     this.#behind.delete(note);
     const open = this.#open.get(note);
     if (open === undefined) return kept === undefined ? this.forgetIfSaved(note) : this.#rescueSaved(note, kept);
     const { session, title } = open;
-    if (session.hasOwnChanges && !isRescued) this.#rescue(note, title, session.text.toString());
+    if (session.hasOwnChanges && !isSettled) this.#rescue(note, title, session.text.toString());
     this.#end(session, session.isDeleted ? index : 'note-deleted');
   }
 
@@ -306,7 +307,8 @@ export class NotesInUse {
   /** Without a saved base, only the waiting changes are left of the note. */
   #rescueSaved(note: NoteId, kept: unknown): void {
     const text = savedText(kept) ?? unsentText(kept);
-    if (text !== null) this.#rescue(note, savedTitle(kept) ?? '', text);
+    const wasCommitted = containedEdit(this.#parts.notes.tombstone(note), soleSentEdit(kept));
+    if (text !== null && !wasCommitted) this.#rescue(note, savedTitle(kept) ?? '', text);
     this.#parts.outbox.forget(note);
   }
 

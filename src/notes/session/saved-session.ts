@@ -1,9 +1,10 @@
 /** Reads the result of `NoteSession.toSave` after a restart. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { covers } from '../stamps/clock.ts';
+import type { EditName } from '../stamps/lines.ts';
 import type { NotesState } from '../state/state-machine.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../types.ts';
-import { isRecord } from './listed-commands.ts';
+import { isRecord, parseWaiting } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
 import { receivedAfter, receivedFrom, type ReceivedUpdates } from './received-updates.ts';
 import { SessionDraft } from './session-draft.ts';
@@ -129,6 +130,14 @@ export function savedText(saved: unknown): string | null {
 export function savedTitle(saved: unknown): string | null {
   const draft = savedDraft(saved);
   return draft?.waiting.title ?? draft?.version.title.text ?? WaitingCommands.restore(saved)?.title ?? null;
+}
+
+/** Returns the edit in flight, if no other change is saved. */
+export function soleSentEdit(saved: unknown): EditName | null {
+  const waiting = parseWaiting(saved);
+  if (waiting?.inFlight?.type !== 'edit-note' || waiting.commands.length > 1 || savedDraft(saved) !== null) return null;
+  const { sequence, atMs = 0 } = waiting.inFlight;
+  return { editor: waiting.editor, sequence, atMs };
 }
 
 export function lostEdits(reason: LostEdits['reason'], changes: ChangeSet): LostEdits {

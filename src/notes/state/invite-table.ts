@@ -24,7 +24,9 @@ export type InviteState =
   | { readonly type: 'claimed'; readonly member: string }
   /** The newcomer became a member. After a removal, the invite is not valid again. */
   | { readonly type: 'used'; readonly member: string }
-  | { readonly type: 'revoked' | 'expired'; readonly member: string };
+  | { readonly type: 'expired'; readonly member: string }
+  /** `isAutomatic`, from feature level 6 on: the invite only ended because its inviter lost its membership. */
+  | { readonly type: 'revoked'; readonly member: string; readonly isAutomatic?: true };
 
 export const inviteKeyBytes = 32;
 
@@ -97,21 +99,27 @@ export class InviteTable {
    * Updates the invites after a change of members. An invite is used when its newcomer is a member. Invites of removed
    * members are revoked, because a removed laptop could otherwise return with its own invite.
    */
-  configured(members: readonly string[]): void {
+  configured(members: readonly string[], rules: LevelRules): void {
     for (const invite of this.entries()) {
       const { state } = invite;
       if (state.type === 'claimed' && members.includes(state.member))
         this.#set(invite, { type: 'used', member: state.member });
       else if (isOpen(invite) && !members.includes(invite.inviter))
-        this.#set(invite, { type: 'revoked', member: invite.inviter });
+        this.#set(invite, {
+          type: 'revoked',
+          member: invite.inviter,
+          ...(rules.reopensInvites && { isAutomatic: true }),
+        });
     }
   }
 
   hash(): Hash128 {
     const hasher = new Hasher();
-    for (const { id, publicKey, inviter, durationMs, state } of this.#invites.values()) {
+    for (const invite of this.#invites.values()) {
+      const { id, publicKey, inviter, durationMs, state } = invite;
       hasher.text(id).bytes(publicKey).text(inviter).number(durationMs).text(state.type);
       hasher.text(state.type === 'open' ? '' : state.member);
+      if (isRevokedAutomatically(invite)) hasher.number(1);
     }
     return hasher.finish();
   }
@@ -131,7 +139,11 @@ export function isOpenOrReopenable(invite: Invite, rules: LevelRules): boolean {
   return isOpen(invite) || (rules.reopensInvites && isRevokedAsInviter(invite));
 }
 
-/** Returns true if the inviter has revoked the invite, or has lost its membership. The state is the same for both. */
+/** Returns true if the inviter has revoked the invite, or has lost its membership. */
 export function isRevokedAsInviter({ inviter, state }: Invite): boolean {
   return state.type === 'revoked' && state.member === inviter;
+}
+
+export function isRevokedAutomatically({ state }: Invite): boolean {
+  return state.type === 'revoked' && state.isAutomatic === true;
 }

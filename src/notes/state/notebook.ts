@@ -32,6 +32,7 @@ import { authorWithId } from '../text/author-ids.ts';
 import type { Doubt } from '../text/doubts.ts';
 import { isTitle } from '../text/names.ts';
 import type { Hashing } from './state-digest.ts';
+import { blankTombstone, tombstoneOf, writeTombstone, type Tombstone } from './tombstone.ts';
 import { limits } from '../types.ts';
 import type {
   AcceptedEdit,
@@ -51,14 +52,14 @@ export interface NoteDocument {
   readonly text: Text;
 }
 
-/** All notes, the bin, and the IDs of notes that left the bin. */
+/** All notes, the bin, and the tombstones of notes that left the bin. */
 export class Notebook {
   readonly #notes = new Map<NoteId, Note>();
   readonly #bin = new Bin();
   readonly #revisionBudget = new RevisionBudget();
   readonly #historyBudget = new HistoryBudget();
   /** Notes that left the bin. The oldest are forgotten above the limit. */
-  readonly #purgedIds = new Set<NoteId>();
+  readonly #tombstones = new Map<NoteId, Tombstone>();
   #purgedHash: Hash128 | null = null;
   #writer: Writer | null;
 
@@ -205,7 +206,7 @@ export class Notebook {
     this.#notes.delete(id);
     const mark = rules.knowsMoves ? moveMark(command) : {};
     const left = this.#bin.add(note, context, { atMs: validTime(command.atMs), ...mark });
-    return applied({ type: 'note-deleted', note: id }, ...this.#purged(left));
+    return applied({ type: 'note-deleted', note: id }, ...this.#purged(left, rules));
   }
 
   restore(command: RestoreCommand, context: ApplyContext): Applied {
@@ -218,13 +219,13 @@ export class Notebook {
     return applied({ type: 'note-restored', note: note.id });
   }
 
-  emptyBin(upTo: number, only?: NoteId): Applied {
+  emptyBin(upTo: number, rules: LevelRules, only?: NoteId): Applied {
     const seen = this.#bin
       .notes()
       .filter(({ note, deletion }) => deletion.index <= upTo && (only === undefined || note.id === only));
     const notes = seen.map(({ note }) => note).reverse();
     for (const { id } of notes) this.#bin.remove(id);
-    return applied(...this.#purged(notes));
+    return applied(...this.#purged(notes, rules));
   }
 
   /** Returns the wanted notes, last changed first. */
@@ -306,7 +307,7 @@ export class Notebook {
 
   /** Returns true for a note that is in the bin or left it. */
   isDeleted(id: NoteId): boolean {
-    return this.#bin.get(id) !== undefined || this.#purgedIds.has(id);
+    return this.#bin.get(id) !== undefined || this.#tombstones.has(id);
   }
 
   // Also for notes in the bin, whose late edits must still fit.
@@ -354,7 +355,11 @@ export class Notebook {
 
   /** Returns the notes that left the bin, in this order. */
   purgedNotes(): NoteId[] {
-    return [...this.#purgedIds];
+    return [...this.#tombstones.keys()];
+  }
+
+  tombstone(id: NoteId): Tombstone {
+    return this.#tombstones.get(id) ?? blankTombstone;
   }
 
   // The next three methods read a snapshot. They return the reason for a rejection, or null.
@@ -376,11 +381,11 @@ export class Notebook {
     return this.#countRestored(restored);
   }
 
-  restorePurged(id: NoteId): NoEffectReason | null {
+  restorePurged(id: NoteId, tombstone = blankTombstone): NoEffectReason | null {
     if (this.#find(id) !== undefined) return 'note-exists';
-    if (this.#purgedIds.has(id)) return 'note-deleted';
-    if (this.#purgedIds.size >= limits.deletedNotes) return 'too-many';
-    this.#purgedIds.add(id);
+    if (this.#tombstones.has(id)) return 'note-deleted';
+    if (this.#tombstones.size >= limits.deletedNotes) return 'too-many';
+    this.#tombstones.set(id, tombstone);
     this.#purgedHash = null;
     return null;
   }
@@ -389,7 +394,7 @@ export class Notebook {
   *hashings(): Generator<Hashing> {
     for (const note of this.#notes.values()) yield note.hashing();
     yield* this.#bin.hashings();
-    yield (this.#purgedHash ??= hashOfAll(this.#purgedIds));
+    yield (this.#purgedHash ??= hashOfAll(this.#tombstones));
     if (this.#writer !== null) yield new Hasher().text(this.#writer).finish();
   }
 
@@ -412,7 +417,7 @@ export class Notebook {
   /** Returns a note that exists or can come back. Otherwise, returns the reason to reject a command. */
   #require(id: NoteId): Note | NoEffectReason {
     const note = this.#find(id);
-    if (note === undefined) return this.#purgedIds.has(id) ? 'note-deleted' : 'unknown-note';
+    if (note === undefined) return this.#tombstones.has(id) ? 'note-deleted' : 'unknown-note';
     return this.#notes.has(id) || this.#notes.size < limits.notes ? note : 'too-many';
   }
 
@@ -429,16 +434,16 @@ export class Notebook {
     this.#notes.set(note.id, note);
   }
 
-  #purged(notes: readonly Note[]): NotesEvent[] {
+  #purged(notes: readonly Note[], rules: LevelRules): NotesEvent[] {
     for (const note of notes) {
       this.#historyBudget.remove(note);
       this.#revisionBudget.remove(note);
-      this.#purgedIds.add(note.id);
+      this.#tombstones.set(note.id, rules.keepsTombstones ? tombstoneOf(note.capture()) : blankTombstone);
     }
     this.#purgedHash = null;
-    for (const oldest of this.#purgedIds) {
-      if (this.#purgedIds.size <= limits.deletedNotes) break;
-      this.#purgedIds.delete(oldest);
+    for (const oldest of this.#tombstones.keys()) {
+      if (this.#tombstones.size <= limits.deletedNotes) break;
+      this.#tombstones.delete(oldest);
     }
     return notes.map(({ id }) => ({ type: 'note-purged', note: id }));
   }
@@ -448,9 +453,13 @@ function documentOf({ title, version, text }: Note): NoteDocument {
   return { title, version, text };
 }
 
-function hashOfAll(ids: ReadonlySet<NoteId>): Hash128 {
-  const hasher = new Hasher().number(ids.size);
-  for (const id of ids) hasher.text(id);
+function hashOfAll(tombstones: ReadonlyMap<NoteId, Tombstone>): Hash128 {
+  const hasher = new Hasher().number(tombstones.size);
+  for (const [id, tombstone] of tombstones) {
+    hasher.text(id);
+    // A blank one must not change the digests of the released feature levels.
+    if (tombstone.clock.size > 0) writeTombstone(hasher, tombstone);
+  }
   return hasher.finish();
 }
 

@@ -3,12 +3,13 @@ import { rulesOf } from '../feature-levels.ts';
 import type { BinnedCapture } from './bin.ts';
 import { noteBlocks, writeId } from './note-blocks.ts';
 import type { NoteCapture } from './note-capture.ts';
-import type { Invite } from './invite-table.ts';
+import { isRevokedAutomatically, type Invite } from './invite-table.ts';
 import { ownRegisterPrefix } from './registers.ts';
 import type { Writer } from '../stamps/clock.ts';
 import { stagedBlocks } from './staged-merges.ts';
 import type { StagedMerge } from './staged-merges.ts';
 import { deletedPerBlock, magic } from './state-format.ts';
+import { blankTombstone, writeTombstone, type Tombstone } from './tombstone.ts';
 import { limits } from '../types.ts';
 import type { NoteId, RosterEntry } from '../types.ts';
 
@@ -18,7 +19,7 @@ export const chunkLength = 65_536;
 interface CapturedState {
   readonly notes: readonly NoteCapture[];
   readonly bin: readonly BinnedCapture[];
-  readonly deleted: readonly NoteId[];
+  readonly deleted: readonly { readonly id: NoteId; readonly tombstone: Tombstone }[];
   readonly registers: readonly (readonly [name: string, value: Uint8Array])[];
   readonly clusterName: string;
   readonly featureLevel: number;
@@ -50,7 +51,9 @@ export class StateCapture {
     return new StateCapture({
       ...this.#state,
       bin: [],
-      deleted: [...deleted, ...bin.map(({ note }) => note.id)].slice(-limits.deletedNotes),
+      deleted: [...deleted, ...bin.map(({ note }) => note)]
+        .slice(-limits.deletedNotes)
+        .map(({ id }) => ({ id, tombstone: blankTombstone })),
       registers: registers.filter(([name]) => !name.startsWith(ownRegisterPrefix)),
       roster: roster.map((entry) => ({ ...entry, addresses: [] })),
       invites: [],
@@ -108,9 +111,16 @@ export class StateCapture {
       yield* noteBlocks(block, note);
     }
     for (let from = 0; from < state.deleted.length; from += deletedPerBlock) {
+      const deleted = state.deleted.slice(from, from + deletedPerBlock);
       block.clear();
-      for (const id of state.deleted.slice(from, from + deletedPerBlock)) writeId(block, id);
+      for (const { id } of deleted) writeId(block, id);
       yield block.view();
+      if (!rulesOf(state.featureLevel).keepsTombstones) continue;
+      for (const { tombstone } of deleted) {
+        block.clear();
+        writeTombstone(block, tombstone);
+        yield block.view();
+      }
     }
     for (const [name, value] of state.registers) {
       block.clear();
@@ -136,6 +146,7 @@ export class StateCapture {
       block.number(invite.durationMs);
       block.text(invite.state.type);
       block.text(invite.state.type === 'open' ? '' : invite.state.member);
+      if (isRevokedAutomatically(invite)) block.number(1);
       yield block.view();
     }
     block.clear();

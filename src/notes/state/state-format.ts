@@ -20,10 +20,11 @@
  *       stamps*  = in format 2: see stamps/encoding.ts
  *       doubts   = if the flags say so: doubt* (stamps/doubt-encoding.ts), oldest first
  *     then for each note in the bin: index, member, time and size of its deletion, and in format 4 a 1 for a moved note; then its blocks, as above
- *     deleted* = id*, up to `deletedPerBlock` in a block
+ *     deleted* = id*, up to `deletedPerBlock` in a block; in format 6, a tombstone block for each of these IDs follows
+ *       tombstone = writers, (writer, step)*, edits, (editor, sequence, atMs)*
  *     for each register: name, value to the end of the block
  *     for each member:   id, name, feature level, in format 4: former names, former name*; then address*
- *     for each invite:   id, public key, inviter, duration, state, member
+ *     for each invite:   id, public key, inviter, duration, state, member, and in format 6 a 1 for an automatic revocation
  *     colours  = (member, colour)*
  *     for each staged merge: member, note, hash of the delta, parts, log index*; then a block for each log index
  *

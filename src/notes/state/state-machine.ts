@@ -24,6 +24,7 @@ import type { MergeCommand } from './staged-merges.ts';
 import { StateCapture } from './state-capture.ts';
 import { DigestCapture, finished } from './state-digest.ts';
 import type { Hashing } from './state-digest.ts';
+import type { Tombstone } from './tombstone.ts';
 import type {
   AcceptedEdit,
   ApplyContext,
@@ -85,7 +86,7 @@ export class NotesState {
   configured(members: readonly string[], observers: readonly string[] = []): void {
     this.#members = members;
     this.#observers = observers;
-    this.#invites.configured(members);
+    this.#invites.configured(members, this.rules);
     this.#colors.configured(members);
   }
 
@@ -123,7 +124,7 @@ export class NotesState {
       case 'restore-note':
         return this.#notebook.restore(command, context);
       case 'empty-bin':
-        return this.#notebook.emptyBin(command.upTo, this.rules.purgesById ? command.only : undefined);
+        return this.#notebook.emptyBin(command.upTo, this.rules, this.rules.purgesById ? command.only : undefined);
       case 'set-register':
         return registered(command.name, this.#registers.set(command.name, command.value));
       case 'compare-and-set-register':
@@ -192,6 +193,11 @@ export class NotesState {
   /** Returns the notes that have left the bin for ever. */
   purgedNotes(): NoteId[] {
     return this.#notebook.purgedNotes();
+  }
+
+  /** Blank unless the note was deleted permanently, at feature level 6 or higher. */
+  tombstone(id: NoteId): Tombstone {
+    return this.#notebook.tombstone(id);
   }
 
   /** Returns the log index at which a note was moved to the bin, or null if it is not in the bin. */
@@ -340,7 +346,7 @@ export class NotesState {
     return new StateCapture({
       notes: this.#notebook.captures(),
       bin: this.#notebook.binCaptures(),
-      deleted: this.#notebook.purgedNotes(),
+      deleted: this.purgedNotes().map((id) => ({ id, tombstone: this.tombstone(id) })),
       registers: this.#registers.entries(),
       clusterName: this.#roster.clusterName,
       featureLevel: this.#roster.featureLevel,

@@ -22,6 +22,7 @@ import { Roster } from './roster.ts';
 import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
 import { cutLength, deletedPerBlock, historyBlockBytes, idLength, magic, stampBlockBytes } from './state-format.ts';
 import { NotesState } from './state-machine.ts';
+import { blankTombstone, readTombstone } from './tombstone.ts';
 import { isTitle } from '../text/names.ts';
 import { limits } from '../types.ts';
 import type { EditorId, HeldTitle, NoEffectReason, NoteId } from '../types.ts';
@@ -146,11 +147,8 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
   const notebook = new Notebook(writer);
   for (let i = 0; i < notes; i += 1) accept(notebook.restoreNote(yield* parseNote(rules, origin)));
   for (let i = 0; i < binned; i += 1) accept(notebook.restoreBinned(yield* parseBinned(rules, origin)));
-  for (let left = deleted; left > 0; left -= deletedPerBlock) {
-    const ids = new ByteReader(yield);
-    for (let i = 0; i < Math.min(left, deletedPerBlock); i += 1) accept(notebook.restorePurged(readId(ids)));
-    ids.end();
-  }
+  for (let left = deleted; left > 0; left -= deletedPerBlock)
+    yield* parsePurged(notebook, Math.min(left, deletedPerBlock), rules);
   const registers = new Registers();
   for (let i = 0; i < registerCount; i += 1) {
     const block: Uint8Array = yield;
@@ -183,7 +181,7 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
     const publicKey = reader.bytes(inviteKeyBytes);
     const inviter = reader.text();
     const durationMs = reader.number();
-    accept(invites.restore({ id, publicKey, inviter, durationMs, state: readInviteState(reader) }));
+    accept(invites.restore({ id, publicKey, inviter, durationMs, state: readInviteState(reader, rules) }));
     reader.end();
   }
   const colors = new MemberColors();
@@ -194,7 +192,17 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
   return new NotesState(notebook, registers, roster, invites, colors, staged);
 }
 
-function readInviteState(reader: ByteReader): InviteState {
+function* parsePurged(notebook: Notebook, count: number, rules: LevelRules): BlockParser<void> {
+  const reader = new ByteReader(yield);
+  const ids = Array.from({ length: count }, () => readId(reader));
+  reader.end();
+  for (const id of ids) {
+    const tombstone = rules.keepsTombstones ? readTombstone(new ByteReader(yield)) : blankTombstone;
+    accept(notebook.restorePurged(id, tombstone));
+  }
+}
+
+function readInviteState(reader: ByteReader, rules: LevelRules): InviteState {
   const type = reader.text();
   const member = reader.text();
   switch (type) {
@@ -202,9 +210,12 @@ function readInviteState(reader: ByteReader): InviteState {
       return { type };
     case 'claimed':
     case 'used':
-    case 'revoked':
     case 'expired':
       return { type, member };
+    case 'revoked':
+      if (!rules.reopensInvites || reader.atEnd) return { type, member };
+      if (reader.number() !== 1) throw damaged('a revocation has an unknown mark');
+      return { type, member, isAutomatic: true };
     default:
       throw damaged('an invite has an unknown state');
   }

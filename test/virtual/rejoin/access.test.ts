@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { wasLeftBehind } from '../../../src/api/cluster/left-behind.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { Reader } from '../visitors/reader.ts';
@@ -275,4 +275,47 @@ it('work and revocations from before a second recovery carry over', async () => 
   await group.arrange('ABCE');
   await group.rejoin(chen);
   expect([textsOn(ana), group.copies()]).toEqual([['first\n\nsecond\n\nthird'], []]);
+});
+
+describe('the text of a guest without a vote, whose side has blocked Bo,', () => {
+  async function split() {
+    const { group, note } = await hotel();
+    const [ana, bo, chen] = group.laptops;
+    const dee = await group.addLaptop();
+    await group.arrange('AB', 'CD');
+    const { link } = await group.call(chen, 'createInvite', { room: true, guestsVote: false });
+    await group.call(dee, 'joinByInvite', { link });
+    await group.rejoined(dee);
+    await group.remove(chen, bo);
+    await group.replace(dee, note, '1234', '4711');
+    const admitGuest = async (room: string) => {
+      await group.arrange(room);
+      const invite = await group.call(ana, 'createInvite', { room: true, guestsVote: false });
+      await group.beginRejoin(dee);
+      await group.until('Dee needs an approval', () => stepOf(dee) === 'approval');
+      await group.call(dee, 'joinByInvite', { link: invite.link });
+      await group.arrange(room);
+    };
+    return { group, dee, admitGuest };
+  }
+
+  it('stays on her laptop if nobody has carried the removal', async () => {
+    const { group, dee, admitGuest } = await split();
+    await admitGuest('ABD');
+    await group.rejoined(dee);
+    expect([textsOn(group.laptops[1]), group.copies()]).toEqual([['The code is 1234.'], ['Plan']]);
+  });
+
+  it('waits for the decision about the removal, and then merges', async () => {
+    const { group, dee, admitGuest } = await split();
+    const [ana, bo, chen] = group.laptops;
+    await group.arrange('ABC');
+    await group.beginRejoin(chen);
+    await group.arrange('ABC');
+    await admitGuest('ABD');
+    expect(textsOn(bo)).toEqual(['The code is 1234.']);
+    await group.call(ana, 'declineRemoval', { member: bo.member.self });
+    await group.rejoined(dee);
+    expect([textsOn(ana), group.copies()]).toEqual([['The code is 4711.'], []]);
+  });
 });

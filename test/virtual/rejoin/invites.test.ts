@@ -79,3 +79,25 @@ it('his invites stay revoked if a person has removed him', async () => {
   await group.rejoined(chen);
   expect(state()).toBe('revoked');
 });
+
+it('an inviter’s own revocation outlasts a recovery and a compaction, which end no other invite', async () => {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, bo, chen] = group.laptops;
+  const note = await group.office.createNote('Old');
+  const revoked = await group.call(chen, 'createInvite', {});
+  const kept = await group.call(chen, 'createInvite', {});
+  await group.office.gather();
+  await group.arrange('ADE');
+  await group.recover(chen);
+  await group.arrange('BC');
+  await group.rejoin(bo);
+  await group.call(chen, 'revokeInvite', { invite: revoked.invite });
+  await group.arrange('BC');
+  await group.arrange('ADE');
+  await group.recover(bo);
+  await group.purge(bo, note);
+  await group.arrange('ADE');
+  await group.arrange('ABDE');
+  await group.rejoin(bo);
+  expect([revoked, kept].map(({ invite }) => notesOn(ana).invite(invite)?.state.type)).toEqual(['revoked', 'open']);
+});

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { commitUnconfirmed } from '../support/unconfirmed-change.ts';
 import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 const plan = 'We leave on Monday.\n\nThe bus costs 10 euros.\n';
@@ -85,3 +86,37 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
     expect(await reunite()).toEqual(['We leave on Friday.\n\nThe bus costs 15 euros.\n']);
   });
 });
+
+describe.each(['edit', 'draft'])(
+  'When Ana brings an unconfirmed %s before Bo brings its permanent deletion',
+  (kind) => {
+    it.each([
+      ['the note stays deleted', null],
+      ['her later change survives', 'Ana'],
+      ['a change of the other side survives', 'Chen'],
+    ])('%s', async (_what, writer) => {
+      const group = await SplitGroup.open({ laptops: 5 });
+      const [ana, bo, chen] = group.laptops;
+      const note = await group.office.createNote(plan);
+      await group.arrange('ABDE');
+      await group.recover(chen);
+      await commitUnconfirmed(group.office, 'BDE', {
+        author: ana,
+        witness: bo,
+        note,
+        text: 'Bring a tent.',
+        asDraft: kind === 'draft',
+      });
+      await group.arrange('BDE');
+      expect([ana, bo].map((laptop) => textsOn(laptop)[0]!.includes('tent'))).toEqual([false, true]);
+      await group.purge(bo, note);
+      if (writer !== null) await group.replace(writer === 'Ana' ? ana : chen, note, 'Monday', 'Friday');
+      await group.arrange('AC');
+      await group.rejoin(ana);
+      await group.arrange('ABC');
+      await group.rejoin(bo);
+      const survivors = writer === null ? [] : [`${plan.replace('Monday', 'Friday')}Bring a tent.\n`];
+      expect([textsOn(chen), group.copies()]).toEqual([survivors, []]);
+    });
+  },
+);

@@ -1,9 +1,10 @@
 import { join } from 'node:path';
 import { withForkedWriter } from '../../../notes/drafts/abandoned-version.ts';
-import { covers, hasSeen } from '../../../notes/stamps/clock.ts';
+import { covers, hasSeen, type Clock } from '../../../notes/stamps/clock.ts';
 import { derivedId } from '../../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { containedVersion } from '../../../notes/state/tombstone.ts';
 import { limits, type NoteId } from '../../../notes/types.ts';
 import type { FileLayer } from '../../../storage/files/file-layer.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
@@ -80,15 +81,26 @@ export class NoteCarrier {
     return notes.document(this.#successorOf(note)) !== null;
   }
 
-  /** True if the note's new text came from the abandoned log, through a laptop that had missed the deletion and rejoined earlier. */
+  /** True if the note's new text is known to the deleter. It then came through a laptop that missed the deletion and rejoined earlier. */
   #hasOnlyAbandonedChanges(note: NoteId): boolean {
     const { notes, committed, commonIndex, hasRivalEntries, ofCommonEpoch } = this.#abandoned;
     const [version, writer] = [this.#surviving.notes.stamped(note), notes.logWriter];
     if (version === null || writer === null || hasRivalEntries) return false;
-    if (!hasSeen(version.clock, { writer, step: commonIndex + 1 })) return false;
-    const seen = new Map(this.#abandoned.base?.clock(note));
+    const tombstone = notes.tombstone(note);
+    const seen = new Map([...(this.#abandoned.base?.clock(note) ?? []), ...tombstone.clock]);
     seen.set(ofCommonEpoch?.logWriter ?? writer, commonIndex).set(writer, committed);
-    return [version.title, ...version.runs.slice()].every(({ stamp }) => hasSeen(seen, stamp));
+    // A deleted line leaves no stamp. Unless the other side has brought something, that deletion is the unseen change.
+    const wasBrought =
+      hasSeen(version.clock, { writer, step: commonIndex + 1 }) || this.#hasDraftSinceFork(note, version, seen);
+    return wasBrought && containedVersion({ ...tombstone, clock: seen }, version);
+  }
+
+  /** True if a draft has written a line or the title since the fork, or has made a step that `seen` contains. */
+  #hasDraftSinceFork(note: NoteId, { title, runs, clock }: StampedNote, seen: Clock): boolean {
+    const { base, commonIndex } = this.#abandoned;
+    if ([title, ...runs.slice()].some(({ stamp }) => (stamp.logged?.step ?? 0) > commonIndex)) return true;
+    const atFork = base?.clock(note) ?? seen;
+    return [...clock].some(([writer, step]) => hasSeen(seen, { writer, step }) && !hasSeen(atFork, { writer, step }));
   }
 
   async #carry(own: AbandonedNote, pinned: boolean | undefined): Promise<boolean> {

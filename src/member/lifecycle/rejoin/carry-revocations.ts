@@ -1,4 +1,4 @@
-import { isOpen, isRevokedAsInviter, type Invite } from '../../../notes/state/invite-table.ts';
+import { isOpen, isRevokedAsInviter, isRevokedAutomatically, type Invite } from '../../../notes/state/invite-table.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
@@ -17,20 +17,12 @@ const stepTimeoutMs = 15_000;
  * @throws ApiError
  */
 export async function carryRevocations(abandoned: AbandonedEpoch, cluster: Cluster): Promise<void> {
-  const { self, notes, invitations, admissions } = cluster.parts;
+  const { notes, invitations, admissions } = cluster.parts;
   const { rejoins } = admissions;
   // Without its facts, a recovery looks like the removal of everyone else.
   if (abandoned.epoch !== 0 && abandoned.facts === null) return;
 
-  const excludedAtFork = abandoned.base === null ? [] : excludedIn(abandoned.base);
-  const alreadyOut = excludedIn(notes);
-  const revoked = excludedIn(abandoned.notes).filter(
-    (laptop) =>
-      laptop !== self &&
-      !excludedAtFork.includes(laptop) &&
-      !alreadyOut.includes(laptop) &&
-      !rejoins.wasCarried(abandoned.epoch, laptop),
-  );
+  const revoked = uncarriedRemovals(abandoned, cluster);
   const needsConfirmation = (laptop: MemberId): boolean =>
     cluster.voters().includes(laptop) ||
     // The removal may be older than the fork, and the surviving side may have admitted the laptop again on purpose.
@@ -47,6 +39,32 @@ export async function carryRevocations(abandoned: AbandonedEpoch, cluster: Clust
   await waitUntil(cluster.parts, () => !rejoins.awaitsDecision(abandoned.epoch));
 }
 
+/**
+ * For a laptop that may not revoke anything: waits for the decision about the removals that another laptop has carried.
+ *
+ * @returns false if nobody has carried the removal of a laptop that can still receive notes
+ * @throws ApiError
+ */
+export async function awaitRemovals(abandoned: AbandonedEpoch, cluster: Cluster): Promise<boolean> {
+  const { rejoins, former } = cluster.parts.admissions;
+  await waitUntil(cluster.parts, () => !rejoins.awaitsDecision(abandoned.epoch));
+  const hasAccess = (laptop: MemberId): boolean => cluster.members().includes(laptop) || former.mayReturn(laptop);
+  return !uncarriedRemovals(abandoned, cluster).some(hasAccess);
+}
+
+function uncarriedRemovals(abandoned: AbandonedEpoch, cluster: Cluster): MemberId[] {
+  const { self, notes, admissions } = cluster.parts;
+  const excludedAtFork = abandoned.base === null ? [] : excludedIn(abandoned.base);
+  const alreadyOut = excludedIn(notes);
+  return excludedIn(abandoned.notes).filter(
+    (laptop) =>
+      laptop !== self &&
+      !excludedAtFork.includes(laptop) &&
+      !alreadyOut.includes(laptop) &&
+      !admissions.rejoins.wasCarried(abandoned.epoch, laptop),
+  );
+}
+
 /** Returns the laptops that were members once, and now need an approval to return. */
 export function excludedIn(notes: NotesState): MemberId[] {
   const { former = [] } = decodeFacts(notes.register(ownRegisters.recovery)) ?? {};
@@ -61,10 +79,12 @@ function wasEnded(invite: Invite | null, abandoned: AbandonedEpoch): boolean {
   if (invite === null || isOpen(invite)) return false;
   const { facts } = abandoned;
   const mayBeByRecovery = facts !== null && invite.inviter !== facts.by && isRevokedAsInviter(invite);
-  return !mayBeByRecovery || hasOwnRevocation(invite, abandoned);
+  return !mayBeByRecovery || (!isRevokedAutomatically(invite) && mayHaveOwnRevocation(invite, abandoned));
 }
 
-function hasOwnRevocation({ id, inviter }: Invite, { entries, notes }: AbandonedEpoch): boolean {
+/** Below feature level 6, only the log tells who ended an invite. If that part is compacted, the invite must not stay open. */
+function mayHaveOwnRevocation({ id, inviter }: Invite, { entries, notes, commonIndex }: AbandonedEpoch): boolean {
+  if ((entries[0]?.index ?? Infinity) > commonIndex + 1) return true;
   return entries.some((entry) => {
     if (entry.kind !== 'command' || entry.member !== inviter) return false;
     const command = readCommand(entry.payload, notes.featureLevel);

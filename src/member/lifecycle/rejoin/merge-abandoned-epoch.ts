@@ -7,7 +7,7 @@ import { textsOnlyIn } from '../found/find-texts.ts';
 import { storeFoundTexts } from '../found/save-found-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { NoteCarrier } from './carry-notes.ts';
-import { carryRevocations } from './carry-revocations.ts';
+import { awaitRemovals, carryRevocations } from './carry-revocations.ts';
 
 const retryMs = 3_000;
 
@@ -50,9 +50,10 @@ async function merge(
   const isTrusted = needsApproval !== true && !cluster.isObserver();
   await consensus.read(commitProgress.stallLimit());
   if (isTrusted) await carryRevocations(abandoned, cluster);
+  const maySendText = skipsMerge !== true && (isTrusted || (await awaitRemovals(abandoned, cluster)));
   cluster.restoreEdits();
   const carrier = new NoteCarrier(abandoned, cluster.parts, parts.directory.files);
-  const unmerged = skipsMerge ? null : await carrier.carryChanges();
+  const unmerged = maySendText ? await carrier.carryChanges() : null;
   // A purge compacts the surviving log, in which the merge finds its base and the pins.
   await carrier.carryPermanentDeletions(isTrusted);
 
