@@ -4,7 +4,7 @@ const layers = {
     ['laptop'],
     ['session', 'search'],
     ['drafts'],
-    ['merging'],
+    ['merging', 'typing'],
     ['markdown'],
     ['state'],
     ['stamps'],
@@ -94,7 +94,7 @@ module.exports = {
       packages: 'zod',
     }),
     onlyImports('word', {
-      own: '^src/(word/|api/|notes/(markdown|text)/)',
+      own: '^src/(word/|api/|notes/(markdown|text|typing)/)',
       packages: 'docx/|katex/|@lezer/|@codemirror/state',
     }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
@@ -149,7 +149,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|visit/|word/|simulation/lab/|notes/markdown/|notes/text/(rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|suggestions)\\.ts$)',
+          '^src/(api/|visit/|word/|simulation/lab/|notes/(markdown|typing)/|notes/text/(word-diff|tokens|bare-text|splices|rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|suggestions)\\.ts$)',
           `^src/${smallCluster}`,
         ],
       },

@@ -16,24 +16,25 @@ import {
 import type { Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import type { Command, KeyBinding } from '@codemirror/view';
-import { behindTags } from './marks/behind-tags.ts';
-import { wholeMarksOnClipboard } from './marks/clipboard.ts';
-import { cursorInText, edgeKeys } from './marks/cursor.ts';
-import { keepDetails } from './marks/details-tags.ts';
-import { drops } from './marks/drops.ts';
-import { pairFences } from './marks/fences.ts';
-import { keepHiddenText } from './marks/hidden-text.ts';
-import { tripleClick } from './marks/line-clicks.ts';
-import { dropHardBreaks } from './marks/hard-breaks.ts';
-import { keepKinds } from './marks/keep-kinds.ts';
-import { keepMarks } from './marks/keep-marks.ts';
-import { backToTable, separateText } from './tables/table-edges.ts';
-import { tableKeys } from './tables/table-keys.ts';
+import { keepDetails } from '../../src/notes/typing/details-tags.ts';
+import { pairFences } from '../../src/notes/typing/fences.ts';
+import { dropHardBreaks } from '../../src/notes/typing/hard-breaks.ts';
+import { keepKinds } from '../../src/notes/typing/keep-kinds.ts';
+import { keepMarks } from '../../src/notes/typing/keep-marks.ts';
 import { formattingKeys } from './commands/formatting.ts';
 import { deleteFrame, deleteLineMark, enterKeys, enterPairs } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
 import { moveKeys } from './commands/move-lines.ts';
 import { typedSigns } from './commands/typed-signs.ts';
+import { behindTags } from './marks/behind-tags.ts';
+import { wholeMarksOnClipboard } from './marks/clipboard.ts';
+import { inputMethods } from './marks/composition.ts';
+import { cursorInText, edgeKeys } from './marks/cursor.ts';
+import { drops } from './marks/drops.ts';
+import { keepHiddenText } from './marks/hidden-text.ts';
+import { tripleClick } from './marks/line-clicks.ts';
+import { backToTable, separateText } from './tables/table-edges.ts';
+import { tableKeys } from './tables/table-keys.ts';
 import { undoOnce } from './undo-once.ts';
 
 const backward = [backToTable, deleteLineMark, deleteFrame(-1), enterPairs(-1)];
@@ -82,6 +83,7 @@ export const editing: Extension = [
   pairFences,
   keepDetails,
   keepMarks,
+  inputMethods,
   drops,
   typedSigns,
   cursorInText,

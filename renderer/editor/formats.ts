@@ -2,6 +2,8 @@
 import type { EditorState } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
 import type { CalloutTone } from '../../src/notes/markdown/callouts.ts';
+import { lineMarksAt } from '../../src/notes/typing/line-marks.ts';
+import { cellAt } from '../../src/notes/typing/table-cells.ts';
 import type { Messages } from '../i18n/en/index.ts';
 import {
   editProperties,
@@ -18,9 +20,7 @@ import { beginNoteLink, beginTagAtCursor } from './commands/note-completion.ts';
 import { askForAddress, chooseFormat } from './commands/selection-toolbar.ts';
 import * as styles from './commands/styles.ts';
 import { editorKeys } from './marks/editor-keys.ts';
-import { lineMarksAt } from './marks/line-marks.ts';
 import { dropSelection } from './marks/refusal.ts';
-import { cellAt } from './marks/table-cells.ts';
 import { chooseFiles, chooseImages } from './paste/dropped-files.ts';
 import { enlargePicture, resetPictureSize, stepPictureSize } from './preview/picture-size.ts';
 import { insertTable } from './tables/table-commands.ts';

@@ -1,7 +1,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
 import { boxNodes } from '../../src/notes/markdown/node-kinds.ts';
-import { nodeAround } from './marks/nodes.ts';
+import { nodeAround } from '../../src/notes/typing/nodes.ts';
 
 /** In characters. Formatting more would hold up the window for a second. */
 const longest = 500_000;

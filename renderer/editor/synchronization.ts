@@ -9,7 +9,7 @@ import { OwnText } from '../../src/notes/text/own-text.ts';
 import { rebaseAll } from '../../src/notes/text/rebase.ts';
 import type { Edit } from '../../src/notes/text/rebase.ts';
 import { inMovedLine } from '../../src/notes/text/selections.ts';
-import { tableOf } from './marks/table-cells.ts';
+import { tableOf } from '../../src/notes/typing/table-cells.ts';
 import { insertionsOfOthers } from './undo-once.ts';
 
 interface Progress {

@@ -3,7 +3,7 @@ import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import { itemsAndQuotes, underlinedHeadings } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { contentOf, frameAt, type Frame } from '../marks/frames.ts';
+import { contentOf, frameAt, type Frame } from '../../../src/notes/typing/frames.ts';
 import {
   asIndentation,
   blankLineOf,
@@ -13,10 +13,10 @@ import {
   lineMarksAt,
   nextItemOf,
   type LineMarks,
-} from '../marks/line-marks.ts';
-import { isInCode, nodeAround } from '../marks/nodes.ts';
-import { isSummary, outsideOfPairs, pairsAround, pairsAt, textOf } from '../marks/pairs.ts';
-import { isJustTyped } from '../marks/typing-state.ts';
+} from '../../../src/notes/typing/line-marks.ts';
+import { isInCode, nodeAround } from '../../../src/notes/typing/nodes.ts';
+import { isSummary, outsideOfPairs, pairsAround, pairsAt, textOf } from '../../../src/notes/typing/pairs.ts';
+import { isJustTyped } from '../../../src/notes/typing/typing-state.ts';
 
 /**
  * Continues the list or quote in the next line. In an empty item, ends it. `isSoft`: the next line belongs to the same item.

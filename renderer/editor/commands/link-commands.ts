@@ -3,11 +3,11 @@ import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { escapeAddress, isAddress } from '../../../src/notes/markdown/addresses.ts';
-import { isInCode } from '../marks/nodes.ts';
-import { pairsAt } from '../marks/pairs.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/notes/typing/inline-text.ts';
+import { isInCode } from '../../../src/notes/typing/nodes.ts';
+import { pairsAt } from '../../../src/notes/typing/pairs.ts';
 
 /** The address of the selected link, or a selected address. */
 export function addressToEdit(state: EditorState): string {

@@ -3,9 +3,9 @@ import type { ChangeSpec, EditorState } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { frameAt } from '../marks/frames.ts';
-import { isBlank, itemAround, lineMarksAt, linesBetween, neighbourOf } from '../marks/line-marks.ts';
-import { isInCode, nodeAround } from '../marks/nodes.ts';
+import { frameAt } from '../../../src/notes/typing/frames.ts';
+import { isBlank, itemAround, lineMarksAt, linesBetween, neighbourOf } from '../../../src/notes/typing/line-marks.ts';
+import { isInCode, nodeAround } from '../../../src/notes/typing/nodes.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 
 /** The new place of a list item. */

@@ -4,13 +4,20 @@ import type { Command, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { isAmong, underlinedHeadings, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { withFolds } from '../marks/folds.ts';
-import { frameAt, type Frame } from '../marks/frames.ts';
-import { endsWithHardBreak } from '../marks/hard-breaks.ts';
-import { asIndentation, blankLineOf, isBlank, itemAround, lineMarksAt, neighbourOf } from '../marks/line-marks.ts';
-import { contains, nodeAround } from '../marks/nodes.ts';
-import { pairsAround } from '../marks/pairs.ts';
+import { frameAt, type Frame } from '../../../src/notes/typing/frames.ts';
+import { endsWithHardBreak } from '../../../src/notes/typing/hard-breaks.ts';
+import {
+  asIndentation,
+  blankLineOf,
+  isBlank,
+  itemAround,
+  lineMarksAt,
+  neighbourOf,
+} from '../../../src/notes/typing/line-marks.ts';
+import { contains, nodeAround } from '../../../src/notes/typing/nodes.ts';
+import { pairsAround } from '../../../src/notes/typing/pairs.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
+import { withFolds } from '../marks/folds.ts';
 
 type Direction = 1 | -1;
 

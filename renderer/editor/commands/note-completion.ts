@@ -16,12 +16,12 @@ import { maxFrontMatterLength } from '../../../src/notes/markdown/grammar/front-
 import { tagAt } from '../../../src/notes/markdown/grammar/tag-spelling.ts';
 import { linkTitlesIn } from '../../../src/notes/markdown/link-titles.ts';
 import { allows, type TextUse } from '../../../src/notes/markdown/node-kinds.ts';
-import { findPlace, placesOf, type LinkPlace } from '../../../src/notes/markdown/places.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { findPlace, placesOf, type LinkPlace } from '../../../src/notes/markdown/places.ts';
 import { propertyTags } from '../../../src/notes/markdown/tags/written-tags.ts';
 import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
-import { passageIn } from '../comments/passages.ts';
-import { frameAt } from '../marks/frames.ts';
+import { frameAt } from '../../../src/notes/typing/frames.ts';
+import { passageIn } from '../../../src/notes/typing/passages.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import type { LinkTargets } from '../preview/note-links.ts';
 import { noteLink } from './styles.ts';

@@ -2,14 +2,22 @@
 import type { EditorState, Text, TransactionSpec } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/notes/typing/inline-text.ts';
+import { contains, isInCode, without } from '../../../src/notes/typing/nodes.ts';
+import {
+  adjoiningPairsAt,
+  marksOf,
+  outsideOfPairs,
+  pairsAround,
+  pairsAt,
+  styleOf,
+  textOf,
+} from '../../../src/notes/typing/pairs.ts';
+import type { Pair } from '../../../src/notes/typing/pairs.ts';
+import { Rewrite } from '../../../src/notes/typing/rewrite.ts';
+import { setStyles, typingState } from '../../../src/notes/typing/typing-state.ts';
 import { ignoringComments } from '../comments/bare-copy.ts';
-import { contains, isInCode, without } from '../marks/nodes.ts';
-import { adjoiningPairsAt, marksOf, outsideOfPairs, pairsAround, pairsAt, styleOf, textOf } from '../marks/pairs.ts';
-import type { Pair } from '../marks/pairs.ts';
 import { refuseFormat } from '../marks/refusal.ts';
-import { Rewrite } from '../marks/rewrite.ts';
-import { setStyles, typingState } from '../marks/typing-state.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
 
 /** A command that gives a format or takes it away. */
 export type FormatSwitch = Command & { readonly isOn: (state: EditorState) => boolean };

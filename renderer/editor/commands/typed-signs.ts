@@ -1,12 +1,12 @@
 /** Typed signs that mean more than their character. `marks/keep-marks.ts` explains the examples. */
 import { ChangeSet, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
 import type { ChangeSpec, Extension, TransactionSpec } from '@codemirror/state';
-import { frameAt } from '../marks/frames.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
-import { editOf, type KeyEdit } from '../marks/key-edit.ts';
-import { lineMarksAt } from '../marks/line-marks.ts';
-import { contains, isInCode, nodeAround } from '../marks/nodes.ts';
-import { addressOf, pairsAt, textOf } from '../marks/pairs.ts';
+import { frameAt } from '../../../src/notes/typing/frames.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/notes/typing/inline-text.ts';
+import { editOf, type KeyEdit } from '../../../src/notes/typing/key-edit.ts';
+import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
+import { contains, isInCode, nodeAround } from '../../../src/notes/typing/nodes.ts';
+import { addressOf, pairsAt, textOf } from '../../../src/notes/typing/pairs.ts';
 import { apart, plainParts, trimmed } from './styles.ts';
 
 /** The rules of `marks/` leave this event alone, and the menu of suggestions takes it for typing. */

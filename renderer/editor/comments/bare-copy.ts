@@ -1,14 +1,14 @@
 /**
- * An edit near comments is made to a copy of the note without their marks, where the rules of `marks/` see it. Its result is put around
+ * An edit near comments is made to a copy of the note without their marks, where the rules of `typing/` see it. Its result is put around
  * the marks. So a comment outlasts its passage, and goes only with its whole line.
  */
 import { EditorSelection, findClusterBreak, Transaction } from '@codemirror/state';
 import type { ChangeSet, ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import type { CriticMark } from '../../../src/notes/text/critic-marks.ts';
-import { without } from '../marks/nodes.ts';
-import { passageIn } from './passages.ts';
-import { betweenPassages, runsInLines, type MarkRun } from './runs.ts';
+import { without } from '../../../src/notes/typing/nodes.ts';
+import { passageIn } from '../../../src/notes/typing/passages.ts';
+import { betweenPassages, runsInLines, type MarkRun } from '../../../src/notes/typing/runs.ts';
 import { threadsIn } from './threads.ts';
 
 const copies = new WeakSet<EditorState>();
@@ -73,7 +73,7 @@ export class BareCopy {
       changes: changes.compose(rescue),
       selection: EditorSelection.single(positionOf(anchor), positionOf(head)).map(rescue, 1),
       effects: result.effects,
-      // The rules of `marks/` have done their work, and leave this event alone.
+      // The rules of `typing/` have done their work, and leave this event alone.
       userEvent: `${spec.userEvent ?? 'input'}.around-comments`,
       scrollIntoView: result.scrollIntoView,
     };

@@ -6,11 +6,11 @@ import { criticMarksBetween } from '../../../src/notes/markdown/note-comments.ts
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { marksOfPlace, type ThreadPlace } from '../../../src/notes/text/comment-threads.ts';
 import { withoutCriticMarks, type CriticMark } from '../../../src/notes/text/critic-marks.ts';
-import { inlineTexts } from '../marks/inline-text.ts';
-import { isInCode, without } from '../marks/nodes.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { inlineTexts } from '../../../src/notes/typing/inline-text.ts';
+import { isInCode, without } from '../../../src/notes/typing/nodes.ts';
+import { runsInLines } from '../../../src/notes/typing/runs.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { isBareCopy } from './bare-copy.ts';
-import { runsInLines } from './runs.ts';
 import { threadsField, threadsIn } from './threads.ts';
 
 /** Finds a place in the cut text again. A paste may change the indentation and the marks of its lines. */

@@ -11,9 +11,9 @@ import {
   type NoteComment,
 } from '../../../src/notes/text/critic-marks.ts';
 import { readRewording, writeRewording } from '../../../src/notes/text/suggestions.ts';
+import { passageIn, placeNear } from '../../../src/notes/typing/passages.ts';
+import { outsideOfMarks } from '../../../src/notes/typing/runs.ts';
 import { dropSelection } from '../marks/refusal.ts';
-import { passageIn, placeNear } from './passages.ts';
-import { outsideOfMarks } from './runs.ts';
 import { deletedPassage, fittedWords, suggestedPassageIn, wordsAt } from './suggested-passages.ts';
 import {
   activate,

@@ -12,7 +12,7 @@ import {
   suggestionsAmong,
   type Suggestion,
 } from '../../../src/notes/text/suggestions.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { commentStep, turnToCard } from './commands.ts';
 import { activeField, cardsOf, isSuggestion, threadsIn, type CommentCard } from './threads.ts';
 

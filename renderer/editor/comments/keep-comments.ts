@@ -1,8 +1,8 @@
 /** Makes keys act as if the marks of comments were not there. */
 import { EditorSelection, EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
 import { Direction, keymap, type EditorView } from '@codemirror/view';
+import { outsideOfMarks, runAt, runsInLines } from '../../../src/notes/typing/runs.ts';
 import { BareCopy, editsOf, isBareCopy } from './bare-copy.ts';
-import { outsideOfMarks, runAt, runsInLines } from './runs.ts';
 import { threadsField } from './threads.ts';
 
 const textEvents = /^(?:input(?:\.type|\.paste|\.drop|\.replace(?:\.all)?)?|delete(?:\.\w+)?|move\.drop)$/;

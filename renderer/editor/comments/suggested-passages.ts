@@ -2,10 +2,10 @@
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { inlineTexts } from '../marks/inline-text.ts';
-import { contains, nodeAround, within } from '../marks/nodes.ts';
-import { pairsAt, textOf, type Pair } from '../marks/pairs.ts';
-import { passageIn } from './passages.ts';
+import { inlineTexts } from '../../../src/notes/typing/inline-text.ts';
+import { contains, nodeAround, within } from '../../../src/notes/typing/nodes.ts';
+import { pairsAt, textOf, type Pair } from '../../../src/notes/typing/pairs.ts';
+import { passageIn } from '../../../src/notes/typing/passages.ts';
 
 export const wordsAt = (state: EditorState, { from, to }: SourceRange): string =>
   withoutCriticMarks(state.sliceDoc(from, to));

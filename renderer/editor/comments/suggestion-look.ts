@@ -4,7 +4,7 @@ import { Decoration, WidgetType } from '@codemirror/view';
 import { ParsedNote, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { differingWords, type SuggestedWording, type Suggestion } from '../../../src/notes/text/suggestions.ts';
-import { within } from '../marks/nodes.ts';
+import { within } from '../../../src/notes/typing/nodes.ts';
 
 const struck = Decoration.mark({ tagName: 'del', class: 'cm-struck' });
 

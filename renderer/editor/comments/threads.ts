@@ -7,8 +7,8 @@ import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/notes/text/comment-threads.ts';
 import { mayHaveCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
 import { readRewording } from '../../../src/notes/text/suggestions.ts';
-import { isParsed } from '../marks/nodes.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { isParsed } from '../../../src/notes/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { questionAt, questionsOf, type QuestionCard } from './questions.ts';
 
 /** Null until the note has a mark. A keystroke then costs only a look at the typed text. */

@@ -2,9 +2,9 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap, showPanel } from '@codemirror/view';
 import type { Panel } from '@codemirror/view';
 import { mount, unmount } from 'svelte';
-import { within } from '../marks/nodes.ts';
-import { findField, findKeys, queryOf, setOpen } from './find-commands.ts';
+import { within } from '../../../src/notes/typing/nodes.ts';
 import FindBar from './FindBar.svelte';
+import { findField, findKeys, queryOf, setOpen } from './find-commands.ts';
 import { hitsNear } from './hits.ts';
 
 function createPanel(view: EditorView): Panel {

@@ -6,9 +6,9 @@ import type { SyntaxNode } from '@lezer/common';
 import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { isParsed, nodeAround } from '../../../src/notes/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
-import { isParsed, nodeAround } from '../marks/nodes.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { wholeTree } from '../syntax/whole-tree.ts';
 
 /** The range is that of the note, with the hidden marks between the letters. */

@@ -2,10 +2,10 @@
 import type { SearchQuery } from '@codemirror/search';
 import type { ChangeSet, EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { lineMarksAt } from '../marks/line-marks.ts';
-import { contains } from '../marks/nodes.ts';
-import { addressOf, pairsAt, textOf } from '../marks/pairs.ts';
-import { tableOf } from '../marks/table-cells.ts';
+import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
+import { contains } from '../../../src/notes/typing/nodes.ts';
+import { addressOf, pairsAt, textOf } from '../../../src/notes/typing/pairs.ts';
+import { tableOf } from '../../../src/notes/typing/table-cells.ts';
 import { whollyParsed, type FindHit } from './hits.ts';
 
 interface Substitution extends SourceRange {

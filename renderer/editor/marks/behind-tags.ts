@@ -11,7 +11,7 @@
 import { EditorState, StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { isLineOfTags } from '../../../src/notes/markdown/tags/lines-of-tags.ts';
-import { isInCode, isTextKey } from './nodes.ts';
+import { isInCode, isTextKey } from '../../../src/notes/typing/nodes.ts';
 
 const jump = StateEffect.define<'key' | 'click'>();
 

@@ -2,11 +2,11 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { frameAt } from './frames.ts';
-import { lineMarksAt } from './line-marks.ts';
-import { clamp, contains, without } from './nodes.ts';
-import { marksOf, pairsAround, textOf, type Pair } from './pairs.ts';
-import { Rewrite } from './rewrite.ts';
+import { frameAt } from '../../../src/notes/typing/frames.ts';
+import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
+import { clamp, contains, without } from '../../../src/notes/typing/nodes.ts';
+import { marksOf, pairsAround, textOf, type Pair } from '../../../src/notes/typing/pairs.ts';
+import { Rewrite } from '../../../src/notes/typing/rewrite.ts';
 
 /**
  * Returns the selection as Markdown of its own. A pair that the selection cuts gets its missing mark, and several lines begin

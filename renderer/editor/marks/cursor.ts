@@ -5,11 +5,11 @@ import type { Extension, Line, SelectionRange } from '@codemirror/state';
 import { Direction } from '@codemirror/view';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { cellsOf } from './table-cells.ts';
+import { frameAt, textsOfLine } from '../../../src/notes/typing/frames.ts';
+import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
+import { clamp } from '../../../src/notes/typing/nodes.ts';
+import { cellsOf } from '../../../src/notes/typing/table-cells.ts';
 import { foldAfter, foldHiding, shownPosition } from './folds.ts';
-import { frameAt, textsOfLine } from './frames.ts';
-import { lineMarksAt } from './line-marks.ts';
-import { clamp } from './nodes.ts';
 
 /** Returns the ranges of a line in which the cursor may be. The level of a heading is visible at the cursor, and can be edited. */
 function placesIn(state: EditorState, line: Line): SourceRange[] {

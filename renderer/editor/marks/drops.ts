@@ -2,8 +2,8 @@
 import { EditorState, Prec } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { isEvent } from '../../../src/notes/typing/key-edit.ts';
 import { shownPosition } from './folds.ts';
-import { isEvent } from './key-edit.ts';
 
 interface Drop {
   readonly at: number;

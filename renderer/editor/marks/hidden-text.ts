@@ -21,11 +21,11 @@ import { diagramSourceOf } from '../../../src/notes/markdown/diagrams.ts';
 import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
 import { addressNodeOf, linkTextOf } from '../../../src/notes/markdown/parsed-note.ts';
 import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
+import { contains } from '../../../src/notes/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { typingState } from '../../../src/notes/typing/typing-state.ts';
 import { foldsTouching } from './folds.ts';
-import { lineMarksAt } from './line-marks.ts';
-import { contains } from './nodes.ts';
-import { typingState } from './typing-state.ts';
 
 export interface HiddenText extends SourceRange {
   readonly kind: 'fold' | 'address' | 'drawing' | 'file' | 'comment';

@@ -1,8 +1,8 @@
 import { EditorSelection } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
 import { foldAfter, shownPosition } from './folds.ts';
-import { lineMarksAt } from './line-marks.ts';
 
 /** Three clicks on a heading or a folded item select its text. CodeMirror would add the marks, the folded text and the line break. */
 export const tripleClick: Extension = EditorView.mouseSelectionStyle.of((view, start) => {

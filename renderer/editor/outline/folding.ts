@@ -4,12 +4,12 @@ import { EditorState, Prec, Transaction } from '@codemirror/state';
 import type { Extension, Line, StateCommand, StateEffect, TransactionSpec } from '@codemirror/state';
 import { keymap, type EditorView } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
+import { contains } from '../../../src/notes/typing/nodes.ts';
 import { foldAfter, foldsTouching } from '../marks/folds.ts';
 import { movedFoldStart, revealFold } from '../marks/hidden-text.ts';
-import { lineMarksAt } from '../marks/line-marks.ts';
-import { contains } from '../marks/nodes.ts';
-import { sectionKeys } from './move-sections.ts';
 import { wholeTree } from '../syntax/whole-tree.ts';
+import { sectionKeys } from './move-sections.ts';
 import { headingsOf, rangeAround, rangeBelow } from './sections.ts';
 
 export const folding: Extension = [

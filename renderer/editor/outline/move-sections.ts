@@ -3,9 +3,9 @@ import type { EditorState } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import { isAmong, underlinedHeadings } from '../../../src/notes/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { clamp } from '../../../src/notes/typing/nodes.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { foldAfter } from '../marks/folds.ts';
-import { clamp } from '../marks/nodes.ts';
 import { wholeTree } from '../syntax/whole-tree.ts';
 import { headingsOf, type Heading } from './sections.ts';
 

@@ -2,9 +2,9 @@ import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { kindOf } from '../../../src/notes/markdown/node-kinds.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { outsideOfPairs } from '../../../src/notes/typing/pairs.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { shownPosition } from '../marks/folds.ts';
-import { outsideOfPairs } from '../marks/pairs.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
 
 /** Chinese has no spaces, so a word counts until the end of its clause. */
 const boundary = /[\s，。、；：！？]/;

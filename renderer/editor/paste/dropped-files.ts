@@ -10,15 +10,15 @@ import {
   isImageName,
   savedFileName,
 } from '../../../src/api/attachments/attachments.ts';
+import { isAddress } from '../../../src/notes/markdown/addresses.ts';
+import { cellAt } from '../../../src/notes/typing/table-cells.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode } from '../../client/rpc.ts';
-import { isAddress } from '../../../src/notes/markdown/addresses.ts';
-import { attachmentHost, leaveLabel } from '../preview/attachments.ts';
 import { dropSelection } from '../marks/refusal.ts';
-import { cellAt } from '../marks/table-cells.ts';
+import { attachmentHost, leaveLabel } from '../preview/attachments.ts';
 import { dropPosition } from './drop-position.ts';
-import { insertText } from './insertion.ts';
 import type { InsertionTarget } from './insertion-target.ts';
+import { insertText } from './insertion.ts';
 import { KeptPlace, keptPlaces } from './kept-places.ts';
 import { problems, setProblems } from './problems.ts';
 

@@ -1,8 +1,8 @@
 /** Pastes cells into a table as a spreadsheet does: from the cell at the cursor on, with more rows and columns if needed. */
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { continuationOf, lineMarksAt, linesBetween } from '../marks/line-marks.ts';
-import { cellAt, cellsOf, type Place } from '../marks/table-cells.ts';
+import { continuationOf, lineMarksAt, linesBetween } from '../../../src/notes/typing/line-marks.ts';
+import { cellAt, cellsOf, type Place } from '../../../src/notes/typing/table-cells.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 
 type Cells = readonly (readonly string[])[];

@@ -1,14 +1,14 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { attachmentAddress } from '../../../src/api/attachments/attachments.ts';
+import { completeAddress, isAddress } from '../../../src/notes/markdown/addresses.ts';
+import { isLiteralAt } from '../../../src/notes/typing/nodes.ts';
 import { canLink, linkTo } from '../commands/link-commands.ts';
-import { isLiteralAt } from '../marks/nodes.ts';
 import { dropSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
-import { completeAddress, isAddress } from '../../../src/notes/markdown/addresses.ts';
+import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
 import type { Content, Loss, Picture } from './html/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
-import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
 import { insertPasted, insertText } from './insertion.ts';
 import { KeptPlace, keptPlaces } from './kept-places.ts';
 import { cellsInText, pasteCells } from './pasted-cells.ts';

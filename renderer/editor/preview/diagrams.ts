@@ -4,11 +4,11 @@ import { Decoration, EditorView, keymap, WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import { diagramAddress } from '../../../src/api/shell/diagram-address.ts';
 import { diagramSourceOf } from '../../../src/notes/markdown/diagrams.ts';
+import { nodeAround } from '../../../src/notes/typing/nodes.ts';
 import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { DiagramBox, type DiagramHost } from '../diagrams/diagram-box.ts';
 import { isTooLarge } from '../diagrams/drawing.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { nodeAround } from '../marks/nodes.ts';
 import { drawInsteadOf } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 

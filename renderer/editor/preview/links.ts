@@ -1,14 +1,14 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { imageNodes, isAmong } from '../../../src/notes/markdown/node-kinds.ts';
-import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
-import { isMiddleClick } from '../../ui/input/middle-clicks.ts';
 import { completeAddress, isOpenable } from '../../../src/notes/markdown/addresses.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { imageNodes, isAmong } from '../../../src/notes/markdown/node-kinds.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { isMiddleClick } from '../../ui/input/middle-clicks.ts';
+import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
+import { editorKeys } from '../marks/editor-keys.ts';
 import { decorateFile } from './file-chips.ts';
 import type { Preview } from './preview.ts';
-import { editorKeys } from '../marks/editor-keys.ts';
 
 /** Shows the text of a link without its address. A remote image appears as a link too: loading it would reveal the reader. */
 export function decorateLink(node: SyntaxNode, preview: Preview): undefined {

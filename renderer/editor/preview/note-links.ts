@@ -6,11 +6,11 @@ import type { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts'
 import { isTag } from '../../../src/notes/markdown/parsed-note.ts';
 import { placeInAddress } from '../../../src/notes/markdown/places.ts';
 import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { asksForBeside, hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { editorKeys } from '../marks/editor-keys.ts';
 import { nodesAt } from './links.ts';
 import type { Preview } from './preview.ts';
-import { editorKeys } from '../marks/editor-keys.ts';
 
 /** The notes, tags and people of the group. */
 export interface LinkTargets {

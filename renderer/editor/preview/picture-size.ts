@@ -6,10 +6,10 @@ import type { Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { isInTable } from '../../../src/notes/markdown/hidden-marks.ts';
 import { imageNodes } from '../../../src/notes/markdown/node-kinds.ts';
+import { nodeAround } from '../../../src/notes/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { nodeAround } from '../marks/nodes.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { attachmentOf, type AttachmentRange } from './attachments.ts';
 
 /** In pixels. */

@@ -6,7 +6,7 @@ import type { SyntaxNodeRef } from '@lezer/common';
 import { hasRightToLeft } from '../../../src/notes/markdown/direction.ts';
 import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
 import type { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { textInPlace } from './text-in-place.ts';
 
 const hidden = Decoration.replace({});

@@ -3,7 +3,7 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 import { frontMatterOf, withoutVariables, type FrontMatter } from '../../../src/notes/markdown/grammar/front-matter.ts';
 import { parseYaml, propertiesInYaml } from '../../../src/notes/markdown/grammar/properties.ts';
-import { frameAt } from '../marks/frames.ts';
+import { frameAt } from '../../../src/notes/typing/frames.ts';
 
 /** Each of them is parsed by itself. */
 const mostProperties = 200;

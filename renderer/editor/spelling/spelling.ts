@@ -9,9 +9,9 @@ import { syntaxTree } from '@codemirror/language';
 import { Transaction, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/view';
 import type { DecorationSet, ViewUpdate } from '@codemirror/view';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { isMac } from '../../ui/input/shortcuts.ts';
 import { hasNewNames } from '../preview/mentions.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import type { Dictionary } from './dictionary.ts';
 import { misspellingsIn, uncheckedParts, type WrittenWord } from './misspellings.ts';
 

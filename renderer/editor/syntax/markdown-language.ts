@@ -7,12 +7,12 @@ import {
   syntaxHighlighting,
   syntaxTree,
 } from '@codemirror/language';
-import type { EditorState, Extension } from '@codemirror/state';
+import type { Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
 import { styleTags, tags } from '@lezer/highlight';
 import { bodyParser } from '../../../src/notes/markdown/grammar/note-parser.ts';
 import { SectionedParser } from '../../../src/notes/markdown/grammar/sectioned-parser.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { treeSource } from '../../../src/notes/typing/syntax.ts';
 
 const styledParser = bodyParser.configure({
   props: [
@@ -32,16 +32,7 @@ const styledParser = bodyParser.configure({
 /** The grammar of notes, fast in long notes. `@codemirror/lang-markdown` would also load parsers for HTML, CSS and JavaScript. */
 export function noteLanguage(): Extension {
   const language = new Language(defineLanguageFacet(), new SectionedParser(styledParser), [], 'markdown');
-  return [language, syntaxHighlighting(textStyle), farDefinitions];
-}
-
-const parsedNotes = new WeakMap<EditorState, ParsedNote>();
-
-/** Returns the text of the editor with its syntax tree. In a long note, the tree may end some screens below the visible part. */
-export function parsedNoteOf(state: EditorState): ParsedNote {
-  const note = parsedNotes.get(state) ?? new ParsedNote(syntaxTree(state), state.doc);
-  parsedNotes.set(state, note);
-  return note;
+  return [language, treeSource.of(syntaxTree), syntaxHighlighting(textStyle), farDefinitions];
 }
 
 /** Parses a long note to its end if links or footnotes may be defined there. */

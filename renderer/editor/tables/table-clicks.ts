@@ -1,7 +1,7 @@
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { cellAt, tableOf } from '../../../src/notes/typing/table-cells.ts';
 import { isMainClick, isMenuClick } from '../../ui/input/shortcuts.ts';
-import { cellAt, tableOf } from '../marks/table-cells.ts';
 import { moveTo, writeBelow } from './table-edges.ts';
 
 /** A click beside the text of a cell goes to the nearest end of that text. CodeMirror could choose another cell. */

@@ -1,4 +1,4 @@
-/** Runs the examples in the comments of the editor. `renderer/editor/marks/keep-marks.ts` explains their form. */
+/** Runs the examples in the comments of the editor. `src/notes/typing/keep-marks.ts` explains their form. */
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -6,10 +6,10 @@ import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
 stopTheClock();
 
-const folder = path.join(import.meta.dirname, '../../../renderer/editor');
+const folder = path.join(import.meta.dirname, '../../..');
 
 /** Takes each line with a cursor and an arrow, so that an example in a wrong form fails instead of being left out. */
-const examples = globSync('**/*.ts', { cwd: folder }).flatMap((file) =>
+const examples = globSync('{renderer/editor,src/notes/typing}/**/*.ts', { cwd: folder }).flatMap((file) =>
   readFileSync(path.join(folder, file), 'utf8')
     .split('\n')
     .filter((line) => line.includes('‸') && line.includes('→'))

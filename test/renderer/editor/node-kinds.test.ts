@@ -1,7 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { CompletionContext, type CompletionSource } from '@codemirror/autocomplete';
 import { describe, expect, it } from 'vitest';
-import { isLiteralAt } from '../../../renderer/editor/marks/nodes.ts';
 import { misspellingsIn } from '../../../renderer/editor/spelling/misspellings.ts';
 import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
 import { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
@@ -11,6 +10,7 @@ import { nodeKinds, type NodeName } from '../../../src/notes/markdown/node-kinds
 import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { finished } from '../../../src/notes/state/state-digest.ts';
+import { isLiteralAt } from '../../../src/notes/typing/nodes.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
 stopTheClock();

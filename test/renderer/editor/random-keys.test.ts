@@ -10,13 +10,13 @@
 import { isolateHistory } from '@codemirror/commands';
 import type { EditorState } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { frameAt, textsOfLine } from '../../../renderer/editor/marks/frames.ts';
-import { lineMarksAt, linesBetween } from '../../../renderer/editor/marks/line-marks.ts';
-import { contains, isInCode, nodeAround } from '../../../renderer/editor/marks/nodes.ts';
-import { pairsAround, pairsAt, textOf } from '../../../renderer/editor/marks/pairs.ts';
-import { parsedNoteOf } from '../../../renderer/editor/syntax/markdown-language.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { frameAt, textsOfLine } from '../../../src/notes/typing/frames.ts';
+import { lineMarksAt, linesBetween } from '../../../src/notes/typing/line-marks.ts';
+import { contains, isInCode, nodeAround } from '../../../src/notes/typing/nodes.ts';
+import { pairsAround, pairsAt, textOf } from '../../../src/notes/typing/pairs.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { fixedSeed, seededRandom } from '../../seeded-random.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 import { appendix, NotesToEdit } from './support/notes-to-edit.ts';

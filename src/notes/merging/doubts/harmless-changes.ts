@@ -1,9 +1,9 @@
 /** Two changes of one sentence can say something that nobody wrote. This file has the pairs that cannot. */
 import { sharedEnds } from '../../stamps/pair-lines.ts';
+import { hasWords, tokensOf, wordsOf } from '../../text/tokens.ts';
 import type { Effort } from '../words/effort.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { hasWords, tokensOf, wordsOf } from '../words/tokens.ts';
 import { smallestChanges } from '../words/word-changes.ts';
 
 /** One change of a side, as words. */

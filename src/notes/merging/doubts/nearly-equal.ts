@@ -6,11 +6,11 @@
  *     - Send the invoice to Meier              - Send the invoice to Okafor            two things
  */
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
+import { isUnspaced } from '../../text/tokens.ts';
 import { areFilledDifferently } from '../lines/blocks.ts';
 import { isRespelling } from '../words/likeness.ts';
 import { isRow, splitMarker } from '../words/line-syntax.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
-import { isUnspaced } from '../words/tokens.ts';
 import { WordBag } from '../words/word-bag.ts';
 import type { NoteStatement } from './statements.ts';
 

@@ -5,12 +5,12 @@
  */
 import { numbering, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
+import { tokensOf } from '../../text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { Effort } from '../words/effort.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import type { MergedText } from '../words/merged-text.ts';
 import { otherSide, type Both, type Side } from '../words/sides.ts';
-import { tokensOf } from '../words/tokens.ts';
 import { wordChanges } from '../words/word-changes.ts';
 
 interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {

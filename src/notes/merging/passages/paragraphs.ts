@@ -7,12 +7,12 @@
  *     gate at nine.                          gate at ten.          > We meet at the old
  *                                                                  > gate at ten.
  */
+import { wordsOf } from '../../text/tokens.ts';
 import { newLine, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isFence, isProse, parentsOf, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { wordsOf } from '../words/tokens.ts';
 import { continuesParagraph, isHardWrapped, isParagraphLine } from '../words/wrapping.ts';
 import { mostLinesInPassage, type WordFlows } from './word-flows.ts';
 

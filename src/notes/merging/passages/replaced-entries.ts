@@ -7,11 +7,11 @@
  *     - [ ] Book the bus    - [ ] Cancel the bus    - [x] Book the bus    - [x] Cancel the bus, and a notice
  *     | Ana | 12 |          | Eva | 12 |            | Ana | 15 |          two versions of the whole row
  */
+import { wordsOf } from '../../text/tokens.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { cellsOf, isListItem, isProse, isRow, isTicked, saysSomething, splitMarker } from '../words/line-syntax.ts';
 import { unmerged, type MergedText } from '../words/merged-text.ts';
 import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { wordsOf } from '../words/tokens.ts';
 
 /** Returns `merged`, or a more careful result. The head of a table is no entry, so callers leave it out. */
 export function guardEntries(base: string, texts: Both<string>, merged: MergedText): MergedText {

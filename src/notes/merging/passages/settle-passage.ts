@@ -2,13 +2,13 @@
 import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
 import { derivedId, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { quoteMark, quoteVersion, type VersionAuthor } from '../../text/second-version.ts';
+import { hasWords } from '../../text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import { newLine, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
 import { isRuler } from '../words/line-syntax.ts';
 import { isAgreed } from '../words/merged-text.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { hasWords } from '../words/tokens.ts';
 import { unwrapped } from '../words/wrapping.ts';
 import { mergePassage, textOf } from './merge-passage.ts';
 import { changedPassages, type Passage } from './passages.ts';

@@ -1,6 +1,6 @@
 /** Changes that overlap or touch form a group. Either all changes of a group fit together, or a person must choose. */
+import { endsSentence, hasWords, isPairedMark, tokensOf, wouldGlue } from '../../text/tokens.ts';
 import type { Both } from './sides.ts';
-import { endsSentence, hasWords, isPairedMark, tokensOf, wouldGlue } from './tokens.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 
 export interface ChangeGroup {

@@ -3,8 +3,8 @@
  * If the beginning counted as a change of its own, the word would be repeated. So the beginning becomes part of the base.
  * Callers need a proof that the other side got keystrokes of the typist: similar text alone is none.
  */
+import { hasWords, tokensOf } from '../../text/tokens.ts';
 import type { Effort } from './effort.ts';
-import { hasWords, tokensOf } from './tokens.ts';
 import { applied, smallestChanges, type WordChange } from './word-changes.ts';
 
 /** A shorter beginning, such as the “a” of “apples”, can be a word of another person by chance. */

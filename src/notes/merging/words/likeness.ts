@@ -1,6 +1,6 @@
 /** Tells a changed text from another text in its place. */
 import { sharedEnds } from '../../stamps/pair-lines.ts';
-import { weightOf } from './tokens.ts';
+import { weightOf } from '../../text/tokens.ts';
 import { WordBag } from './word-bag.ts';
 
 /** Above this number of pairs of words, no word counts as respelled. */

@@ -1,7 +1,7 @@
 /** A *split* puts line breaks between two words, perhaps with bullets or whole new lines. A *join* takes them away. */
+import { hasWords } from '../../text/tokens.ts';
 import { isBlank, saysSomething } from './line-syntax.ts';
 import { forBoth, otherSide, type Both } from './sides.ts';
-import { hasWords } from './tokens.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 
 /** Adjusts the changes of both sides, so that no person must choose between two ways to break a line. */

@@ -3,7 +3,7 @@
  * compares the results with the grammar.
  */
 import { barsIn } from '../../markdown/grammar/tables.ts';
-import { hasWords } from './tokens.ts';
+import { hasWords } from '../../text/tokens.ts';
 
 /** The start of a line, such as `  - [ ] `. Each part may be empty. */
 export type Marker = readonly [indent: string, bullet: string, box: string];

@@ -8,13 +8,13 @@
  *
  * “Eva” fits, so both versions have it. “ten” and “eight” are *contested*: each is only in the version of its side.
  */
+import { endsSentence, hasWords, isPairedMark, tokensOf } from '../../text/tokens.ts';
 import { groupsOf, mergeGroup } from './change-groups.ts';
 import type { Effort } from './effort.ts';
 import { reconcileLineBreaks } from './line-breaks.ts';
 import { agreed, type MergedText } from './merged-text.ts';
 import { changesInOneName } from './names-and-numbers.ts';
 import { forBoth, otherSide, type Both, type Side } from './sides.ts';
-import { endsSentence, hasWords, isPairedMark, tokensOf } from './tokens.ts';
 import { applied, wordChanges, type SideChange, type WordChange } from './word-changes.ts';
 
 export function mergeWords(baseText: string, texts: Both<string>, effort: Effort): MergedText {

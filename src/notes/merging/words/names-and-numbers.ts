@@ -6,9 +6,9 @@
  *     Anna Smith    Maria Smith    Anna Jones    Maria Jones
  *     3月14日        4月14日         3月20日        4月20日
  */
+import { hasWords, isUnspaced } from '../../text/tokens.ts';
 import { isRespelling } from './likeness.ts';
 import { definedLabel, isProse } from './line-syntax.ts';
-import { hasWords, isUnspaced } from './tokens.ts';
 import { WordBag } from './word-bag.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 

@@ -1,6 +1,6 @@
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
+import { endsSentence, hasWords, tokensOf, wordsOf } from '../../text/tokens.ts';
 import { splitMarker } from './line-syntax.ts';
-import { endsSentence, hasWords, tokensOf, wordsOf } from './tokens.ts';
 
 /** The words of a line, without their order, their case, comments and the line's marker. */
 export class WordBag {

@@ -1,8 +1,8 @@
 /** Finds the changes of one side as a person would describe them: in whole words, phrases and sentences. */
 import { diffArrays } from 'diff';
+import { endsSentence, hasWords, isUnspaced, weightOf } from '../../text/tokens.ts';
 import type { Effort } from './effort.ts';
 import type { Side } from './sides.ts';
-import { endsSentence, hasWords, isUnspaced, weightOf } from './tokens.ts';
 
 /** Replaces the tokens `from` up to `to` of the base. */
 export interface WordChange {

@@ -5,6 +5,7 @@
  *     We meet at the      We meet at the gate    We meet at the      We meet at the door
  *     gate at nine.       at nine.               door at nine.       at nine.
  */
+import { hasWords, isUnspaced, tokensOf, wordsOf } from '../../text/tokens.ts';
 import type { Effort } from './effort.ts';
 import { isReplaced } from './likeness.ts';
 import {
@@ -19,7 +20,6 @@ import {
 } from './line-syntax.ts';
 import { agreed, isAgreed, unmerged, type MergedText } from './merged-text.ts';
 import { forBoth, otherSide, sides, type Both } from './sides.ts';
-import { hasWords, isUnspaced, tokensOf, wordsOf } from './tokens.ts';
 import { smallestChanges } from './word-changes.ts';
 
 /** No editor wraps at fewer columns. */

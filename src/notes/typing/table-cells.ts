@@ -1,7 +1,7 @@
 /** The cells of a table as ranges of the text. */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { linesBetween } from './line-marks.ts';
 import { nodeAround } from './nodes.ts';
 

@@ -1,19 +1,13 @@
 /** Blocks whose marks are lines of their own or lie between their texts: tables, code, formulas, comments, front matter and rules. */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import {
-  isAmong,
-  nameOf,
-  underlinedHeadings,
-  type NodeName,
-  type NodeNames,
-} from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
-import { cellsOf } from './table-cells.ts';
+import { isAmong, nameOf, underlinedHeadings, type NodeName, type NodeNames } from '../markdown/node-kinds.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
 import { closest, contains, nodeAround, within } from './nodes.ts';
 import { commentMarksOf, isCommentBlock } from './pairs.ts';
+import { parsedNoteOf } from './syntax.ts';
+import { cellsOf } from './table-cells.ts';
 
 export interface Frame extends SourceRange {
   readonly name: NodeName;

@@ -1,6 +1,6 @@
 /** The exceptions to `keep-marks.ts`: edits that are meant for the Markdown itself. That file explains the examples. */
 import type { EditorState, Transaction } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { frameAt, type Frame } from './frames.ts';
 import type { KeyEdit } from './key-edit.ts';
 import { lineMarksAt } from './line-marks.ts';

@@ -1,10 +1,9 @@
 /** Marks that touch each other are a run. People see one place for the cursor, although a run has several. */
 import type { EditorState } from '@codemirror/state';
-import { criticMarksBetween } from '../../../src/notes/markdown/note-comments.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import type { CriticMark } from '../../../src/notes/text/critic-marks.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
-import { threadsField } from './threads.ts';
+import { criticMarksBetween } from '../markdown/note-comments.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
+import type { CriticMark } from '../text/critic-marks.ts';
+import { parsedNoteOf } from './syntax.ts';
 
 export interface MarkRun extends SourceRange {
   readonly marks: readonly CriticMark[];
@@ -12,7 +11,6 @@ export interface MarkRun extends SourceRange {
 
 /** Returns the runs in the lines of a range. */
 export function runsInLines(state: EditorState, { from, to }: SourceRange): MarkRun[] {
-  if (!state.field(threadsField, false)) return [];
   const lines = { from: state.doc.lineAt(from).from, to: state.doc.lineAt(to).to };
   const runs: { from: number; to: number; marks: CriticMark[] }[] = [];
   for (const mark of criticMarksBetween(parsedNoteOf(state), lines)) {

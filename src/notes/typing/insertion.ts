@@ -1,12 +1,12 @@
 /** Fits typed or pasted text into the line where it arrives. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { cellsOf } from './table-cells.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { contentOf, frameAt, textsOfLine, type Frame } from './frames.ts';
 import { endsWithHardBreak } from './hard-breaks.ts';
 import { asIndentation, continuationOf, isBlank, itemStart, lineMarksAt, type LineMarks } from './line-marks.ts';
 import { clamp, isLiteralAt } from './nodes.ts';
 import { isRemark, isSummary, pairsAround } from './pairs.ts';
+import { cellsOf } from './table-cells.ts';
 
 export interface Insertion {
   readonly at: number;

@@ -1,9 +1,9 @@
 /** The marks at the start of a line: quotes, indentation, the marker and box of a list item, and the level of a heading. */
-import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, itemsAndQuotes, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
+import { isAmong, itemsAndQuotes, type NodeNames } from '../markdown/node-kinds.ts';
 import { nodeAround } from './nodes.ts';
+import { syntaxTree } from './syntax.ts';
 
 /** In `> - [x] done`, `outer` is `> `, `marker` is `- ` and `box` is `[x] `. */
 export interface LineMarks {

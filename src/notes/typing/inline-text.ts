@@ -1,5 +1,5 @@
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { frameAt, textsOfLine } from './frames.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
 import { contains, isInCode, within, without } from './nodes.ts';

@@ -1,6 +1,6 @@
 /** The styles of typed and pasted text. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
-import { ParsedNote, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { ParsedNote, type SourceRange } from '../markdown/parsed-note.ts';
 import { hasLineBreak, type KeyEdit } from './key-edit.ts';
 import { contains } from './nodes.ts';
 import { pairsIn, styleOf, textOf, type Pair } from './pairs.ts';

@@ -1,4 +1,3 @@
-import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import {
@@ -9,8 +8,9 @@ import {
   permits,
   underlinedHeadings,
   type NodeNames,
-} from '../../../src/notes/markdown/node-kinds.ts';
-import { linkTextOf, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+} from '../markdown/node-kinds.ts';
+import { linkTextOf, type SourceRange } from '../markdown/parsed-note.ts';
+import { syntaxTree } from './syntax.ts';
 
 /** Returns the innermost node at a position that has one of the names. */
 export function nodeAround(

@@ -1,10 +1,10 @@
 /** The marks within a line. They come in pairs around a text, such as `**` and `**`, or `[` and `](address)`. */
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
-import { kindOf, type PairKind } from '../../../src/notes/markdown/node-kinds.ts';
-import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { hiddenMarksOf } from '../markdown/hidden-marks.ts';
+import { kindOf, type PairKind } from '../markdown/node-kinds.ts';
+import type { ParsedNote, SourceRange } from '../markdown/parsed-note.ts';
+import { parsedNoteOf } from './syntax.ts';
 
 export interface Pair extends SourceRange {
   readonly kind: PairKind;

@@ -1,5 +1,5 @@
 import { Transaction } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 
 /** The change that a key asks for, before any rule: `text` replaces the range. */
 export interface KeyEdit extends SourceRange {

@@ -1,11 +1,11 @@
 /** Finds the places where the marks of a comment can stand. */
 import type { EditorState } from '@codemirror/state';
-import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { inlineTexts, withWholeUnits } from '../marks/inline-text.ts';
-import { nodeAround, without } from '../marks/nodes.ts';
-import { addressOf, outsideOfPairs, pairsAround } from '../marks/pairs.ts';
+import type { NodeNames } from '../markdown/node-kinds.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
+import { withoutCriticMarks } from '../text/critic-marks.ts';
+import { inlineTexts, withWholeUnits } from './inline-text.ts';
+import { nodeAround, without } from './nodes.ts';
+import { addressOf, outsideOfPairs, pairsAround } from './pairs.ts';
 import { outsideOfMarks } from './runs.ts';
 
 /** Returns the part of a range from its first to its last text. Null: it has only code, formulas or nothing. */

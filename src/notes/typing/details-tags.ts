@@ -2,14 +2,14 @@
  * Keeps a folded section whole. `<details>` and `</details>` count only at the edge of a line, and one without the other would fold the
  * rest of the note. `keep-marks.ts` explains the examples.
  */
-import { syntaxTree } from '@codemirror/language';
 import { ChangeSet, EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction, TransactionSpec } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { editOf, isEvent, textEvents } from './key-edit.ts';
 import { continuationOf, lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
+import { syntaxTree } from './syntax.ts';
 
 export const keepDetails: Extension = EditorState.transactionFilter.of((transaction) => {
   if (!transaction.docChanged || !isEvent(transaction, textEvents) || !isNearTag(transaction)) return transaction;

@@ -1,7 +1,7 @@
 /** Spaces before the text of a line have a meaning in Markdown. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
-import { underlinedHeadings } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { underlinedHeadings } from '../markdown/node-kinds.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { frameAt } from './frames.ts';
 import { itemAround, lineMarksAt } from './line-marks.ts';
 import { nodeAround } from './nodes.ts';

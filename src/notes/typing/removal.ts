@@ -3,7 +3,7 @@
  * `keep-marks.ts` explains the examples.
  */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { contentOf, coversFrame, frameAt, removableOfFrame, type Frame } from './frames.ts';
 import { isBlank, lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';

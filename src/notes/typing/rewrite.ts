@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import type { ChangeSpec, EditorState, Text, Transaction } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
 import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
 

@@ -21,8 +21,7 @@
  */
 import { EditorState } from '@codemirror/state';
 import type { Extension, Transaction, TransactionSpec } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { inputMethods } from './composition.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { frameAt } from './frames.ts';
 import { adoptPastedPairs, applyStyles } from './inserted-styles.ts';
 import { insertionOf, type Insertion } from './insertion.ts';
@@ -240,4 +239,4 @@ function cursorAfterRemoval(state: EditorState, parts: readonly SourceRange[], {
   return isWholeLines && second !== undefined ? second.from : first.from;
 }
 
-export const keepMarks: Extension = [typingState, filter, inputMethods];
+export const keepMarks: Extension = [typingState, filter];

@@ -1,5 +1,5 @@
 /**
- * A *token* is the smallest piece of a text that a merge takes from one side. Joined, the tokens give the text again.
+ * A *token* is the smallest piece of a text that a merge or a word diff compares. Joined, the tokens give the text again.
  * `Pay 1,200.50 at [[The bank]].` has the tokens `Pay`, `1,200.50`, `at`, `[[The bank]]`, the spaces and the full stop.
  */
 

@@ -10,14 +10,8 @@
  */
 import { EditorState, Transaction } from '@codemirror/state';
 import type { ChangeDesc, ChangeSpec, Extension, Line, TransactionSpec } from '@codemirror/state';
-import {
-  headingNodes,
-  isAmong,
-  itemsAndQuotes,
-  underlinedHeadings,
-  type NodeNames,
-} from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { headingNodes, isAmong, itemsAndQuotes, underlinedHeadings, type NodeNames } from '../markdown/node-kinds.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { frameAt, underlineOf } from './frames.ts';
 import { blankLineOf, isBlank, lineMarksAt } from './line-marks.ts';
 import { continuesWord, isParsed, isTextKey, nodeAround } from './nodes.ts';

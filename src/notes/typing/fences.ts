@@ -4,8 +4,8 @@
  */
 import { EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension, Line, Transaction } from '@codemirror/state';
-import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { NodeNames } from '../markdown/node-kinds.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
 import { isEvent, textEvents } from './key-edit.ts';
 import { asIndentation, lineMarksAt, linesBetween } from './line-marks.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
