@@ -1,0 +1,197 @@
+/**
+ * The word-level diff that people read: in suggestions, the changes view and Word's tracked changes. It matches lines, then sentences,
+ * then tokens, so a number or an address always changes as a whole. Each difference makes sense without the others: three corrected
+ * words are three differences, but a rewritten sentence is one.
+ */
+import { diffArrays } from 'diff';
+import { matchLines } from './text-diff.ts';
+import { endsSentence, hasWords, isPairedMark, isUnspaced, tokensOf, wordsOf } from './tokens.ts';
+
+/** A range of the earlier text (A), and the range of the later text (B) that replaces it. */
+export type Difference = Readonly<Record<'fromA' | 'toA' | 'fromB' | 'toB', number>>;
+
+/** Beyond this number of changed tokens, a run of unmatched sentences counts as replaced. */
+const maxChangedTokens = 500;
+/** Limits the work for a whole text. It is counted in comparisons instead of time, so the result is deterministic. */
+const maxComparisons = 5_000_000;
+/** A sentence that keeps a smaller share of its words counts as rewritten. */
+const minKeptShare = 0.55;
+
+/** Returns the differences in ascending order. No two of them touch. */
+export function wordDifferences(before: string, after: string): Difference[] {
+  return new WordDiff(before, after).differences();
+}
+
+class WordDiff {
+  readonly #before: string;
+  readonly #after: string;
+  #comparisonsLeft = maxComparisons;
+
+  constructor(before: string, after: string) {
+    this.#before = before;
+    this.#after = after;
+  }
+
+  differences(): Difference[] {
+    const whole = { fromA: 0, toA: this.#before.length, fromB: 0, toB: this.#after.length };
+    const differences = this.#changedParts(whole, (text) => text.split('\n'), 1).flatMap((lines) => {
+      const sentences = this.#changedParts(lines, sentencesOf, 0);
+      return this.#joinPairs(sentences.flatMap((range) => this.#changesOfSentences(range)));
+    });
+    return groupsOf(differences, (last, next) => last.toA === next.fromA).map(spanOf);
+  }
+
+  /** Returns each changed pair of similar parts, and the text between the pairs. So a deleted row is not compared with its neighbour. */
+  #changedParts(range: Difference, split: (text: string) => string[], separatorLength: number): Difference[] {
+    const [before, after] = this.#textsOf(range);
+    const [partsA, partsB] = [split(before), split(after)];
+    const startsA = startsOf(partsA, range.fromA, separatorLength);
+    const startsB = startsOf(partsB, range.fromB, separatorLength);
+    const changed: Difference[] = [];
+    let { fromA, fromB } = range;
+    const compareUpTo = (toA = 0, toB = 0): void => {
+      if (this.#before.slice(fromA, toA) !== this.#after.slice(fromB, toB)) changed.push({ fromA, toA, fromB, toB });
+      [fromA, fromB] = [toA, toB];
+    };
+    for (const [i, j] of matchLines(partsA, partsB)) {
+      compareUpTo(startsA[i], startsB[j]);
+      compareUpTo(fromA + (partsA[i]?.length ?? 0), fromB + (partsB[j]?.length ?? 0));
+    }
+    compareUpTo(range.toA, range.toB);
+    return changed;
+  }
+
+  #changesOfSentences(range: Difference): Difference[] {
+    const changes = this.#changedTokens(range);
+    const sentences = groupsOf(changes, (last, next) => !this.#tokensBetween(last, next).some(endsSentence));
+    return sentences.flatMap((sentence) => {
+      const phrases = groupsOf(sentence, (last, next) => isWithinPhrase(this.#tokensBetween(last, next))).map(spanOf);
+      return phrases.length > 1 && this.#isRewritten(phrases, range) ? spanOf(phrases) : phrases;
+    });
+  }
+
+  #changedTokens(range: Difference): Difference[] {
+    const [before, after] = this.#textsOf(range);
+    const parts = diffArrays(tokensOf(before), tokensOf(after), {
+      maxEditLength: this.#comparisonsLeft > 0 ? maxChangedTokens : 0,
+      comparator: (a, b) => {
+        this.#comparisonsLeft -= 1;
+        return a === b;
+      },
+    });
+    if (parts === undefined) return [this.#withoutEqualEnds(range)];
+    const changes: Difference[] = [];
+    let { fromA, fromB } = range;
+    for (const { value, added, removed } of parts) {
+      const { length } = value.join('');
+      const [toA, toB] = [added ? fromA : fromA + length, removed ? fromB : fromB + length];
+      if (added || removed) changes.push({ fromA, toA, fromB, toB });
+      [fromA, fromB] = [toA, toB];
+    }
+    return changes;
+  }
+
+  #withoutEqualEnds(range: Difference): Difference {
+    const [before, after] = this.#textsOf(range);
+    const { start, end } = equalEnds(tokensOf(before), tokensOf(after));
+    return { fromA: range.fromA + start, toA: range.toA - end, fromB: range.fromB + start, toB: range.toB - end };
+  }
+
+  /** True if the changes of a sentence move a phrase, or leave too few of its words to be read one by one. */
+  #isRewritten(changes: readonly Difference[], range: Difference): boolean {
+    const phrases = changes.map((change) => this.#textsOf(change).map((text) => wordsOf(text.toLowerCase())));
+    const movesPhrase = phrases.some(([removed = [], inserted = []]) => {
+      const hasGone = (word: string): boolean => removed.includes(word) && !inserted.includes(word);
+      return phrases.some(([, elsewhere = []]) => elsewhere.length > 0 && elsewhere.every(hasGone));
+    });
+    const { fromA, toA } = spanOf(changes);
+    const start = sentencesOf(this.#before.slice(range.fromA, fromA)).at(-1) ?? '';
+    const [end = ''] = sentencesOf(this.#before.slice(toA, range.toA));
+    const all = wordsOf(start + this.#before.slice(fromA, toA) + end).length;
+    const kept = all - phrases.flatMap(([removed = []]) => removed).length;
+    return movesPhrase || kept / (kept + phrases.flat(2).length / 2) < minKeptShare;
+  }
+
+  /** Joins the changes of a line that add or remove the two halves of a pair, such as `**` and `**`, or that move a bar of a table. */
+  #joinPairs(changes: readonly Difference[]): Difference[] {
+    const unpaired = new Set<string>();
+    let addedBars = 0;
+    const groups = groupsOf(changes, (last, next) => {
+      const [removed = [], inserted = []] = this.#textsOf(last).map(tokensOf);
+      for (const mark of [...removed, ...inserted].filter(isPairedMark).map(openingOf))
+        if (!unpaired.delete(mark)) unpaired.add(mark);
+      addedBars += inserted.filter(isBar).length - removed.filter(isBar).length;
+      if (this.#tokensBetween(last, next).includes('\n')) {
+        unpaired.clear();
+        addedBars = 0;
+      }
+      return unpaired.size > 0 || addedBars !== 0;
+    });
+    return groups.map(spanOf);
+  }
+
+  #textsOf({ fromA, toA, fromB, toB }: Difference): [before: string, after: string] {
+    return [this.#before.slice(fromA, toA), this.#after.slice(fromB, toB)];
+  }
+
+  #tokensBetween(last: Difference, next: Difference): string[] {
+    return tokensOf(this.#before.slice(last.toA, next.fromA));
+  }
+}
+
+/** Returns the lengths, in characters, of the equal tokens at the start and at the end of two lists. The two do not overlap. */
+export function equalEnds(a: readonly string[], b: readonly string[]): { start: number; end: number } {
+  const shorter = Math.min(a.length, b.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && a[start] === b[start]) start += 1;
+  while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end += 1;
+  return { start: a.slice(0, start).join('').length, end: a.slice(a.length - end).join('').length };
+}
+
+/** A sentence includes its full stop and the spaces after it. The last one is the unfinished rest, which may be empty. */
+function sentencesOf(text: string): string[] {
+  const sentences: string[] = [];
+  let rest = '';
+  for (const token of tokensOf(text)) {
+    if (rest === '' && token === ' ' && sentences.length > 0) sentences.push(`${sentences.pop()} `);
+    else rest += token;
+    if (!endsSentence(token)) continue;
+    sentences.push(rest);
+    rest = '';
+  }
+  return [...sentences, rest];
+}
+
+function startsOf(parts: readonly string[], first: number, separatorLength: number): number[] {
+  const starts = [first];
+  for (const { length } of parts) starts.push((starts.at(-1) ?? 0) + length + separatorLength);
+  return starts;
+}
+
+/** Punctuation, the `000` of `1 000 500` or a single Chinese character is too little to separate two changes. */
+function isWithinPhrase(gap: readonly string[]): boolean {
+  const words = gap.filter(hasWords);
+  return words.every((word) => /^\d{3}$/.test(word)) || (gap.length === 1 && words.every(isUnspaced));
+}
+
+const isBar = (token: string): boolean => token === '|';
+
+const openings: Readonly<Record<string, string>> = { ')': '(', '）': '（', '」': '「', '”': '“', ']': '[' };
+const openingOf = (mark: string): string => openings[mark.charAt(0)] ?? mark.replace('</', '<');
+
+/** Calls `belongTogether` once for each two neighbours, in order. */
+function groupsOf(
+  changes: readonly Difference[],
+  belongTogether: (last: Difference, next: Difference) => boolean,
+): Difference[][] {
+  const groups: Difference[][] = [];
+  for (const [index, change] of changes.entries()) {
+    const last = changes[index - 1];
+    if (last !== undefined && belongTogether(last, change)) groups.at(-1)?.push(change);
+    else groups.push([change]);
+  }
+  return groups;
+}
+
+const spanOf = (changes: readonly Difference[]): Difference =>
+  changes.reduce((span, { toA, toB }) => ({ ...span, toA, toB }));
