@@ -33,6 +33,22 @@ it('without a majority, only a change that is on its way ends with 76', async ()
   expect(await statusOf('leave', {})).toBe(75);
 });
 
+it('an import fails only if it finds files and understands none', async () => {
+  const [shelf] = await laptops.clusterOf([{ name: 'Shelf' }]);
+  const run = async (files: Record<string, string>) =>
+    Shell.of(shelf!).run('import', await writeFolder(await laptops.folder(), files));
+  expect((await run({ '.DS_Store': '' })).status).toBe(0);
+  expect((await run({ 'Map.md': 'North', 'Camp.enex': '' })).status).toBe(0);
+  expect(await run({ 'Map.md': 'North', 'Camp.enex': '' })).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('Imported 0') as string,
+  });
+  expect((await run({ 'Diary.md': 'A long day.\n'.repeat(90_000) })).status).toBe(1);
+  const keep = await run({ 'Labels.txt': 'Camp', 'Tents.json': '{}', 'Tents.html': '' });
+  expect(keep.status).toBe(1);
+  expect(keep.stderr).toContain('to Markdown first');
+});
+
 it.each([
   ['status', 'unavailable'],
   ['notes.read', 'tryAgain'],

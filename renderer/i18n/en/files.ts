@@ -87,6 +87,8 @@ export const filesEn = {
         ? 'No notes were imported'
         : `Imported ${count(notes, 'note', 'notes')}${images === 0 ? '' : `${files === 0 ? ' and' : ','} ${count(images, 'image', 'images')}`}${files === 0 ? '' : ` and ${count(files, 'file', 'files')}`}`,
     noMarkdown: 'No readable Markdown files were found. For a ZIP file, choose “Import a ZIP file…”.',
+    convertFirst:
+      'Convert notes from Evernote, OneNote, Apple Notes or Google Keep to Markdown first, for example with Obsidian’s importer.',
     newNotes: 'New notes',
     remarks: {
       renamed: 'Renamed, because the title was in use',

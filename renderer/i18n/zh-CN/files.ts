@@ -80,6 +80,8 @@ export const filesZhCN: typeof filesEn = {
         ? '没有导入任何笔记'
         : `已导入 ${number(notes)} 篇笔记${images === 0 ? '' : `${files === 0 ? '和' : '、'} ${number(images)} 张图片`}${files === 0 ? '' : `和 ${number(files)} 个文件`}`,
     noMarkdown: '没有找到可读取的 Markdown 文件。如果是 ZIP 文件，请选择“导入 ZIP 文件…”。',
+    convertFirst:
+      'Evernote（印象笔记）、OneNote、Apple 备忘录或 Google Keep 的笔记需要先转换为 Markdown，例如使用 Obsidian 的导入工具。',
     newNotes: '新笔记',
     remarks: {
       renamed: '标题已被占用，已改名',

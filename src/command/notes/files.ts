@@ -5,6 +5,7 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import type { ImportRemark, ImportReport, Results } from '../../api/contract.ts';
 import { numbered, safeFileName } from '../../api/files/file-names.ts';
+import { conversionAdvice } from '../../api/import-export/conversion-advice.ts';
 import { callWithFile, ownRightsAdvice } from '../members/file-calls.ts';
 import { findMember, groupNameOf, memberOptions, warnOfProblems } from '../members/find-member.ts';
 import type { RunningMember } from '../members/running-member.ts';
@@ -44,8 +45,9 @@ export const importNotes = subcommand({
       ...(report.omittedRemarks > 0 ? [`  and ${report.omittedRemarks} more`] : []),
     ]);
     await remarkShared(member, terminal, report.shared);
-    if (report.cancelled !== true) return 'done';
-    terminal.remark('The import was stopped. The same command continues it.');
+    const failure = failureOf(report);
+    if (failure === null) return 'done';
+    terminal.remark(failure);
     return 'failed';
   },
 });
@@ -204,6 +206,14 @@ async function importFolder(
   } finally {
     process.off('SIGINT', cancel);
   }
+}
+
+/** An import fails if it found files and understood none. A folder with only hidden files, such as `.DS_Store`, counts as empty. */
+function failureOf({ cancelled, imported, skipped, remarks }: ImportReport): string | null {
+  if (cancelled === true) return 'The import was stopped. The same command continues it.';
+  if (imported.length + skipped > 0 || remarks.every(({ kind }) => kind === 'hidden')) return null;
+  const failure = 'None of the files could be imported.';
+  return remarks.some(({ kind }) => kind === 'other-file') ? `${failure} ${conversionAdvice}` : failure;
 }
 
 function importSummary(imported: number, skipped: number): string {

@@ -64,7 +64,9 @@
       <Spinner label={t.app.loadingShort} />
     {:else}
       <p>{hasNotes ? t.backup.importText(app.member.cluster?.name ?? '') : t.files.noMarkdown}</p>
-      {#if hasNotes && preview.otherFiles > 0}<p>{t.files.previewFiles(preview.otherFiles)}</p>{/if}
+      {#if preview.otherFiles > 0}<p>
+          {hasNotes ? t.files.previewFiles(preview.otherFiles) : t.files.convertFirst}
+        </p>{/if}
       <ImportLists label={t.files.previewNotes} titles={preview.titles} remarks={preview.remarks} />
       {#if preview.folderTags.length > 0}
         <label>

@@ -5,6 +5,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';
+import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import { signInWord } from '../../../notes/markdown/grammar/tag-spelling.ts';
 import { withSuffix } from '../../../notes/text/names.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
@@ -43,9 +44,19 @@ export class EarlierImports {
   async made(known: string, text: string): Promise<boolean> {
     const wanted = await this.#comparable(known);
     const bytes = await this.#folder.bytesOf(this.#note.file);
-    for (const reading of new Set([text, ...(bytes === null ? [] : earlierReadings(bytes))]))
+    for (const reading of new Set([text, ...(typeof bytes === 'string' ? [] : earlierReadings(bytes))]))
       if ((await this.#comparable(reading)) === wanted) return true;
     return false;
+  }
+
+  /** False if an attached file has changed, or a missing one has turned up, since `known` was imported. */
+  async hasSameAttachments(known: string, text: string): Promise<boolean> {
+    const { file } = this.#note;
+    const namesIn = (each: string): string => attachmentsIn(each).sort().join();
+    if (namesIn(known) === namesIn(text)) return true;
+    if (namesIn(await this.#folder.convertLinksAgain(file, known)) !== namesIn(known)) return false;
+    // Releases up to 0.6 overlooked some attachments, such as `data:` URLs.
+    return namesIn(await this.#folder.convertAgain(file, known)) === namesIn(text);
   }
 
   async #comparable(text: string): Promise<string> {

@@ -1,5 +1,4 @@
 import type { Text } from '@codemirror/state';
-import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import { pieceLength } from '../../../notes/session/waiting-commands.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -65,8 +64,12 @@ export class ExistingNotes {
     if (same !== undefined) return same.title;
     // All releases import the text of a backup as it is.
     if (earlier === undefined) return null;
-    const unchanged = this.#byOrigin.get(origin)?.find((known) => this.#isUnchanged(known, text));
-    if (unchanged !== undefined) return unchanged.title;
+    for (const known of this.#byOrigin.get(origin) ?? []) {
+      const content = this.#contentOf(known);
+      // The origin does not cover the attachments.
+      if (isAsImported(known.note, content) && (await earlier.hasSameAttachments(content.text, text)))
+        return known.title;
+    }
     for (const known of namesakes) {
       const content = this.#contentOf(known);
       if (!isAsImported(known.note, content) && (await earlier.made(content.text, text))) return known.title;
@@ -120,13 +123,6 @@ export class ExistingNotes {
       if (form.length === known.length) return form === known.toString();
       return form.includes('[[') && this.#unmarked(form) === this.#unmarked(known.toString());
     });
-  }
-
-  /** The origin does not cover the attachments, so their names are compared. */
-  #isUnchanged(known: KnownNote, text: string): boolean {
-    const content = this.#contentOf(known);
-    const attachmentsOf = (each: string): string => attachmentsIn(each).sort().join();
-    return isAsImported(known.note, content) && attachmentsOf(content.text) === attachmentsOf(text);
   }
 
   #contentOf({ note, title }: KnownNote): TitledText {

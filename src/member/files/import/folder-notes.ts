@@ -12,6 +12,7 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import { noteInBearAddress } from './apps/bear.ts';
 import { findLogseqGraph, type LogseqGraph } from './apps/logseq.ts';
 import { completeTableOf, isNotionTable } from './apps/notion.ts';
+import { EmbeddedFiles } from './embedded-files.ts';
 import { tagNameOf } from './folder-tags.ts';
 import { ImportRemarks } from './import-remarks.ts';
 import { ImportedAttachments, type AttachmentDestination } from './imported-attachments.ts';
@@ -50,6 +51,8 @@ interface LinkTarget {
 
 const sliceMs = 5;
 const filesPerBatch = 16;
+/** The size of a note's file, including the files that it embeds. */
+const maxFileBytes = 64 * 1024 * 1024;
 
 /** Returns the files that GitHub or a generated site would show for a link: `map.png?raw=true`, `Plan.html`, `Trips/`. */
 function pathsOnTheWeb(path: string): string[] {
@@ -82,7 +85,12 @@ export class FolderNotes {
     );
     if (files.length > limits.notes) throw tooManyFilesError();
     while (files.length > 0 && signal?.aborted !== true) {
-      const batch = files.splice(0, filesPerBatch).map(async (file) => [file, await notes.#describe(file)] as const);
+      const batch = files
+        .splice(0, filesPerBatch)
+        .map(
+          async (file) =>
+            [file, await notes.#withFile(file, (parsed, bytes) => notes.#describe(file, parsed, bytes))] as const,
+        );
       for (const [file, description] of await Promise.all(batch))
         if (description !== null) notes.#add(file, description);
     }
@@ -119,36 +127,37 @@ export class FolderNotes {
 
   /** Stores the attachments of a file, and returns its text. Null: a remark has the reason. Throws errors of the disk. */
   textOf(file: string, destination: AttachmentDestination): Promise<string | null> {
-    const reading = this.bytesOf(file);
-    return this.#conversions.run(async () => {
-      const parsed = await this.#parse(file, await reading);
-      if (parsed === null) return null;
-      const text = await this.#convert(file, parsed, destination);
+    return this.#withFile(file, async (parsed) => {
+      const converted = await this.#convert(file, parsed, destination);
+      const text = parsed.embedded.restore(converted);
       if (text.length > limits.noteLength) return this.remarks.leaveOut('too-long', file);
-      if (parsed.isConverted || text !== parsed.text) this.remarks.add({ kind: 'converted', file });
+      if (parsed.isConverted || converted !== parsed.text) this.remarks.add({ kind: 'converted', file });
       return text;
     });
   }
 
   /** Like `textOf`, with the references as they are written. Stores nothing. */
-  async unconvertedTextOf(file: string): Promise<string | null> {
-    return (await this.#parse(file, await this.bytesOf(file)))?.text ?? null;
+  unconvertedTextOf(file: string): Promise<string | null> {
+    return this.#withFile(file, ({ text }) => Promise.resolve(text));
   }
 
   /** Converts a text as if it stood in a file, after `textOf` for that file. Stores nothing, and makes no remarks. */
   async convertAgain(file: string, text: string): Promise<string> {
-    const parsed = isNotionTable(file) ? { text } : await parseMarkdownFile(file, Buffer.from(text), this.#context);
+    if (isNotionTable(file)) return await this.convertLinksAgain(file, text);
+    const parsed = await parseMarkdownFile(file, Buffer.from(text), this.#context);
     return typeof parsed === 'string' ? text : await this.#convert(file, parsed, null);
   }
 
-  /** Null: a remark has the reason. */
-  async bytesOf(file: string): Promise<Buffer | null> {
+  /** Like `convertAgain`, but leaves embedded files and the syntax of other apps alone. */
+  convertLinksAgain(file: string, text: string): Promise<string> {
+    return this.#convert(file, { text, embedded: new EmbeddedFiles() }, null);
+  }
+
+  async bytesOf(file: string, maxBytes = maxNoteBytes): Promise<Buffer | 'too-long' | 'unreadable'> {
     try {
-      return (
-        (await this.#context.source.files.get(file)?.read(maxNoteBytes)) ?? this.remarks.leaveOut('too-long', file)
-      );
+      return (await this.#context.source.files.get(file)?.read(maxBytes)) ?? 'too-long';
     } catch {
-      return this.remarks.leaveOut('unreadable', file);
+      return 'unreadable';
     }
   }
 
@@ -170,10 +179,7 @@ export class FolderNotes {
     return isNotionTable(file) && this.#context.source.files.has(completeTableOf(file)) ? completeTableOf(file) : file;
   }
 
-  async #describe(file: string): Promise<FileDescription | null> {
-    const bytes = await this.bytesOf(file);
-    const parsed = await this.#parse(file, bytes);
-    if (bytes === null || parsed === null) return null;
+  async #describe(file: string, parsed: MarkdownFile, bytes: Buffer): Promise<FileDescription> {
     const { title, text, folder, aliases = [] } = parsed;
     for (const remark of parsed.remarks) this.remarks.add({ ...remark, file });
     const timeOf = (written: string | undefined): number | null => {
@@ -218,29 +224,39 @@ export class FolderNotes {
     for (const { name, label = name } of aliases) keepFirst(this.#byAlias, name, { file, label });
   }
 
-  async #parse(file: string, bytes: Buffer | null): Promise<MarkdownFile | null> {
-    if (bytes === null) return null;
-    const parsed = await parseMarkdownFile(file, bytes, this.#context);
-    if (typeof parsed === 'string') return this.remarks.leaveOut(parsed, file);
-    return parsed.text.length > limits.noteLength ? this.remarks.leaveOut('too-long', file) : parsed;
+  /** Small files are read ahead, but only one large file is in memory at a time. Null: a remark has the reason. */
+  #withFile<T>(file: string, use: (parsed: MarkdownFile, bytes: Buffer) => Promise<T>): Promise<T | null> {
+    const readAhead = this.bytesOf(file);
+    return this.#conversions.run(async () => {
+      let bytes = await readAhead;
+      if (bytes === 'too-long') bytes = await this.bytesOf(file, maxFileBytes);
+      if (typeof bytes === 'string') return this.remarks.leaveOut(bytes, file);
+      const parsed = await parseMarkdownFile(file, bytes, this.#context);
+      return typeof parsed === 'string' ? this.remarks.leaveOut(parsed, file) : await use(parsed, bytes);
+    });
   }
 
   async #convert(
     file: string,
-    parsed: Pick<MarkdownFile, 'text' | 'linksByTitle'>,
+    parsed: Pick<MarkdownFile, 'text' | 'linksByTitle' | 'embedded'>,
     destination: AttachmentDestination | null,
   ): Promise<string> {
-    const { text } = parsed;
+    const { text, embedded } = parsed;
     const note = await runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
     const converted = new ConvertedText(text);
     for (const [index, reference] of referencesIn(text, note ?? undefined).entries()) {
-      const target = this.#targetOf(file, reference, parsed.linksByTitle === true);
+      if (index % 100 === 99) await nextTurn(); // thousands of links must not delay a heartbeat
       const written = text.slice(reference.from, reference.to);
+      if (embedded.has(reference.path)) {
+        const name = await this.#attachments.storeEmbedded(file, embedded, reference.path, destination);
+        if (name !== null) converted.replace(reference, linkToAttachment(reference, written, name));
+        continue;
+      }
+      const target = this.#targetOf(file, reference, parsed.linksByTitle === true);
       // A property may be any text that ends like the name of an image.
       if (target === null && reference.syntax !== 'property' && destination !== null)
-        this.remarks.add({ kind: 'missing-target', file, detail: reference.path });
+        this.remarks.add({ kind: 'missing-target', file, detail: embedded.restore(reference.path) });
       if (target !== null) converted.replace(reference, await this.#link(reference, written, target, destination));
-      if (index % 100 === 99) await nextTurn(); // thousands of links must not delay a heartbeat
     }
     await nextTurn();
     return converted.toString();

@@ -2,6 +2,7 @@ import type { ImportRemarkKind, ImportReport } from '../../../api/contract.ts';
 import { attachmentLimits, isImageName } from '../../../api/attachments/attachments.ts';
 import type { ErrorCode } from '../../../api/errors.ts';
 import { ApiError } from '../../errors.ts';
+import type { EmbeddedFiles } from './embedded-files.ts';
 import type { ImportRemarks } from './import-remarks.ts';
 import { imageEnding } from '../shared/references.ts';
 import type { SourceFiles } from './sources/source-files.ts';
@@ -43,7 +44,23 @@ export class ImportedAttachments {
   /** Returns the name of the attachment, or null if the file is left out. Only a `destination` stores it. Throws errors of the disk. */
   async store(file: string, destination: AttachmentDestination | null): Promise<string | null> {
     if (destination !== null && !this.#names.has(file)) this.#names.set(file, await this.#add(file, destination));
-    return this.#names.get(file) ?? null;
+    return this.#nameOf(file);
+  }
+
+  /** Like `store`, for the placeholder `path` in the note `file`. */
+  async storeEmbedded(
+    file: string,
+    embedded: EmbeddedFiles,
+    path: string,
+    destination: AttachmentDestination | null,
+  ): Promise<string | null> {
+    if (destination !== null && this.#nameOf(path) === null)
+      this.#names.set(path, await this.#nameOrRemark(file, () => destination.addFile(embedded.contentOf(path), path)));
+    return this.#nameOf(path);
+  }
+
+  #nameOf(path: string): string | null {
+    return this.#names.get(path) ?? null;
   }
 
   async #add(file: string, destination: AttachmentDestination): Promise<string | null> {
@@ -54,8 +71,12 @@ export class ImportedAttachments {
     if (bytes === undefined) return this.#remarks.leaveOut('unreadable', file);
     if (bytes === null)
       return this.#remarks.leaveOut(imageEnding.test(file) ? 'image-rejected' : 'file-too-large', file);
+    return await this.#nameOrRemark(file, () => destination.addFile(bytes, file));
+  }
+
+  async #nameOrRemark(file: string, add: () => Promise<{ readonly name: string }>): Promise<string | null> {
     try {
-      return (await destination.addFile(bytes, file)).name;
+      return (await add()).name;
     } catch (error) {
       const kind = error instanceof ApiError ? remarkKinds[error.code] : undefined;
       if (kind === undefined) throw error;

@@ -1,16 +1,22 @@
 /** Reads the title and text of a file, as Obsidian, Joplin, Notion, Bear and Logseq write them. */
+import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';
 import type { ImportRemark } from '../../../api/contract.ts';
 import { detectText } from '../../../api/files/text-encoding.ts';
 import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
-import { firstHeading, type AppPage } from './apps/app-page.ts';
+import { limits } from '../../../notes/types.ts';
+import { maxNoteBytes } from '../shared/user-files.ts';
+import { firstHeading, lettersOf, type AppPage } from './apps/app-page.ts';
 import { bearPage, isBundleText } from './apps/bear.ts';
+import { joplinTitle, withJoplinTask } from './apps/joplin.ts';
 import { hasLogseqTitle, isLogseqBackup, logseqPage, type LogseqGraph } from './apps/logseq.ts';
 import { isNotionName, isNotionTable, notionPage, notionTable, withoutNotionIds } from './apps/notion.ts';
-import { propertyOf } from './note-dates.ts';
+import { EmbeddedFiles } from './embedded-files.ts';
 import { markdownEnding, type SourceFiles } from './sources/source-files.ts';
 
 export interface MarkdownFile extends AppPage {
+  /** The files behind the placeholders in `text`. */
+  readonly embedded: EmbeddedFiles;
   /** True if the text in UTF-8 differs from the file. */
   readonly isConverted: boolean;
   /** The problems that a person should check. */
@@ -27,10 +33,8 @@ export interface FileContext {
 
 type ReasonToLeaveOut = 'hidden' | 'unreadable' | 'too-long';
 
-/** Joplin cuts file names at this length. */
-const joplinNameLength = 50;
-
-export function isNoteFile(file: string, { graph }: FileContext): boolean {
+export function isNoteFile(file: string, { source, graph }: FileContext): boolean {
+  if (isKeepLabelList(file, source)) return false;
   return markdownEnding.test(file) || isNotionTable(file) || (graph !== null && /\.org$/i.test(file));
 }
 
@@ -40,19 +44,35 @@ export async function parseMarkdownFile(
   bytes: Buffer,
   context: FileContext,
 ): Promise<MarkdownFile | 'not-text' | ReasonToLeaveOut> {
+  // Only embedded files can make a note this large, and guessing its encoding would take too long.
+  if (bytes.length > maxNoteBytes && !(bytes.includes(';base64,') && isUtf8(bytes))) return 'too-long';
   // DOS ends a file with Ctrl+Z.
   const decoded = detectText(bytes.at(-1) === 0x1a && !bytes.includes(0) ? bytes.subarray(0, -1) : bytes);
   if (decoded === null) return 'not-text';
+  const embedded = new EmbeddedFiles();
+  const shortened = await embedded.extract(decoded.text);
+  if (shortened.length > maxNoteBytes) return 'too-long';
   // Programs that convert line ends twice write `\r\r\n`.
-  const text = decoded.text.replace(/\r\r\n|\r\n?/g, '\n');
+  const text = shortened.replace(/\r\r\n|\r\n?/g, '\n');
   const page = await pageOf(file, text, context);
   if (typeof page === 'string') return page;
+  if (page.text.length > limits.noteLength) return 'too-long';
   const remarks: Omit<ImportRemark, 'file'>[] = [];
   if (decoded.encoding !== 'utf-8') remarks.push({ kind: 'other-encoding', detail: decoded.encoding });
   if (decoded.isDamaged)
     remarks.push({ kind: 'damaged-text', detail: String(text.slice(0, text.indexOf('\ufffd')).split('\n').length) });
   if (hasBadProperties(text)) remarks.push({ kind: 'bad-properties' });
-  return { ...page, remarks, isConverted: !bytes.equals(Buffer.from(page.text)) };
+  const isConverted = bytes.length > maxNoteBytes || !bytes.equals(Buffer.from(embedded.restore(page.text)));
+  return { ...page, embedded, remarks, isConverted };
+}
+
+/** Google Keep exports each note as HTML and JSON. Importing only its list of labels would look like a success. */
+function isKeepLabelList(file: string, { files }: SourceFiles): boolean {
+  const isKeepNote = (other: string): boolean =>
+    other.endsWith('.json') &&
+    posix.dirname(other) === posix.dirname(file) &&
+    files.has(other.replace(/json$/, 'html'));
+  return posix.basename(file) === 'Labels.txt' && [...files.keys()].some(isKeepNote);
 }
 
 function hasBadProperties(text: string): boolean {
@@ -71,19 +91,6 @@ async function pageOf(file: string, text: string, context: FileContext): Promise
   if (graph !== null || hasLogseqTitle(text)) return logseqPage(file, name, text, graph);
   // Bear names a single file after its heading, without the characters that a file name cannot have.
   const aliases = [{ name: firstHeading(text) ?? '' }].filter((heading) => lettersOf(heading.name) === lettersOf(name));
-  return { title: joplinTitle(name, text) ?? name, text, folder: withoutNotionIds(dir), aliases };
-}
-
-/**
- * Returns the title in the front matter if the file name was derived from it. Otherwise the name is the title, as in
- * Obsidian.
- */
-function joplinTitle(name: string, text: string): string | null {
-  const title = propertyOf(text, /^title$/i);
-  if (title === undefined) return null;
-  return [title, title.slice(0, joplinNameLength)].some((each) => lettersOf(each) === lettersOf(name)) ? title : null;
-}
-
-function lettersOf(text: string): string {
-  return text.replace(/[^\p{L}\p{N}]/gu, '');
+  const title = joplinTitle(name, text) ?? name;
+  return { title, text: withJoplinTask(title, text), folder: withoutNotionIds(dir), aliases };
 }

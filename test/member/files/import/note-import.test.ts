@@ -203,3 +203,66 @@ describe('Imported notes', () => {
     ]);
   });
 });
+
+describe('An embedded image', () => {
+  const image = png();
+  const urlOf = ({ content }: typeof image): string =>
+    `data:image/png;base64,${Buffer.from(content).toString('base64')}`;
+
+  it.each([
+    ['![Map](URL)', '![Map](URL)'],
+    ['![][image1]\n\n[image1]: <URL>', '![][image1]\n\n[image1]: URL'],
+    ['A <img src="URL" width="300">', 'A ![image|300](URL)'],
+  ])('becomes an attachment in %j', async (written, expected) => {
+    expect(await importedText('Plan.md', written.replace('URL', urlOf(image)))).toBe(
+      expected.replace('URL', `attachments/${image.name}`),
+    );
+  });
+
+  it('is left alone in code', async () => {
+    const text = `\`![Map](${urlOf(image)})\``;
+    expect(await importedText('Plan.md', text)).toBe(text);
+  });
+
+  it('does not count towards the length of the note', async () => {
+    const large = png(4, 3, 4 * limits.noteLength);
+    expect(await importedText('Plan.md', `![](${urlOf(large)})`)).toBe(`![](attachments/${large.name})`);
+  });
+
+  it('does not duplicate a note that 0.6 imported with the URL in its text', async () => {
+    const [title, text] = ['Plan', `![Map](${urlOf(image)})`];
+    const here = cluster(new NotesState());
+    const note = importedId(originOf('Plan.md', Buffer.from(text)), { title, text }, 'ana');
+    await here.run({ type: 'create-note', note, title }, '', 0);
+    await here.parts.documents.edit(note, [{ from: 0, to: 0, insert: text }], null);
+    expect(await importFolder(here, await folderWith({ 'Plan.md': text }), options)).toMatchObject({
+      imported: [],
+      skipped: 1,
+    });
+  });
+});
+
+describe('Syntax from other apps', () => {
+  it.each([
+    ['- TODO rope\n\t- DONE tent\n- WAITING bus\n- TODOS', '- [ ] rope\n\t- [x] tent\n- [ ] WAITING bus\n- TODOS'],
+    ['- TODO pay\n  DEADLINE: <2027-03-14 Sun>', '- [ ] pay 📅 2027-03-14\n  DEADLINE: <2027-03-14 Sun>'],
+    ['## Gear\n\t- TODO rope\n\t\t- long\n- Food\n\t- tea', '## Gear\n- [ ] rope\n\t- long\n- Food\n\t- tea'],
+    ['- ![map](map.png){:height 20, :width 30}', '- ![map|30](map.png)'],
+    ['- ```\n  - TODO rope\n  ```', '- ```\n  - TODO rope\n  ```'],
+  ])('is converted in the Logseq page %j', async (page, expected) => {
+    expect(await importedText('journals/2027_03_01.md', page)).toBe(expected);
+  });
+
+  it('gives a Joplin to-do one task, even after an export and another import', async () => {
+    const head = '---\ntitle: Pay\ncompleted?: no\ndue: 2027-03-14 12:00:00Z\n---\n\n';
+    const expected = `${head}- [ ] Pay 📅 2027-03-14\n\nBy card.`;
+    expect(await importedText('Pay.md', `${head}By card.`)).toBe(expected);
+    expect(await importedText('Pay.md', expected)).toBe(expected);
+  });
+});
+
+async function importedText(file: string, text: string): Promise<string | undefined> {
+  const here = new NotesState();
+  await importFolder(cluster(here), await folderWith({ [file]: text }), options);
+  return listed(here)[0]?.[1];
+}

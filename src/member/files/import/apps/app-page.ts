@@ -17,3 +17,8 @@ export interface AppPage {
 export function firstHeading(text: string): string | null {
   return /^\s*#[ \t]+(\S.*)/.exec(text)?.[1]?.trim() ?? null;
 }
+
+/** Drops punctuation and spaces, which apps replace in different ways when they name a file after a title. */
+export function lettersOf(text: string): string {
+  return text.replace(/[^\p{L}\p{N}]/gu, '');
+}

@@ -5,6 +5,7 @@ import { tagNameOf } from '../folder-tags.ts';
 import { propertyOf } from '../note-dates.ts';
 import type { SourceFiles } from '../sources/source-files.ts';
 import type { AppPage } from './app-page.ts';
+import { asStandardMarkdown } from './logseq-syntax.ts';
 
 export interface LogseqGraph {
   /** The pattern for the titles of journals. */
@@ -47,7 +48,7 @@ export function logseqPage(file: string, name: string, source: string, graph: Lo
   const names = [fileTitle, ...days, day ?? '', ...listOf(property('alias') ?? '').map(withoutBrackets)];
   return {
     title: property('title') ?? fileTitle,
-    text: withTags(head) + text.slice(head.length),
+    text: asStandardMarkdown(withTags(head) + text.slice(head.length)),
     folder: posix
       .parse(file)
       .dir.replace(/(?:^|\/)pages(?=\/|$)/, '')

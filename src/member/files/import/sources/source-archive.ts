@@ -8,6 +8,7 @@ import { pipeline } from 'node:stream/promises';
 import crc32 from 'crc-32';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import type { ImportRemark, ImportRemarkKind } from '../../../../api/contract.ts';
+import { conversionAdvice } from '../../../../api/import-export/conversion-advice.ts';
 import { errorCode } from '../../../../storage/errors.ts';
 import { ApiError, messageOf } from '../../../errors.ts';
 import { earlierNamesOf, nameReader, type EntryName } from './archive-names.ts';
@@ -31,7 +32,7 @@ export async function listArchive(path: string): Promise<SourceFiles> {
     if (error instanceof ApiError || /^E[A-Z]+$/.test(errorCode(error) ?? '')) throw error;
     throw new ApiError(
       'file-unreadable',
-      `This is no folder, Markdown file or undamaged ZIP file (${messageOf(error)}). Nothing was imported.`,
+      `This is no folder, Markdown file or undamaged ZIP file (${messageOf(error)}). Nothing was imported. ${conversionAdvice}`,
     );
   }
 }
