@@ -129,10 +129,10 @@ export const filesEn = {
     saved: (file: string): string => `Saved as ${file}.`,
     missingImages: (images: number): string =>
       `Images and files that this laptop does not have yet are missing: ${number(images)}.`,
-    stillOpen: 'Some questions are still open. For a final text, settle them and export again.',
+    stillOpen: 'The review is not finished. For a final text, resolve these before you export.',
     openQuestions: {
-      versions: 'Places with two versions: the export has both',
-      doubts: 'Merged places to read: the export does not mark them',
+      versions: 'Places with two versions: the export will have both',
+      doubts: 'Merged places to read: the export will not mark them',
       suggestions: 'Suggestions that are neither accepted nor rejected',
     },
     unsettledNotes: (notes: number) =>

@@ -121,9 +121,9 @@ export const filesZhCN: typeof filesEn = {
     preparing: '正在整理笔记…',
     saved: (file) => `已保存为 ${file}。`,
     missingImages: (images) => `缺少 ${number(images)} 个这台电脑尚未收到的图片或文件。`,
-    stillOpen: '还有内容尚未确定。如需定稿，请处理后重新导出。',
+    stillOpen: '还有内容尚未确定。如需定稿，请先处理再导出。',
     openQuestions: {
-      versions: '有两个版本的内容：两个版本都已导出',
+      versions: '有两个版本的内容：两个版本都会导出',
       doubts: '待确认的合并内容：导出后没有标记',
       suggestions: '尚未接受或拒绝的建议',
     },

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { openQuestionKinds, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
   import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
@@ -6,7 +8,8 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { exportNotes, exportTitle, type ExportOutcome } from './exporting.ts';
+  import ExportFindings from './ExportFindings.svelte';
+  import { exportNotes, exportTitle, findUnsettled, type ExportOutcome } from './exporting.ts';
   import ExportReport from './ExportReport.svelte';
 
   /** `notes` null: all notes. `format` is preselected. */
@@ -23,10 +26,24 @@
     return notes.length > 1 ? i18n.messages.list.exportTitle(notes.length) : t.exportNoteTitle(exportTitle(app, notes));
   });
 
+  let unsettled = $state.raw<readonly UnsettledNote[]>([]);
+  const checked = untrack(() => findUnsettled(app, notes, closed.signal)).then((found) => (unsettled = found));
+  const warnings = $derived(
+    openQuestionKinds.flatMap((kind) => {
+      const affected = unsettled.filter((note) => note[kind] > 0);
+      const count = affected.reduce((sum, note) => sum + note[kind], 0);
+      return count === 0 ? [] : { count, words: t.openQuestions[kind], titles: affected.map((note) => note.title) };
+    }),
+  );
+
   async function save(): Promise<void> {
+    const wasWarned = unsettled.length > 0;
+    await checked;
+    // A warning that appears only after the click needs another confirmation.
+    if (closed.signal.aborted || (unsettled.length > 0 && !wasWarned)) return;
     const outcome = await exportNotes(app, notes, { format, hasComments }, closed.signal);
     if (outcome === null) return;
-    if (outcome.losses.length > 0 || outcome.unsettled.length > 0) report = outcome;
+    if (outcome.losses.length > 0) report = outcome;
     else {
       app.toast.show(outcome.sentence);
       onclose();
@@ -69,6 +86,12 @@
         >
       {/if}
     </div>
+    {#if warnings.length > 0}
+      <div class="warning" role="alert" data-testid="export-warning">
+        <p>{t.stillOpen}</p>
+        <ExportFindings findings={warnings} namesNotes={notes?.length !== 1} />
+      </div>
+    {/if}
     {#if exporting.busy}<Spinner label={t.preparing} />{/if}
   </ConfirmDialog>
 {/if}
@@ -76,6 +99,14 @@
 <style>
   .formats {
     margin-block: 8px 4px;
+    color: var(--ink);
+  }
+  .warning {
+    --ink-3: var(--ink-2);
+    margin-top: 12px;
+    padding: 12px 12px 1px;
+    border-radius: var(--radius-small);
+    background: var(--warn-soft);
     color: var(--ink);
   }
   label {

@@ -12,7 +12,6 @@ export interface ExportOutcome {
   readonly sentence: string;
   /** The things that a Word file does not carry. */
   readonly losses: readonly WordLoss[];
-  readonly unsettled: readonly UnsettledNote[];
 }
 
 /** In characters of HTML. Chromium lays out all pages of a PDF at once, so a PDF has a limit of some thousand pages. */
@@ -26,14 +25,9 @@ export async function exportNotes(
   signal: AbortSignal,
 ): Promise<ExportOutcome | null> {
   const t = i18n.messages;
-  const outcome = (
-    sentence: string,
-    missingImages: number,
-    unsettled: readonly UnsettledNote[] = [],
-  ): ExportOutcome => ({
+  const outcome = (sentence: string, missingImages: number): ExportOutcome => ({
     sentence: missingImages === 0 ? sentence : `${sentence} ${t.files.missingImages(missingImages)}`,
     losses: [],
-    unsettled,
   });
   if (format === 'markdown') {
     const parent = await app.shell.chooseFile({ purpose: 'export-notes', name: '' });
@@ -43,8 +37,8 @@ export async function exportNotes(
       untitled: t.notes.untitled,
       notes: chosen === null ? undefined : [...chosen],
     };
-    const { notes, folder, missingImages, unsettled } = await app.connection.call('notes.export', params);
-    return outcome(t.backup.exported(notes, folder), missingImages, unsettled);
+    const { notes, folder, missingImages } = await app.connection.call('notes.export', params);
+    return outcome(t.backup.exported(notes, folder), missingImages);
   }
   const name = exportTitle(app, chosen);
   if (format === 'docx') {
@@ -52,12 +46,12 @@ export async function exportNotes(
     const file = await makeWordFile(app, { title: name, chosen: chosen ?? allNotes(app), hasComments }, signal);
     if (file === null) return null;
     const saved = await app.shell.saveWordFile({ name, bytes: file.bytes }).catch(throwUnwritable);
-    return saved === null ? null : { sentence: t.files.saved(saved), losses: file.losses, unsettled: file.unsettled };
+    return saved === null ? null : { sentence: t.files.saved(saved), losses: file.losses };
   }
-  const { html, unsettled } = await render(app, chosen, maxLength[format], { hasComments, signal });
+  const html = await render(app, chosen, maxLength[format], { hasComments, signal });
   if (signal.aborted) return null;
   const saved = await app.shell.savePage({ format, name, html }).catch(throwUnwritable);
-  return saved === null ? null : outcome(t.files.saved(saved.name), saved.missingImages, unsettled);
+  return saved === null ? null : outcome(t.files.saved(saved.name), saved.missingImages);
 }
 
 /** Opens the print dialog of the system. Shows failures in a toast. */
@@ -65,13 +59,36 @@ export async function printNotes(app: AppState, chosen: readonly string[] | null
   const t = i18n.messages;
   try {
     if (chosen?.length !== 1) app.toast.show(t.files.preparing);
-    const { html, unsettled } = await render(app, chosen, maxLength.pdf);
+    const unsettled = await findUnsettled(app, chosen);
+    const html = await render(app, chosen, maxLength.pdf);
     if (unsettled.length > 0) app.toast.show(t.files.unsettledNotes(unsettled.length));
     await app.shell.printPage(html);
   } catch (error) {
     if (error instanceof MemberError) app.toast.show(t.failures[error.code]);
     else app.toast.show(t.files.printFailed, { label: t.files.exportPdf, run: () => app.files.export(chosen, 'pdf') });
   }
+}
+
+const notesCheckedAtOnce = 16;
+
+/** Finds open suggestions, conflicts and merge warnings. Skips a note that cannot be read, which the export itself reports. */
+export async function findUnsettled(
+  app: AppState,
+  chosen: readonly string[] | null,
+  signal?: AbortSignal,
+): Promise<UnsettledNote[]> {
+  const check = async (note: string): Promise<UnsettledNote> => {
+    const { title, text } = await app.connection.call('notes.read', { note, local: true });
+    const doubts = await countDoubts(app.connection, note);
+    return { note, title: title || i18n.messages.notes.untitled, doubts, ...openQuestionsIn(text) };
+  };
+  const waiting = [...(chosen ?? allNotes(app))];
+  const unsettled: UnsettledNote[] = [];
+  while (waiting.length > 0 && signal?.aborted !== true) {
+    for (const result of await Promise.allSettled(waiting.splice(0, notesCheckedAtOnce).map(check)))
+      if (result.status === 'fulfilled' && isUnsettled(result.value)) unsettled.push(result.value);
+  }
+  return unsettled;
 }
 
 export function exportTitle(app: AppState, chosen: readonly string[] | null): string {
@@ -91,19 +108,17 @@ async function render(
   chosen: readonly string[] | null,
   limit: number,
   { hasComments = false, signal }: { readonly hasComments?: boolean; readonly signal?: AbortSignal } = {},
-): Promise<{ readonly html: string; readonly unsettled: readonly UnsettledNote[] }> {
+): Promise<string> {
   const ids = new Set(chosen ?? allNotes(app));
   const notes = Array.from(ids, (note) => ({ note, title: exportTitle(app, [note]) }));
   const { targets } = await app.connection.call('links.targets', {});
   const page = new PageWriter(targets.filter(({ note }) => ids.has(note)));
-  const questions: UnsettledNote[] = [];
   for (const line of notes) {
     // Someone may delete a note during a long export.
     if (chosen?.length !== 1 && app.notes.find(line.note) === null) continue;
     const { text } = await app.connection.call('notes.read', { note: line.note, local: true });
     await page.add(line, text, hasComments, signal);
-    questions.push({ ...line, doubts: await countDoubts(app.connection, line.note), ...openQuestionsIn(text) });
     if (page.length > limit) throw new MemberError('page-too-long', 'The notes do not fit into one document.');
   }
-  return { html: page.html(exportTitle(app, chosen)), unsettled: questions.filter(isUnsettled) };
+  return page.html(exportTitle(app, chosen));
 }

@@ -1,6 +1,5 @@
 /** Makes a Word file in the window, which can draw diagrams and convert pictures. Load this file only for an export. */
 import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
-import type { UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
 import { diagramAddress } from '../../../../src/api/shell/diagram-address.ts';
 import { diagramSourcesIn } from '../../../../src/notes/markdown/diagrams.ts';
 import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
@@ -37,14 +36,13 @@ export async function makeWordFile(
   { connection }: AppState,
   { title, chosen, hasComments }: WordChoice,
   signal: AbortSignal,
-): Promise<(WordFile & { readonly unsettled: readonly UnsettledNote[] }) | null> {
+): Promise<WordFile | null> {
   try {
-    const { notes, targets, unsettled } = await readNotes(connection, chosen, i18n.messages.notes.untitled);
+    const { notes, targets } = await readNotes(connection, chosen, i18n.messages.notes.untitled);
     const pictures = await readPictures(connection, notes, (name) => pixelsOf(attachmentAddress(name), 'jpg', 1));
     const diagrams = await drawDiagrams(notes, signal);
     if (signal.aborted) return null;
-    const file = await inWorker({ title, notes, targets, pictures, diagrams, hasComments }, signal);
-    return file && { ...file, unsettled };
+    return await inWorker({ title, notes, targets, pictures, diagrams, hasComments }, signal);
   } catch (error) {
     throw error instanceof TooLargeForWordError ? new MemberError('page-too-long', error.message) : error;
   }

@@ -1,0 +1,45 @@
+<!-- A list of things to know about an export, each with its count and the notes that have it. -->
+<script lang="ts">
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+
+  interface Props {
+    findings: readonly { readonly count: number; readonly words: string; readonly titles: readonly string[] }[];
+    namesNotes: boolean;
+  }
+  let { findings, namesNotes }: Props = $props();
+  const maxNamedNotes = 3;
+</script>
+
+<ul>
+  {#each findings as { count, words, titles } (words)}
+    {@const named = titles.slice(0, maxNamedNotes)}
+    <li>
+      <b>{count} ×</b>
+      <div>
+        {words}
+        {#if namesNotes}<div class="hint">{i18n.messages.files.lostIn(named, titles.length - named.length)}</div>{/if}
+      </div>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    gap: 8px;
+    margin-block: 12px;
+    padding: 0;
+    color: var(--ink);
+  }
+  li {
+    display: flex;
+    gap: 12px;
+    overflow-wrap: anywhere;
+  }
+  b {
+    flex: none;
+    min-width: 44px;
+    font-weight: 600;
+    text-align: end;
+  }
+</style>
