@@ -5,6 +5,8 @@ import type { Extension, Line, SelectionRange } from '@codemirror/state';
 import { Direction } from '@codemirror/view';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
 import { frameAt, textsOfLine } from '../../../src/notes/typing/frames.ts';
 import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
 import { clamp } from '../../../src/notes/typing/nodes.ts';
@@ -159,9 +161,10 @@ const toEdge =
 function startOfText(view: EditorView): SelectionRange | null {
   const { main } = view.state.selection;
   const text = textAt(view.state, main.head);
-  if (text === null) return null;
+  const edge = edgeBeyondMarks(view, false);
+  if (text === null) return edge;
   if (text.isCell) return EditorSelection.cursor(text.from, -1);
-  const wrap = clamp(view.moveToLineBoundary(main, false).head, text);
+  const wrap = clamp((edge ?? view.moveToLineBoundary(main, false)).head, text);
   return EditorSelection.cursor(wrap < main.head ? wrap : text.from, 1);
 }
 
@@ -171,9 +174,27 @@ function endOfText(view: EditorView): SelectionRange | null {
   const text = textAt(state, main.head);
   if (text?.isCell === true) return EditorSelection.cursor(text.to, -1);
   const fold = foldAfter(state, state.doc.lineAt(main.head));
-  if (fold === null) return null;
-  const wrap = shownPosition(state, view.moveToLineBoundary(main, true).head);
+  const edge = edgeBeyondMarks(view, true);
+  if (fold === null) return edge;
+  const wrap = shownPosition(state, (edge ?? view.moveToLineBoundary(main, true)).head);
   return EditorSelection.cursor(wrap > main.head ? wrap : fold.from, -1);
+}
+
+/**
+ * CodeMirror finds the edge of a row by its pixels, so it stops short of hidden marks, such as the `]]` of a link. Returns the position
+ * beyond them, or null if there are none.
+ */
+function edgeBeyondMarks(view: EditorView, isForward: boolean): SelectionRange | null {
+  const { state } = view;
+  const line = state.doc.lineAt(state.selection.main.head);
+  const stop = clamp(view.moveToLineBoundary(state.selection.main, isForward).head, line);
+  const note = parsedNoteOf(state);
+  let edge = stop;
+  for (let node = note.tree.resolveInner(stop); node.parent !== null && !node.type.is('Block'); node = node.parent) {
+    const rest = isForward ? { from: stop, to: node.to } : { from: node.from, to: stop };
+    if (new ShownText(note, node).textOf(rest) === '') edge = clamp(isForward ? node.to : node.from, line);
+  }
+  return edge === stop ? null : EditorSelection.cursor(edge, isForward ? -1 : 1);
 }
 
 const sideways =
