@@ -13,6 +13,8 @@ export interface BarEntry {
 
 export interface BarButton extends BarEntry {
   readonly icon: ToolbarIcon;
+  /** A short form of the label, shown beside the icon. */
+  readonly caption?: string;
 }
 
 export interface BarContents {
@@ -44,8 +46,12 @@ export function formatBar(view: EditorView, dom: HTMLElement, contents: BarConte
   };
 }
 
-function buttonFor(view: EditorView, { icon, label, run, key }: BarButton): HTMLButtonElement {
+function buttonFor(view: EditorView, { icon, label, caption, run, key }: BarButton): HTMLButtonElement {
   const button = toolbarButton(view, icon, label, run);
+  if (caption !== undefined) {
+    button.classList.add('cm-captioned');
+    button.append(caption);
+  }
   if (key !== undefined) button.title += ` (${shortcutName(key)})`;
   return button;
 }

@@ -3,6 +3,7 @@ import { EditorView } from '@codemirror/view';
 /** The look of the bars above the text and of the menu of suggestions. */
 export const menuStyle = EditorView.theme({
   '.cm-toolbar': { display: 'flex', gap: '2px', padding: '3px' },
+  '.cm-toolbar[role=toolbar]': { flexWrap: 'wrap', width: 'max-content', maxWidth: 'calc(100vw - 16px)' },
   '.cm-toolbar button': {
     padding: '0',
     border: '0',
@@ -12,6 +13,13 @@ export const menuStyle = EditorView.theme({
     cursor: 'pointer',
   },
   '.cm-toolbar > button': { display: 'grid', placeItems: 'center', width: '32px', height: '32px' },
+  '.cm-toolbar > .cm-captioned': {
+    display: 'flex',
+    gap: '5px',
+    width: 'auto',
+    paddingInline: '7px 9px',
+    font: '500 var(--text-ui) var(--sans)',
+  },
   '.cm-toolbar button:is(:hover, :focus-visible)': {
     background: 'var(--paper-3)',
     outlineOffset: '-2px',

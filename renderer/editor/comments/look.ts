@@ -122,7 +122,11 @@ const style = EditorView.theme({
   '.cm-suggested': { borderBottom: '2px dotted var(--accent)' },
   '.cm-suggested-active': { background: 'var(--paper-3)', borderBottomStyle: 'solid', '--ink-3': 'var(--ink-2)' },
   '.cm-struck': { color: 'var(--danger)' },
+  // The gap and the outline keep competing suggestions for the same words apart.
   '.cm-new-words': {
+    marginInline: '3px',
+    paddingInline: '3px',
+    boxShadow: 'inset 0 0 0 1px color-mix(in srgb, var(--accent) 35%, transparent)',
     borderRadius: '3px',
     background: 'var(--accent-soft)',
     color: 'var(--accent)',

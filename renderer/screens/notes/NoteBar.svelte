@@ -1,4 +1,4 @@
-<!-- The bar above a note: its state, its people and its menu. A sentence that has no room disappears as a whole. -->
+<!-- The bar above a note: its state, its people and its menu. A sentence that has no room disappears as a whole, and buttons wrap. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import type { Snippet } from 'svelte';
@@ -58,9 +58,11 @@
       {/if}
     </span>
   </div>
-  <SharedMark {note} />
-  <PeopleHere {note} most={isNarrow ? 2 : 4} />
-  {@render children()}
+  <div class="activity">
+    <SharedMark {note} />
+    <PeopleHere {note} most={isNarrow ? 2 : 4} />
+    {@render children()}
+  </div>
   <CommandButton id="history" aria-expanded={pane.showsHistory} data-testid="history-button" />
   {#if !isDeleted}
     <div class="more">
@@ -92,9 +94,8 @@
   .bar {
     display: flex;
     align-items: center;
-    gap: 2px;
+    gap: 0 2px;
     padding: 0 14px 0 24px;
-    overflow: auto hidden;
     color: var(--ink-3);
     font-size: 12.5px;
     white-space: nowrap;
@@ -107,9 +108,20 @@
     gap: 3px;
     padding-inline: 6px;
   }
+  .activity {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: end;
+    gap: inherit;
+    padding-block: 4px;
+  }
   .trail {
     display: flex;
     margin-inline: -10px 6px;
+  }
+  .narrow .trail > :global(:last-child:disabled) {
+    display: none;
   }
   /* Without room, the second sentence wraps into a row that is cut off. */
   .sentences {
@@ -118,7 +130,7 @@
     flex: 1 0 26px;
     flex-flow: row-reverse wrap;
     column-gap: 12px;
-    height: 100%;
+    height: 56px;
     overflow: clip;
   }
   .sentences > :global(*) {

@@ -262,6 +262,7 @@
   }
   .thread:not(.active, :hover, :focus-within) .own {
     width: 0;
+    overflow: clip;
     opacity: 0;
   }
 </style>

@@ -51,5 +51,7 @@ export function reviewButton(app: AppState, id: 'comment' | 'suggest'): BarButto
     shown.run();
     return true;
   };
-  return { icon: id, label: shown.label, key: keysOf(id)[0], run };
+  const { comments } = i18n.messages;
+  const caption = id === 'comment' ? comments.send : comments.suggestions.send;
+  return { icon: id, label: shown.label, caption, key: keysOf(id)[0], run };
 }
