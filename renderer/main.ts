@@ -7,10 +7,13 @@ import App from './App.svelte';
 import './app.css';
 import { AppState } from './state/app-state.svelte.ts';
 import { listenForMemberPort } from './client/member-port.ts';
+import { lastCutMemory } from './editor/comments/clipboard.ts';
+import { lastCopyMemory } from './editor/paste/references/copied-passage.ts';
 import { runMenuCommand } from './screens/commands/commands.ts';
 import { guardDoubleClicks } from './ui/input/double-clicks.ts';
 import { keepFocus } from './ui/input/keep-focus.ts';
 import { guardMiddleClicks } from './ui/input/middle-clicks.ts';
+import { keepAcrossReload } from './ui/keep-across-reload.ts';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
@@ -18,6 +21,8 @@ if (target === null) throw new Error('index.html has no #app element');
 guardDoubleClicks();
 guardMiddleClicks();
 keepFocus(target);
+keepAcrossReload('raftpad.lastCopy', lastCopyMemory);
+keepAcrossReload('raftpad.lastCut', lastCutMemory);
 // No `await` at the top: the late texts import this script, and would wait for its end.
 void loadTexts(i18n.language, 'plain').then(() => start(target));
 

@@ -28,6 +28,8 @@ import { mentionCompletion } from './commands/mention-completion.ts';
 import { linkCompletion, tagCompletion } from './commands/note-completion.ts';
 import { openNoteLinks, type LinkTargets } from './preview/note-links.ts';
 import { pastedContent, type PasteWords } from './paste/pasted-content.ts';
+import { carriedReferences, type ReferenceHost } from './paste/references/carried-references.ts';
+import { clipboardEvents } from './paste/references/clipboard-events.ts';
 import { rememberedPlace, rememberPlace } from './reading-place.ts';
 import type { BarButton } from './commands/format-bar.ts';
 import { menuStyle } from './commands/menu-style.ts';
@@ -76,6 +78,7 @@ export interface EditorOptions extends EditorVisit {
   readonly text: string;
   /** Extensions of the caller, for example to synchronize the text. */
   readonly extensions: Extension;
+  readonly references: ReferenceHost;
   openLink(address: string): void;
 }
 
@@ -106,6 +109,9 @@ export function makeEditor(options: EditorOptions): EditorView {
       composedWord,
       androidInput,
       currentVisit.of(extensionsOf(options)),
+      // Filters run from the last to the first, so the limits above also count the definitions that a paste adds.
+      carriedReferences(options.references),
+      clipboardEvents,
     ],
   });
   return viewOf(options, state, scrollTo);
@@ -141,7 +147,7 @@ function extensionsOf(visit: EditorVisit): Extension {
   };
   return [
     // Filters with a higher precedence run later, so this one sees the final change.
-    Prec.high(textLimit(() => visit.onTooLong())),
+    Prec.highest(textLimit(() => visit.onTooLong())),
     droppedFiles({ ...words.droppedFiles, failures: words.failures, notify: (message) => visit.notify(message) }),
     pastedContent(words.paste, (message) => visit.notify(message)),
     insertMenu([

@@ -2,6 +2,7 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
 import { boxNodes } from '../../src/notes/markdown/node-kinds.ts';
 import { nodeAround } from '../../src/notes/typing/nodes.ts';
+import { readPassage } from './paste/references/copied-passage.ts';
 
 /** In characters. Formatting more would hold up the window for a second. */
 const longest = 500_000;
@@ -23,7 +24,8 @@ export function formattedCopy(loadRenderer: () => Promise<(markdown: string) => 
       const markdown = defaultPrevented ? (clipboardData?.getData('text/plain') ?? '') : '';
       if (markdown === '' || markdown.length > longest || isCode || render === undefined) return;
       clipboardData?.setData('text/markdown', markdown);
-      clipboardData?.setData('text/html', render(markdown));
+      const definitions = (clipboardData && readPassage(clipboardData))?.definitions ?? '';
+      clipboardData?.setData('text/html', render(definitions === '' ? markdown : `${markdown}\n\n${definitions}`));
     };
     for (const type of ['copy', 'cut'] as const) {
       // CodeMirror's handler runs between these two. It removes the selection of a cut, and empties the clipboard.

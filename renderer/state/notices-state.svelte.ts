@@ -112,6 +112,11 @@ export class NoticesState {
     this.#merges = this.#merges.filter((each) => each.id !== id);
   }
 
+  dismissQuestionsIn(note: string): void {
+    for (const { id, notice } of this.#merges)
+      if ((notice.type === 'two-versions' || notice.type === 'check-merge') && notice.note === note) this.dismiss(id);
+  }
+
   dismissMerges(): void {
     this.#merges = [];
   }

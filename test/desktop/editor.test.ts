@@ -1,10 +1,11 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
-import { isMac } from './support/as-mac.ts';
+import { isMac, playsMac } from './support/as-mac.ts';
 import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { dropFiles } from './support/drop-files.ts';
 import { firstVisibleLine } from './support/first-visible-line.ts';
+import { editorView } from './support/phone.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const sample = `# Camp in June
@@ -254,6 +255,62 @@ describe('the editor', () => {
     });
     await app.page.getByRole('cell', { name: 'Tent' }).click({ button: 'right' });
     await expect.poll(() => markdownOf('Right button')).toContain('| Costs |\n| ---: |\n| 120 |\n');
+  });
+
+  it('moves past hidden marks to the start and end of a line', async () => {
+    const edges = ['[[Plan]]', '[^1]', '**bold**', '[shop](https://example.org)', '`code`'];
+    const lines = edges.map((edge, index) => `${edge} middle${index} ${edge}`);
+    const text = `${lines.join('\n\n')}\n\n[^1]: Source`;
+    await write('Edges', text);
+    const control = playsMac ? 'Meta' : 'Control';
+    const [home, end] = isMac ? [`${control}+KeyA`, `${control}+KeyE`] : ['Home', 'End'];
+    for (const line of lines) {
+      const [from, to] = [text.indexOf(line), text.indexOf(line) + line.length];
+      const middle = from + line.indexOf('middle');
+      const selectionAfter = async (key: string): Promise<unknown> => {
+        await app.page.evaluate(`${editorView}.dispatch({ selection: { anchor: ${middle} } })`);
+        await press(key);
+        return app.page.evaluate(`${editorView}.state.selection.main.toJSON()`);
+      };
+      expect(await selectionAfter(home), line).toEqual({ anchor: from, head: from });
+      expect(await selectionAfter(end), line).toEqual({ anchor: to, head: to });
+      expect(await selectionAfter(`Shift+${home}`), line).toEqual({ anchor: middle, head: from });
+      expect(await selectionAfter(`Shift+${end}`), line).toEqual({ anchor: middle, head: to });
+    }
+  });
+
+  it('stops before a link that begins a wrapped row', async () => {
+    await write('Rows', `${'[[Planning]] '.repeat(14)}end`);
+    await press('Home', 'x');
+    expect(await app.text()).toMatch(/\]\] ?x ?\[\[/);
+  });
+
+  it('keeps the backslashes of a pasted path', { tags: 'no-mac' }, async () => {
+    const path = String.raw`\\nas\team\_archive`;
+    await write('Paths', 'See ');
+    await copyFromWebPage(path, '');
+    await press('ControlOrMeta+v');
+    await app.page.keyboard.type(' today');
+    await app.untilText(`See \`${path}\` today`);
+  });
+
+  it('shows competing suggestions apart, and does not scroll sideways for their cards', async () => {
+    await write('Rivals', 'We meet at nine');
+    for (const words of ['ten', 'eleven']) {
+      await app.page.evaluate(`{
+        const anchor = ${editorView}.state.doc.toString().indexOf('nine');
+        ${editorView}.dispatch({ selection: { anchor, head: anchor + 4 }, userEvent: 'select' });
+      }`);
+      await app.page.getByRole('toolbar').getByText('Suggest').click();
+      await app.page.locator('textarea:focus').fill(words);
+      await press('Enter');
+    }
+    const boxOf = (index: number) => app.get('editor').locator('ins').nth(index).boundingBox();
+    const [first, second] = [(await boxOf(0))!, (await boxOf(1))!];
+    expect(second.x - first.x - first.width).toBeGreaterThan(4);
+    expect(await app.page.evaluate(`${editorView}.scrollDOM.scrollWidth - ${editorView}.scrollDOM.clientWidth`)).toBe(
+      0,
+    );
   });
 
   it('makes a link with the toolbar, whose field asks for the address', async () => {

@@ -195,6 +195,23 @@ describe('a laptop in two groups', () => {
     },
   );
 
+  it('pastes a passage that was cut in the other one with its picture, footnote and comment', async () => {
+    const { app, team, lecture } = await studentOfTwo();
+    const image = await addImage(lecture, png(300, 120));
+    const text = `See {==this==}{>>Why?<<} map.[^1]\n\n[^1]: ${image.markdown}`;
+    await writeNote(lecture, 'Map', text);
+    await app.openNote('Map');
+    await app.untilText(text);
+    for (const key of ['ControlOrMeta+Home', 'Shift+End', 'ControlOrMeta+x']) await app.get('editor').press(key);
+    await app.get('group-menu').click();
+    await app.get('group-item').filter({ hasText: 'Team' }).click();
+    await untilShown(app, 'Team');
+    await app.untilText('Our plan');
+    for (const key of ['ControlOrMeta+a', 'ControlOrMeta+v']) await app.get('editor').press(key);
+    await app.untilText(text);
+    await expect.poll(() => team.call('images.check', { name: image.name }), patiently).toEqual({ intact: true });
+  });
+
   it('moves a note with its picture, and searches the other groups only on request', async () => {
     const { app, team, lecture } = await studentOfTwo();
     const image = await addImage(lecture, png(300, 120));

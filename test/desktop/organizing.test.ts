@@ -144,7 +144,9 @@ describe('two people who organize their notes', () => {
       .toMatch(/^Bring tents.\n\nWe meet at ten\n> \*\*Ana · .+\*\*\n> We meet at six\n$/);
     await ana.openNote('Camp');
     await ana.untilText(await bo.text());
-    await ana.get('notices-waiting').waitFor();
+    // The open note has a card for its conflict, so only the other note needs a notice.
+    await expect.poll(() => ana.get('notice').allInnerTexts()).toEqual([expect.stringContaining('Hotel')]);
+    await ana.get('notices-waiting').waitFor({ state: 'detached' });
     await ana.get('next-doubt').click();
     await expect.poll(() => ana.get('doubt-side').locator('b').allInnerTexts()).toEqual(['Bo', 'Ana']);
     await checkScreen(ana, 'two-versions');
@@ -154,8 +156,6 @@ describe('two people who organize their notes', () => {
     await ana.page.locator('[data-testid=two-versions]:focus').waitFor();
     await press('Tab', 'Tab', 'Enter');
     await bo.untilText(`${base}six`);
-    // The notice of the two versions has gone with them.
-    await ana.get('notices-waiting').waitFor({ state: 'detached' });
     await ana.get('notice-show-place').click();
     await ana.page.locator('.cm-found-text', { hasText: 'The Porto hotel costs 95' }).waitFor();
     expect(await ana.get('notice').count()).toBe(0);

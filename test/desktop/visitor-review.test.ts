@@ -19,11 +19,19 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
     const { note } = (await bo.call('notes.list', { named: 'Report', linearizable: true })).notes[0]!;
     await ana.get('nav-for-me').click();
 
-    await step('a reviewer cannot type, but suggests', async () => {
+    await step('a reviewer who types makes a suggestion', async () => {
       const mia = await startPhone();
       await mia.scan((await share(bo, { scope: { type: 'note', note }, access: 'suggest' })).url, 'Mia');
       await mia.tapBehind('We sold');
-      await mia.type('x');
+      await mia.page.evaluate(`${editorView}.dispatch({ selection: { anchor: 21 } })`);
+      await mia.page.keyboard.press('Backspace');
+      await mia.type('lve');
+      expect(await mia.get('comment-field').inputValue()).toBe('solved');
+      await mia.page.getByRole('button', { name: 'Cancel' }).tap();
+      await mia.page.evaluate(`${editorView}.dispatch({ selection: { anchor: 23, head: 26 } })`);
+      await mia.type('about');
+      expect(await mia.get('comment-field').inputValue()).toBe('about');
+      await mia.page.getByRole('button', { name: 'Cancel' }).tap();
       await mia.page.evaluate(`${editorView}.dispatch({ selection: { anchor: 23, head: 26 } })`);
       await mia.get('bar-suggest').tap();
       await mia.page.locator('textarea:focus').waitFor();
@@ -42,11 +50,27 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await ana.get('accept-all').waitFor();
       expect(await ana.get('editor').locator('del, ins').allInnerTexts()).toEqual(['We', 'They', '950', '905']);
       await checkScreen(ana, 'suggestions');
+      const overflowAt300px = `{
+        const bar = document.querySelector('article > .bar');
+        bar.style.width = '300px';
+        const overflow = bar.scrollWidth - bar.clientWidth;
+        bar.style.width = '';
+        overflow;
+      }`;
+      expect(await ana.page.evaluate(overflowAt300px), 'the bar of a narrow pane').toBe(0);
       for (const key of ['d', 'l']) await ana.page.keyboard.press(`ControlOrMeta+Shift+${key}`);
       await ana.untilText('We sold 905 copies.');
     });
 
-    await step('the sentence that Bo has cut comes back', async () => {
+    const leaveAndReturn = async (): Promise<void> => {
+      await ana.get('nav-for-me').click();
+      await ana.get('for-me').waitFor();
+      await ana.openNote('Report');
+    };
+
+    await step('the sentence that Bo has cut comes back, even after Ana has looked elsewhere', async () => {
+      await ana.get('since-seen').waitFor();
+      await leaveAndReturn();
       await ana.get('since-seen').click();
       await ana.get('put-back').waitFor();
       await checkScreen(ana, 'since-last-seen');
@@ -59,6 +83,23 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await ana.get('history').waitFor({ state: 'detached' });
       await ana.page.keyboard.type('Q');
       await expect.poll(() => ana.text()).toContain('Q');
+    });
+
+    await step('a dismissed change is not offered again', async () => {
+      const cut = async (word: string): Promise<void> => {
+        await ana.untilSaved();
+        const from = (await bo.call('notes.read', { note })).text.indexOf(word);
+        await bo.call('notes.edit', { note, splices: [{ from, to: from + word.length, insert: '' }] });
+        await expect.poll(() => ana.text()).not.toContain(word);
+      };
+      await cut('dear');
+      await ana.get('dismiss-since-seen').click();
+      await ana.get('since-seen').waitFor({ state: 'detached' });
+      await leaveAndReturn();
+      await cut('sold');
+      await ana.get('since-seen').click();
+      await ana.get('version-text').getByText('sold').waitFor();
+      expect(await ana.get('version-text').innerText()).not.toContain('dear');
     });
   });
 });

@@ -31,6 +31,18 @@ interface CutThread {
 let cutThreads: readonly CutThread[] = [];
 let copiedLetters = '';
 
+interface LastCut {
+  readonly cutThreads: readonly CutThread[];
+  readonly copiedLetters: string;
+}
+
+export const lastCutMemory = {
+  save: (): LastCut | null => (cutThreads.length > 0 ? { cutThreads, copiedLetters } : null),
+  restore(saved: LastCut): void {
+    ({ cutThreads, copiedLetters } = saved);
+  },
+};
+
 const withoutComments = EditorView.clipboardOutputFilter.of((text, state) => {
   cutThreads = [];
   const { main } = state.selection;
@@ -121,4 +133,4 @@ function pasted(state: EditorState, range: SourceRange, threads: readonly CutThr
 }
 
 /** Both run after the filters of `marks/`. */
-export const commentsOnClipboard: Extension = [Prec.lowest(withoutComments), Prec.high(moveThreads)];
+export const commentsOnClipboard: Extension = [Prec.low(withoutComments), Prec.high(moveThreads)];

@@ -97,7 +97,12 @@ export const draftsField = StateField.define<readonly CommentDraft[]>({
 });
 
 /** `wantsFocus`: the next input belongs to the field of this thread. Without a key, no thread is active. */
-export const activate = StateEffect.define<{ readonly key: string | null; readonly wantsFocus: boolean }>();
+export const activate = StateEffect.define<{
+  readonly key: string | null;
+  readonly wantsFocus: boolean;
+  /** The text to select within the field. */
+  readonly selection?: SourceRange;
+}>();
 
 /** The key of the thread or question at the cursor, or of the one that the person has turned to. Typing elsewhere ends that. */
 export const activeField = StateField.define<string | null>({

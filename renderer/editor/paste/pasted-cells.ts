@@ -50,5 +50,5 @@ function fillCells(state: EditorState, { table, rows, row, column, cell }: Place
       insert: start + written(0, (columnAt) => valueAt(at, columnAt)),
     });
   const anchor = state.changes(changes).mapPos(cell.between.from, -1) + 1 + (cells[0]?.[0]?.length ?? 0);
-  return { changes, selection: { anchor }, userEvent: 'input.table', scrollIntoView: true };
+  return { changes, selection: { anchor }, userEvent: 'input.table.paste', scrollIntoView: true };
 }

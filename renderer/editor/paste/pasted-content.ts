@@ -13,6 +13,8 @@ import { insertPasted, insertText } from './insertion.ts';
 import { KeptPlace, keptPlaces } from './kept-places.ts';
 import { cellsInText, pasteCells } from './pasted-cells.ts';
 import { setProblems } from './problems.ts';
+import { readPassage } from './references/copied-passage.ts';
+import { withLiteralPaths } from './windows-paths.ts';
 
 export interface PasteWords extends Readonly<Record<Loss | 'noteLeft', string>> {
   readonly addingPictures: (number: number, count: number) => string;
@@ -55,15 +57,23 @@ export function pastedContent(words: PasteWords, notify: (message: string) => vo
       // Markdown that was copied in Raftpad stays as it is.
       const html = data.types.includes('text/markdown') ? '' : data.getData('text/html');
       const content = html === '' ? 'unformatted' : readClipboardHtml(html);
-      if (content === 'unformatted') return pasteCells(view, () => cellsInText(text));
+      if (content === 'unformatted') return pastePlainText(view, text, readPassage(data) !== null);
       if (content === 'too-large') {
-        insertText(view, text, 'input.paste');
+        insertText(view, withLiteralPaths(text), 'input.paste');
         report(view, ['formatting']);
       } else void pasteContent(view, content, data.getData('text/rtf'));
       return true;
     },
   });
   return [keptPlaces, handlers];
+}
+
+/** Returns false to leave the paste to CodeMirror. */
+function pastePlainText(view: EditorView, text: string, isFromNote: boolean): boolean {
+  const markdown = isFromNote ? text : withLiteralPaths(text);
+  if (pasteCells(view, () => cellsInText(markdown))) return true;
+  if (markdown !== text) insertText(view, markdown, 'input.paste');
+  return markdown !== text;
 }
 
 /** Returns the address of the picture. Null: the member has refused it. */

@@ -39,6 +39,8 @@ export const notesEn = {
     paste: {
       addingPictures: (number: number, all: number) => `Pasting picture ${number} of ${all}…`,
       pictures: 'Some pictures could not be pasted. Copy each one by itself, or drop its file here.',
+      missingAttachments: (files: number) =>
+        `The text was pasted, but ${count(files, 'attachment', 'attachments')} could not be copied. Save the missing files from the original note, and add them here.`,
       webPictures: 'Pictures from the web were pasted as links. To keep a picture, copy it by itself.',
       media: 'Videos, sounds and embedded pages were left out.',
       comments: 'The comments of the document were left out.',
@@ -119,6 +121,7 @@ export const notesEn = {
   history: {
     title: 'History',
     close: 'Close the history',
+    dismissChanges: 'Mark changes as seen',
     sinceSeen: 'Since you last saw it',
     putBack: 'Put back',
     putBackWords: (words: string): string => `Put back: ${words}`,

@@ -38,6 +38,8 @@ export const notesZhCN: typeof notesEn = {
     paste: {
       addingPictures: (number: number, all: number) => `正在粘贴第 ${number} 张图片，共 ${all} 张…`,
       pictures: '有些图片没能粘贴。请逐张复制，或把图片文件拖到这里。',
+      missingAttachments: (files: number) =>
+        `文字已粘贴，但有 ${files} 个附件未能复制。请从原笔记中保存这些文件，再添加到这里。`,
       webPictures: '网页上的图片已粘贴为链接。要保存某张图片，请单独复制它。',
       media: '视频、音频和嵌入的网页没有粘贴。',
       comments: '文档中的批注没有粘贴。',
@@ -111,6 +113,7 @@ export const notesZhCN: typeof notesEn = {
   history: {
     title: '历史',
     close: '关闭历史',
+    dismissChanges: '将改动标为已读',
     sinceSeen: '上次查看后的改动',
     putBack: '放回',
     putBackWords: (words) => `放回：${words}`,

@@ -29,6 +29,7 @@
   import SinceSeenLink from './history/SinceSeenLink.svelte';
   import { diagramHost } from './images/enlarge.ts';
   import { noteImages } from './images/note-images.ts';
+  import { referenceHost } from './images/reference-host.ts';
   import Backlinks from './organizing/Backlinks.svelte';
   import { linkTargets } from './organizing/link-targets.ts';
   import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
@@ -82,6 +83,12 @@
 
   $effect(() => {
     if (view !== null && session !== null && phase.type === 'open') doubts.showIn(view, session);
+  });
+
+  /** The note shows a card for a conflict or a merge warning, which a notice would only repeat. */
+  let hasQuestions = $state(false);
+  $effect(() => {
+    if (hasQuestions && !isCovered) app.notices.dismissQuestionsIn(note);
   });
 
   $effect(() => {
@@ -150,6 +157,7 @@
               shell: app.shell,
             }),
           ],
+          references: referenceHost(app, note),
           openLink: (address) => void app.shell.openLink(address),
         });
         show(made);
@@ -274,6 +282,7 @@
           host={commentHost(app, note)}
           isReadOnly={phase.type === 'deleted'}
           isOpening={phase.type === 'opening' || !areDoubtsKnown}
+          onquestions={(count: number) => (hasQuestions = count > 0)}
           awaitsDoubts={areDoubtsKnown && doubts.hasAny}
         >
           {#snippet doubtCard(card, isActive)}<DoubtSides view={shown} {card} {isActive} />{/snippet}
@@ -328,6 +337,7 @@
 
 <style>
   article {
+    grid-template-rows: auto minmax(0, 1fr);
     grid-template-columns: minmax(0, 1fr);
     position: relative;
   }

@@ -1,7 +1,8 @@
 /** Makes the editor of the app fit a visitor and a phone. */
-import { EditorState, Transaction, type Extension } from '@codemirror/state';
+import { EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { isReviewer } from '../../editor/comments/commands.ts';
+import { typeToSuggest } from '../../editor/comments/type-to-suggest.ts';
 import { makeEditor, type EditorVisit } from '../../editor/editor.ts';
 import { formatsOf, type Format } from '../../editor/formats.ts';
 import { foldControls } from '../../editor/outline/fold-controls.ts';
@@ -69,6 +70,9 @@ export function makeVisitorEditor(
       webLinksByTouch,
       cursors(visit, settings.note),
     ],
+    references: {
+      origin: () => ({ group: '', note: settings.note, title: visit.notes.find(settings.note)?.title ?? '' }),
+    },
     openLink: openWebLink,
   });
 }
@@ -81,6 +85,7 @@ function reviewing(visit: VisitState): Extension {
   return [
     EditorState.readOnly.of(true),
     isReviewer.of(true),
+    typeToSuggest(() => visit.toast.show(i18n.messages.visitorPage.reviewHint)),
     EditorView.contentAttributes.of({ inputmode: 'none' }),
     stepLimit(() => visit.toast.show(i18n.messages.visitorPage.tooMuch)),
   ];
@@ -98,13 +103,15 @@ function writing(visit: VisitState): Extension {
 
 /** Refuses a change that does not fit into one call of a visitor. Its undo must fit too, because undo passes no filter. */
 function stepLimit(onRefused: () => void): Extension {
-  return EditorState.transactionFilter.of((transaction) => {
+  const filter = EditorState.transactionFilter.of((transaction) => {
     const { changes, docChanged, startState } = transaction;
     if (!docChanged || transaction.annotation(Transaction.remote) === true) return transaction;
     if (Math.max(sizeInBatch(changes), sizeInBatch(changes.invert(startState.doc))) <= batchSize) return transaction;
     queueMicrotask(onRefused);
     return [];
   });
+  // Runs last, to see the final change.
+  return Prec.highest(filter);
 }
 
 export function commentHost(visit: VisitState, view: EditorView): CommentHost {

@@ -127,9 +127,7 @@ export class ParsedNote {
   }
 
   #definitionOfLabel(node: SyntaxNode): Definition | null {
-    const label = node.getChild('LinkLabel');
-    const from = node.from + (node.name === 'ImageReference' ? 1 : 0);
-    const range = label !== null && label.to - label.from > 2 ? label : { from, to: label?.from ?? node.to };
+    const range = labelRangeOf(node);
     return range.to - range.from > 1_001 ? null : (this.#definitions?.get(labelKey(this.textOf(range))) ?? null);
   }
 
@@ -189,7 +187,15 @@ const withWrittenAddress: NodeNames = ['Link', 'Image', 'LinkReference'];
 /** The editor reuses the sections that have not changed. Positions refer to the section. */
 const sectionDefinitions = new WeakMap<Tree, readonly [string, Definition][]>();
 
-const labelKey = (label: string): string =>
+/** Returns the brackets of a reference that name its definition. */
+export function labelRangeOf(node: SyntaxNode): SourceRange {
+  const label = node.getChild('LinkLabel');
+  const from = node.from + (node.name === 'ImageReference' ? 1 : 0);
+  return label !== null && label.to - label.from > 2 ? label : { from, to: label?.from ?? node.to };
+}
+
+/** Labels ignore case and spacing. `label` includes its brackets. */
+export const labelKey = (label: string): string =>
   label
     .slice(1, -1)
     .replace(/\n[\s>]*/g, ' ')

@@ -214,8 +214,6 @@ async function showMerge({ ana, chen }: Team): Promise<void> {
   await replace(chen, lodging.note, '80', '95');
   await ana.openNote(lodging.title);
   await ana.get('editor').getByText('Saturday').waitFor();
-  // The notice about the merge would cover the note.
-  await ana.reload();
   await ana.get('two-versions').waitFor();
   await takeGuidePictures(ana, 'apart', 700);
 }

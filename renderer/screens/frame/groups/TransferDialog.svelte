@@ -60,7 +60,7 @@
     await requireSaved(notes);
     const member = groups.memberOf(folder);
     if (folder === privateFolder) await preparePrivateNotes(member, texts.private);
-    const pathOf = (name: string): Promise<string> => app.shell.shareAttachment({ name, folder });
+    const pathOf = (name: string): Promise<string> => app.shell.shareAttachment({ name, from: groups.shown, folder });
     const source = {
       member: app.connection,
       pathOf,

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { suggestMentions } from '../../../../src/notes/markdown/agenda/mentions.ts';
   import { readRewording, writeRewording } from '../../../../src/notes/text/suggestions.ts';
+  import { pasteIntoField } from '../../../editor/paste/field-paste.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
   import PeopleSuggestions from './PeopleSuggestions.svelte';
@@ -79,6 +80,7 @@
     aria-activedescendant={suggested === null ? undefined : `${id}-${chosen}`}
     bind:this={field}
     oninput={input}
+    onpaste={(event) => pasteIntoField(event, replaces !== '')}
     onblur={() => (suggested = null)}
     onpointerdown={() => (suggested = null)}
     onkeydown={keydown}></textarea>

@@ -7,6 +7,7 @@
   import { EditorView, type ViewUpdate } from '@codemirror/view';
   import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { on } from 'svelte/events';
+  import type { SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
   import { nextCard } from '../../../editor/comments/commands.ts';
   import { isOpenSuggestion, nextSuggestion } from '../../../editor/comments/decisions.ts';
   import type { DoubtCard } from '../../../editor/comments/doubts.ts';
@@ -41,8 +42,10 @@
     doubtCard?: Snippet<[card: DoubtCard, isActive: boolean]>;
     /** True if doubts are on their way to the editor. */
     awaitsDoubts?: boolean;
+    /** Reports the number of conflicts and merge warnings that have a card. */
+    onquestions?: (count: number) => void;
   }
-  let { view, isReadOnly, isOpening, host, doubtCard, awaitsDoubts = false }: Props = $props();
+  let { view, isReadOnly, isOpening, host, doubtCard, awaitsDoubts = false, onquestions }: Props = $props();
   provideCommentHost(untrack(() => host));
 
   /** In pixels. From this width on, the cards fit if the text moves aside. The window has it at its first size. */
@@ -138,16 +141,17 @@
     suggestionCount = threads.filter(isOpenSuggestion).length;
     count = threads.length - suggestionCount;
     questionCount = questionsOf(state).length;
+    onquestions?.(questionCount);
     active = state.field(activeField);
     opened = request !== undefined || opened === active ? active : null;
     mayMoveText ||= opened !== null;
     cards = all.filter((card) => card.key === active || isNear(card));
     await tick();
-    if (request !== undefined) reveal(request.wantsFocus);
+    if (request !== undefined) reveal(request.wantsFocus, request.selection);
     view.requestMeasure(measure);
   }
 
-  function reveal(wantsFocus: boolean): void {
+  function reveal(wantsFocus: boolean, selection?: SourceRange): void {
     const card = hasMargin ? layer.querySelector('[data-active=true]') : sheet;
     // The card of a question has no field, and takes the focus itself.
     const first = card?.querySelector('textarea') ?? card?.querySelector<HTMLElement>('[tabindex="-1"]');
@@ -158,7 +162,8 @@
       const isUntouched = cards.some(
         (each) => each.key === active && !isQuestion(each) && each.replaces === field.value,
       );
-      field.setSelectionRange(isUntouched ? 0 : field.value.length, field.value.length);
+      const { from, to } = selection ?? { from: isUntouched ? 0 : field.value.length, to: field.value.length };
+      field.setSelectionRange(from, to);
     }
     // The sheet may have taken the place of the passage.
     if (inSheet !== undefined) view.dispatch({ effects: EditorView.scrollIntoView(inSheet.to) });

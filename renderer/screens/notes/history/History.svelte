@@ -104,9 +104,9 @@
       >
     </div>
     {#if shown !== null}
-      <VersionText {title} {shown} />
+      <VersionText {note} {title} {shown} />
     {:else if sinceSeen !== null}
-      <VersionText {title} shown={{ text: sinceSeen.present, other: sinceSeen.seen }} {putBack} />
+      <VersionText {note} {title} shown={{ text: sinceSeen.present, other: sinceSeen.seen }} {putBack} />
     {/if}
   </div>
 {/if}

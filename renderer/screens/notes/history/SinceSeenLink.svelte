@@ -8,6 +8,7 @@
   let { note, isNarrow }: { note: string; isNarrow: boolean } = $props();
   const app = useApp();
   const label = $derived(i18n.messages.history.sinceSeen);
+  const dismissal = $derived(i18n.messages.history.dismissChanges);
   const seen = $derived(changedSinceSeen.get(note));
 
   function show(): void {
@@ -17,14 +18,31 @@
 </script>
 
 {#if seen !== undefined}
-  <button type="button" class="button quiet" aria-label={label} title={label} data-testid="since-seen" onclick={show}>
-    {#if isNarrow}<Icon name="follow" />{:else}{label}{/if}
-  </button>
+  <div class="changes">
+    <button type="button" class="button quiet" aria-label={label} title={label} data-testid="since-seen" onclick={show}>
+      {#if isNarrow}<Icon name="follow" />{:else}{label}{/if}
+    </button>
+    <button
+      type="button"
+      class="button quiet square"
+      aria-label={dismissal}
+      title={dismissal}
+      data-testid="dismiss-since-seen"
+      onclick={() => seen.dismiss()}><Icon name="close" size={14} /></button
+    >
+  </div>
 {/if}
 
 <style>
-  .button.quiet {
+  .changes {
+    display: flex;
+    border-radius: var(--radius-small);
+    box-shadow: inset 0 0 0 1px var(--line);
+  }
+  .button:not(.square) {
     padding-inline: 8px;
+  }
+  .button.quiet {
     color: var(--accent);
     font-size: inherit;
   }

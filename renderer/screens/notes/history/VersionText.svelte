@@ -5,8 +5,11 @@
   import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
   import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';
+  import { carriedReferences } from '../../../editor/paste/references/carried-references.ts';
+  import { clipboardEvents } from '../../../editor/paste/references/clipboard-events.ts';
   import { diagramHost } from '../images/enlarge.ts';
   import { noteImages } from '../images/note-images.ts';
+  import { referenceHost } from '../images/reference-host.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { Difference } from '../../shared/differences/changes-of-others.ts';
@@ -14,11 +17,12 @@
   import type { ShownVersion } from './history-state.svelte.ts';
 
   interface Props {
+    note: string;
     title: string;
     shown: Pick<ShownVersion, 'text' | 'other'>;
     putBack?: (difference: Difference) => void;
   }
-  let { title, shown, putBack }: Props = $props();
+  let { note, title, shown, putBack }: Props = $props();
 
   // Edits of the note load the same texts again. The view must then keep its scroll position.
   const text = $derived(withSpelledOutComments(shown.text));
@@ -44,6 +48,8 @@
       extensions: [
         formattedText((address) => void app.shell.openLink(address)),
         noteImages(app),
+        carriedReferences(referenceHost(app, note)),
+        clipboardEvents,
         diagrams(diagramHost),
         marks,
         EditorState.readOnly.of(true),

@@ -1,5 +1,5 @@
-/** Compares an open note with its text at the end of the last visit, and remembers the text for the next one. */
-import type { Extension, Text } from '@codemirror/state';
+/** Compares an open note with its text at the end of the last visit, and remembers the text for the next one. Unread changes carry over. */
+import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
@@ -30,18 +30,21 @@ class LastSeen {
   readonly #app: AppState;
   readonly #note: string;
   readonly #view: EditorView;
-  readonly #changes: ChangesOfOthers;
   readonly #openedAtMs = performance.now();
   readonly #stops: readonly (() => void)[];
+  #changes: ChangesOfOthers;
+  /** The changes since the person last opened the comparison. Until then, the same object as `#changes`. */
+  #unread: ChangesOfOthers;
+  /** Some of the unread changes arrived while the person was not looking. */
   #hasMissed: boolean;
-  /** The last text that the person had before their eyes, if it is not saved yet. */
-  #unsaved: Text | null = null;
+  #isUnsaved = false;
   #comparing: ReturnType<typeof setTimeout> | undefined;
   #saving: ReturnType<typeof setTimeout> | undefined;
 
   constructor(app: AppState, note: string, view: EditorView) {
     [this.#app, this.#note, this.#view] = [app, note, view];
     this.#changes = new ChangesOfOthers(view.state.doc, seenTextOf(note));
+    this.#unread = this.#changes;
     this.#hasMissed = !this.#changes.isEmpty;
     // A window that closes does not destroy its editor.
     this.#stops = [app.shell.onClosing(() => this.#save()), on(window, 'focus', () => this.#see())];
@@ -51,7 +54,8 @@ class LastSeen {
 
   update({ docChanged, transactions }: ViewUpdate): void {
     if (!docChanged) return;
-    for (const transaction of transactions) this.#changes.follow(transaction);
+    for (const changes of new Set([this.#changes, this.#unread]))
+      for (const transaction of transactions) changes.follow(transaction);
     if (!transactions.some(isByOthers)) return this.#see();
     const sinceMs = performance.now() - Math.max(this.#openedAtMs, this.#app.presence.reunitedAtMs);
     if (document.hasFocus()) this.#see();
@@ -68,6 +72,15 @@ class LastSeen {
 
   show(): void {
     this.shown = this.#changes.texts;
+    this.#markAsRead();
+  }
+
+  dismiss(): void {
+    this.#markAsRead();
+    this.#changes = this.#unread;
+    this.hide();
+    changedSinceSeen.delete(this.#note);
+    this.#view.focus();
   }
 
   hide(): void {
@@ -83,26 +96,36 @@ class LastSeen {
     return this.#view.state.doc !== doc;
   }
 
+  get #hasUnread(): boolean {
+    return this.#hasMissed || this.#unread.hasRemovals;
+  }
+
+  #markAsRead(): void {
+    this.#unread = new ChangesOfOthers(this.#view.state.doc, null);
+    this.#hasMissed = false;
+    this.#see();
+  }
+
   #compareSoon(): void {
     this.#comparing ??= setTimeout(() => {
       this.#comparing = undefined;
-      if (changedSinceSeen.has(this.#note) || !(this.#hasMissed || this.#changes.hasRemovals)) return;
+      if (changedSinceSeen.has(this.#note) || !this.#hasUnread) return;
       const { seen, present } = this.#changes.texts;
       if (seen !== present) changedSinceSeen.set(this.#note, this);
-      this.#hasMissed = false;
+      else this.#hasMissed = false;
     }, compareMs);
   }
 
   #see(): void {
-    this.#unsaved = this.#view.state.doc;
+    this.#isUnsaved = true;
     clearTimeout(this.#saving);
     this.#saving = setTimeout(() => this.#save(), saveMs);
   }
 
   #save(): void {
     clearTimeout(this.#saving);
-    if (this.#unsaved !== null && this.#app.notes.find(this.#note) !== null)
-      keepSeenText(this.#note, this.#unsaved.toString());
-    this.#unsaved = null;
+    if (this.#isUnsaved && this.#app.notes.find(this.#note) !== null)
+      keepSeenText(this.#note, this.#hasUnread ? this.#unread.texts.seen : this.#view.state.doc.toString());
+    this.#isUnsaved = false;
   }
 }

@@ -41,12 +41,13 @@ export class Keyboard {
   }
 
   /** In `text`, `‸` is the cursor, or two of them are the ends of a selection. */
-  static at(text: string): Keyboard {
+  static at(text: string, more: Extension = []): Keyboard {
     const [before = '', selected = '', after] = text.split('‸');
     return new Keyboard(
       text.replaceAll('‸', ''),
       before.length,
       before.length + (after === undefined ? 0 : selected.length),
+      more,
     );
   }
 

@@ -1,0 +1,105 @@
+/**
+ * A copied passage brings along what it refers to: footnotes, link definitions, its note's headings, and attachments.
+ *
+ * The references are adjusted after all other rules have placed the text. That covers every way to paste or drop, leaves code alone, and
+ * takes no extra undo step.
+ */
+import {
+  EditorState,
+  Prec,
+  type ChangeSet,
+  type ChangeSpec,
+  type Extension,
+  type Transaction,
+} from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { attachmentsIn } from '../../../../src/api/attachments/attachments.ts';
+import { labelsOf } from '../../../../src/notes/markdown/labels.ts';
+import { ParsedNote, type SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
+import { editsOf, isBareCopy } from '../../comments/bare-copy.ts';
+import { contains } from '../../../../src/notes/typing/nodes.ts';
+import { wholeTree } from '../../syntax/whole-tree.ts';
+import { readPassage, recordCopy, type ClipboardData, type CopiedPassage, type NoteOrigin } from './copied-passage.ts';
+import { linksToSource } from './heading-links.ts';
+import { relabel } from './relabelling.ts';
+
+export interface ReferenceHost {
+  origin(): NoteOrigin;
+  /** Copies the attachments that this group lacks from `group`, and reports any failure. */
+  fetchAttachments?(names: readonly string[], group: string): void;
+}
+
+/** The passage of the latest paste or drop. Null: the text came from another app. */
+let arriving: CopiedPassage | null = null;
+
+export function beginPaste(data: Pick<ClipboardData, 'getData'> | null): void {
+  arriving = data && readPassage(data);
+}
+
+/** Both filters run after those of marks and comments. */
+export function carriedReferences(host: ReferenceHost): Extension {
+  const record = EditorView.clipboardOutputFilter.of((text, state) => {
+    recordCopy(state, text, host.origin());
+    return text;
+  });
+  const adjustReferences = EditorState.transactionFilter.of((transaction) => {
+    if (!isPaste(transaction) || isBareCopy(transaction.startState)) return transaction;
+    if (!insertedText(transaction).includes('[')) return transaction;
+    const { definitions = '', title = '', note } = arriving ?? {};
+    const isFromOtherNote = note !== undefined && note !== host.origin().note;
+    const labelled = withDefinitions(transaction, definitions, isFromOtherNote);
+    return isFromOtherNote && title !== '' ? withLinksTo(labelled, title) : labelled;
+  });
+  const fetchAttachments = EditorView.updateListener.of(({ transactions }) => {
+    // Text that is pasted into a suggestion enters the note when the suggestion is sent.
+    const paste = transactions.find((each) => isPaste(each) || each.isUserEvent('comment'));
+    if (paste === undefined || arriving === null) return;
+    const inserted = new Set(attachmentsIn(insertedText(paste)));
+    const names = attachmentsIn(`${arriving.text}\n${arriving.definitions}`).filter((name) => inserted.has(name));
+    if (names.length > 0) host.fetchAttachments?.(names, arriving.group);
+  });
+  return [Prec.lowest(record), Prec.highest(adjustReferences), fetchAttachments];
+}
+
+const isPaste = (transaction: Transaction): boolean =>
+  ['input.paste', 'input.drop', 'input.table.paste'].some((event) => transaction.isUserEvent(event));
+
+const insertedText = ({ changes }: Transaction): string =>
+  editsOf(changes)
+    .map(({ text }) => text)
+    .join('\n');
+
+function withDefinitions(paste: Transaction, carried: string, isFromOtherNote: boolean): Transaction {
+  if (carried === '' && !paste.newDoc.toString().includes(']:')) return paste;
+  const note = noteAfter(paste);
+  const { changes, missing } = relabel(note, { isPasted: insertedBy(paste.changes), carried, isFromOtherNote });
+  return followedBy(paste, [changes, missing === '' ? [] : appended(paste.state, note, missing)]);
+}
+
+function withLinksTo(paste: Transaction, title: string): Transaction {
+  return followedBy(paste, linksToSource(noteAfter(paste), insertedBy(paste.changes), title));
+}
+
+const noteAfter = ({ state }: Transaction): ParsedNote => new ParsedNote(wholeTree(state), state.doc);
+
+function followedBy(paste: Transaction, changes: ChangeSpec): Transaction {
+  return paste.startState.update(paste, { changes, sequential: true, filter: false });
+}
+
+function insertedBy(changes: ChangeSet): (range: SourceRange) => boolean {
+  const inserted: SourceRange[] = [];
+  changes.iterChangedRanges((_fromA, _toA, from, to) => inserted.push({ from, to }));
+  return (range) => inserted.some((each) => contains(each, range));
+}
+
+/** Definitions go at the end of the note, or before a last block that would swallow them, such as code without a closing fence. */
+function appended({ doc, selection }: EditorState, note: ParsedNote, definitions: string): ChangeSpec {
+  const lastFrom = doc.lineAt(note.tree.topNode.lastChild?.lastChild?.from ?? 0).from;
+  const last = doc.sliceString(lastFrom);
+  const isSwallowed = labelsOf(ParsedNote.of(`${last}\n\n${definitions}`)).definitions.every(
+    ({ from }) => from < last.length,
+  );
+  if (isSwallowed) return { from: lastFrom, insert: `\n${definitions}\n\n` };
+  const endsWithFreeLine = last.endsWith('\n') && selection.main.to < doc.length;
+  return { from: doc.length, insert: endsWithFreeLine ? `\n${definitions}\n` : `\n\n${definitions}` };
+}

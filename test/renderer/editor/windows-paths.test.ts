@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { withLiteralPaths } from '../../../renderer/editor/paste/windows-paths.ts';
+
+const { raw } = String;
+
+it.each([
+  raw`\\nas`,
+  raw`\\nas\team\_archive`,
+  raw`\\10.0.0.2\c$\Annual report.final.docx`,
+  raw`\\?\C:\Temp`,
+  raw`C:\Users\Ana Lee\.ssh\config`,
+  raw`C:\Program Files (x86)\App\__init__.py`,
+  raw`C:\logs\*.txt`,
+  raw`D:\项目\#归档\[2026]`,
+  raw`%APPDATA%\.config`,
+  raw`..\..\docs`,
+  raw`docs\_build\html`,
+  raw`HKLM\Software\{1234}`,
+  'C:\\Temp\\',
+])('the pasted path %s becomes code', (path) => {
+  expect(withLiteralPaths(path)).toBe(`\`${path}\``);
+  expect(withLiteralPaths(`See "${path}", or\n- ${path} today`)).toBe(`See "\`${path}\`", or\n- \`${path}\` today`);
+});
+
+it('two paths in a sentence are separate, and leave its punctuation outside', () => {
+  expect(withLiteralPaths(raw`From \\a\b to \\c\d.`)).toBe('From `\\\\a\\b` to `\\\\c\\d`.');
+  expect(withLiteralPaths(raw`文件在\\a\b。`)).toBe('文件在`\\\\a\\b`。');
+});
+
+it.each([
+  raw`C:\Users\Ana`,
+  raw`**C:\Temp** and \*stars\*`,
+  raw`snake\_case\_name`,
+  raw`C:\\Temp\\\_old and \\\\nas\\team`,
+  raw`$a \\b\_c$`,
+  '`\\\\nas\\team`',
+  '```\n\\\\nas\\team\n```',
+  'A hard break:\\\nnext',
+])('the pasted Markdown %j is unchanged', (text) => {
+  expect(withLiteralPaths(text)).toBe(text);
+});
