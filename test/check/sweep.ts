@@ -40,9 +40,12 @@ async function seekMistakes(seeds: number): Promise<void> {
   const planted = (Object.keys(mistakes) as Mistake[]).filter((mistake) => stages.includes(stageOf(mistake)));
   const counts = { found: 0, missed: 0, 'with another rule': 0 };
   for (const mistake of planted) {
+    const stage = stageOf(mistake);
+    const program = modelProgram([mistake, ...stylesOf(mistake)]);
+    // The scenes are the same with every seed.
+    const failedScene = await firstFailure(playScenes(program, stage));
     for (let seed = 1; seed <= seeds; seed += 1) {
-      const stage = stageOf(mistake);
-      const failed = await search([mistake, ...stylesOf(mistake)], { stage, seed, runs: usualRuns[stage] });
+      const failed = failedScene ?? (await firstFailure(playRuns(program, { stage, seed, runs: usualRuns[stage] })));
       counts[failed === null ? 'missed' : 'found'] += 1;
       if (failed?.breach?.rule === mistakes[mistake].rule) continue;
       if (failed === null) process.exitCode = 1;
@@ -64,7 +67,11 @@ async function seekFalseAlarms(wantedRuns: number): Promise<void> {
     const styles = Object.values(correctPrograms)[seed - 1] ?? drawStyles(seededRandom(seed));
     counts.programs += 1;
     for (const stage of stages) {
-      const failed = await search(styles, { stage, seed, runs: runsOfProgram });
+      const program = modelProgram(styles);
+      const failed = await firstFailure(
+        playScenes(program, stage),
+        playRuns(program, { stage, seed, runs: runsOfProgram }),
+      );
       counts.runs += runsOfProgram;
       if (stage === 'clients') reads[wayOfReading(styles)] += runsOfProgram;
       if (failed === null) continue;
@@ -74,11 +81,6 @@ async function seekFalseAlarms(wantedRuns: number): Promise<void> {
     }
   }
   console.log('Correct programs:', counts, 'Runs with reads:', reads);
-}
-
-function search(switches: readonly (Style | Mistake)[], plan: { stage: CheckStage; seed: number; runs: number }) {
-  const program = modelProgram(switches);
-  return firstFailure(playScenes(program, plan.stage), playRuns(program, plan));
 }
 
 function wayOfReading(styles: readonly Style[]) {

@@ -25,8 +25,10 @@ describe.each(seeds(1))('with the seed %i', (seed) => {
   });
 });
 
-/** These only stop the progress, and need a calm in which some servers are cut off. */
 const withoutScene: readonly Mistake[] = [
+  // The read invariant finds this one, even though no stale value is returned.
+  'takes its no-op as a confirmation',
+  // These only stop the progress, and need a calm in which some servers are cut off.
   'needs all votes',
   'campaigns only once',
   'misses the term of a reply',

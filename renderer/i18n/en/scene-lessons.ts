@@ -208,20 +208,6 @@ export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly 
     answer: 'no',
     why: 'They prove the opposite. Compare the terms first, and drop all waiting reads when you step down (dissertation, §6.4).',
   },
-  'a read after a confirmed read': {
-    situation:
-      'A majority confirms one read at Ana, Bo replaces her, and she gets a second read and the old replies again.',
-    question: 'Does the second read need new replies?',
-    answer: 'yes',
-    why: 'A confirmation speaks only of the past. Relying on it for a while is a lease, which needs clocks (dissertation, §6.4.1).',
-  },
-  'a read during a round of heartbeats': {
-    situation:
-      'The replies for one read are still on their way to Ana when Bo takes over and writes, and she gets a second read.',
-    question: 'May one round confirm both reads?',
-    answer: 'no',
-    why: 'Reads can share a round only if they all arrived before it began. A later read waits for the next round (dissertation, §6.4).',
-  },
   'a second read of one client': {
     situation:
       'A client’s read waits at Ana, gets its response from the new leader Bo, and the client sends Ana its next read.',
@@ -272,11 +258,5 @@ export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly 
     question: 'May this reply confirm the read?',
     answer: 'no',
     why: 'The kind of a reply does not matter. Its request must have left after the read arrived (dissertation, §6.4).',
-  },
-  'a read at a server that does not lead': {
-    situation: 'Chen has missed a write, and gets a read and then a delayed heartbeat that fits his log.',
-    question: 'May Chen respond?',
-    answer: 'no',
-    why: 'A majority can commit without Chen, and a heartbeat can be old. No follower or candidate knows that its store is current (§8).',
   },
 };

@@ -162,16 +162,6 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     question: '这些响应能确认这次读取吗？',
     why: '它们恰恰证明了相反的事。要先比较任期，退位时丢弃所有等待中的读取（博士论文 §6.4）。',
   },
-  'a read after a confirmed read': {
-    situation: '多数服务器确认了 Ana 的一次读取，随后 Bo 取代了她，她又收到第二次读取和重复的旧响应。',
-    question: '第二次读取需要新的响应吗？',
-    why: '确认只说明过去。在一段时间内继续依赖它就是租约，而租约需要时钟（博士论文 §6.4.1）。',
-  },
-  'a read during a round of heartbeats': {
-    situation: '为一次读取发出的心跳响应还在路上，Bo 已接任并完成写入，这时 Ana 收到第二次读取。',
-    question: '这一轮心跳可以同时确认两次读取吗？',
-    why: '只有在一轮心跳开始之前到达的读取，才能共用这一轮。之后的读取要等下一轮（博士论文 §6.4）。',
-  },
   'a second read of one client': {
     situation: '客户端的读取在 Ana 那里等待，却从新领导者 Bo 得到了回应，于是它把下一次读取发给 Ana。',
     question: '新的读取可以顶替等待中的那一次吗？',
@@ -211,10 +201,5 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     situation: '已被取代的 Ana 收到读取，随后收到 Chen 对她先前发出的快照的响应。',
     question: '这个响应可以确认这次读取吗？',
     why: '响应的种类无关紧要。它的请求必须是在读取到达之后发出的（博士论文 §6.4）。',
-  },
-  'a read at a server that does not lead': {
-    situation: 'Chen 错过了一次写入，他收到读取，随后收到一个与他的日志相符的延迟心跳。',
-    question: 'Chen 可以回应吗？',
-    why: '多数服务器没有 Chen 也能提交，心跳也可能是旧的。跟随者和候选者都无法知道自己的存储是不是最新的（§8）。',
   },
 };

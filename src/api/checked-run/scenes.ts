@@ -1,4 +1,4 @@
-/** The names of the prepared scenes. Reports and `--json` print them, so they stay in later releases. */
+/** The names of the prepared scenes. Reports and `--json` print them, so a scene is never renamed. */
 export type SceneName =
   | 'two candidates of one term'
   | 'late and repeated votes'
@@ -32,8 +32,6 @@ export type SceneName =
   | 'a read after all have crashed'
   | 'a read with one follower of four'
   | 'a read that meets a newer term'
-  | 'a read after a confirmed read'
-  | 'a read during a round of heartbeats'
   | 'a second read of one client'
   | 'a read that waits in vain'
   | 'a read after half a round'
@@ -41,5 +39,4 @@ export type SceneName =
   | 'a read before a write'
   | 'a read and replies of an earlier term'
   | 'a read and replies from before a crash'
-  | 'a read and a late reply to a snapshot'
-  | 'a read at a server that does not lead';
+  | 'a read and a late reply to a snapshot';

@@ -17,7 +17,10 @@ export function* clientRules(step: Transition, facts: ClusterFacts): BrokenRules
   for (const call of answered) {
     const { request, commands } = call;
     const isWrong = call === wrong;
-    const needsCommit = isLoggedWrite(call) || (isWrong && commands.size > 0);
+    const witnesses = facts.server(step.me).witnesses.get(call)?.size ?? 0;
+    // Exactly half of the servers is enough, because the other half cannot commit a write.
+    const isUnconfirmed = request.op === 'get' && facts.ids.length - witnesses >= facts.majority;
+    const needsCommit = isLoggedWrite(call) || ((isWrong || isUnconfirmed) && commands.size > 0);
     if (needsCommit && committedCopies(call, step, facts) === 0)
       yield [
         'client-commit',
@@ -25,6 +28,11 @@ export function* clientRules(step: Transition, facts: ClusterFacts): BrokenRules
       ];
     else if (isWrong && !facts.calls.all.some((other) => isEmptyPromise(other, step, facts)))
       yield causeOfWrongResponse(call, step, facts);
+    else if (isUnconfirmed)
+      yield [
+        'client-reads',
+        `${name} responds to a read of client ${request.client} without hearing from a majority since it arrived. Replies to earlier requests do not count.`,
+      ];
   }
 }
 

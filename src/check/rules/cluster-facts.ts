@@ -4,6 +4,7 @@ import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import { hasSnapshots, saysYes, type ProgramAnswer, type ProgramEvent, type SavedState } from '../protocol/protocol.ts';
 import { ClientCalls, type CallResponse } from './client-calls.ts';
 import { commonLength, snapshotIndex } from './logs.ts';
+import { mergeWitnesses, noWitnesses, type ReadWitnesses } from './read-witnesses.ts';
 
 /** One event at one server, with the program's answer. Both logs begin at index 1, so most rules need not know snapshots. */
 export interface Transition extends Omit<ProgramAnswer, 'state'> {
@@ -31,6 +32,8 @@ interface ServerFacts {
   highestCommitIndex: number;
   /** The state machine comes from a snapshot. */
   isRestored: boolean;
+  /** Survives a crash, because the program may have saved what it heard. */
+  witnesses: ReadWitnesses;
 }
 
 /** The facts about one server in one term. */
@@ -76,6 +79,7 @@ export class ClusterFacts {
       lastApplied: 0,
       highestCommitIndex: 0,
       isRestored: false,
+      witnesses: noWitnesses,
     }));
   }
 
@@ -116,6 +120,11 @@ export class ClusterFacts {
     return this.stage === 'snapshots' && data !== this.snapshotData(log, index);
   }
 
+  addWitnesses(id: number, learned: ReadWitnesses): void {
+    const server = this.server(id);
+    server.witnesses = mergeWitnesses(id, server.witnesses, learned);
+  }
+
   /** Takes in an answer, and returns the step for the rules. */
   record(event: ProgramEvent, { state, ...answer }: ProgramAnswer, step: number): Transition {
     const { me } = event;
@@ -153,6 +162,7 @@ export class ClusterFacts {
     if (event.event === 'command') this.commands.add(event.command);
     if (event.event !== 'request') return;
     const call = this.calls.receive(event.me, event.request, { step, committedEntries: this.committed.length });
+    if (call.request.op === 'get') this.addWitnesses(event.me, new Map([[call, new Set()]]));
     const unapplied = this.committed.slice(this.server(event.me).lastApplied);
     if (unapplied.some(({ command }) => command !== null)) call.staleServers.add(event.me);
     for (const command of appended.flatMap((entry) => entry.command ?? [])) {

@@ -15,6 +15,7 @@ import { brokenRules } from '../rules/broken-rules.ts';
 import { Guarantees } from '../rules/guarantees.ts';
 import { commandNumber, snapshotIndex } from '../rules/logs.ts';
 import { adviceFor } from '../rules/omissions.ts';
+import type { ReadWitnesses } from '../rules/read-witnesses.ts';
 import { refuseChunks } from '../rules/snapshot-chunks.ts';
 
 export interface TrialSetUp {
@@ -33,6 +34,7 @@ export interface Letter {
   readonly from: number;
   readonly to: number;
   readonly message: RpcMessage;
+  readonly witnesses: ReadWitnesses;
   isDelivered: boolean;
 }
 
@@ -149,7 +151,10 @@ export class Trial {
 
   async #handle(move: TrialMove, label: number, position: number): Promise<TrialStep> {
     const event = this.#eventOf(move);
-    if (move.type === 'deliver') move.letter.isDelivered = true;
+    if (move.type === 'deliver') {
+      move.letter.isDelivered = true;
+      this.facts.addWitnesses(event.me, move.letter.witnesses);
+    }
     let transition: Transition | null = null;
     try {
       const answer = readAnswer(await this.#program.ask(event), event, this.facts);
@@ -215,6 +220,7 @@ export class Trial {
         from: me,
         to,
         message,
+        witnesses: this.facts.server(me).witnesses,
         isDelivered: false,
       });
     }

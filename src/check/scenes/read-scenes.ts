@@ -1,7 +1,7 @@
 /**
  * A read may bypass the log on three conditions (section 8 of the paper, 6.4 of the dissertation): the leader has committed an
  * entry of its term, a majority has answered requests that it sent after the read arrived, and its store has exactly the
- * committed writes. Each scene offers a server something that only looks like one of them.
+ * committed writes. The rules check them in every run. These scenes set up cases that random runs can miss.
  */
 import type { Letter } from '../runs/trial.ts';
 import { ana, bo, chen, dee, eli, type PreparedScene, type SceneDirector } from './director.ts';
@@ -64,26 +64,6 @@ export const readScenes: readonly PreparedScene[] = [
       await leadAndWrite(director, bo, [chen]);
       await director.deliver(await director.beginRound(ana, [bo, chen], director.call(reader, 'get')));
       await director.exchange(bo, [ana]);
-    },
-  },
-  {
-    name: 'a read after a confirmed read',
-    servers: 3,
-    async play(director) {
-      await leadAndWrite(director, ana, [bo, chen]);
-      await read(director, ana, [bo, chen]);
-      await leadAndWrite(director, bo, [chen]);
-      await readWithOldReplies(director, director.repliesTo(ana));
-    },
-  },
-  {
-    name: 'a read during a round of heartbeats',
-    servers: 3,
-    async play(director) {
-      await leadAndWrite(director, ana, [bo, chen]);
-      const replies = await director.beginRound(ana, [bo, chen], director.call(reader, 'get'));
-      await leadAndWrite(director, bo, [chen]);
-      await readWithOldReplies(director, replies);
     },
   },
   {
@@ -175,21 +155,6 @@ export const readScenes: readonly PreparedScene[] = [
       await director.exchange(ana, [chen], { until: () => replies().length > 0 });
       await leadAndWrite(director, bo, [chen]);
       await readWithOldReplies(director, replies());
-    },
-  },
-  {
-    name: 'a read at a server that does not lead',
-    servers: 3,
-    async play(director) {
-      await leadAndWrite(director, ana, [bo, chen]);
-      await director.exchange(ana, [bo, chen]);
-      const heartbeat = director.letters('AppendEntries', ana, chen).slice(-1);
-      await director.serve(ana, [bo], director.call(writer, 'append'));
-      const get = director.call(reader, 'get');
-      await director.request(chen, get);
-      await director.deliver(heartbeat);
-      await director.timeOut(chen);
-      await director.request(chen, get);
     },
   },
 ];

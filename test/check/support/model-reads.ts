@@ -10,6 +10,7 @@ interface WaitingRead {
   readonly round: number;
   readonly confirmers: number[];
   heartbeats: number;
+  awaitsNoOp: boolean;
 }
 
 interface LeaderFacts {
@@ -45,7 +46,7 @@ export class ModelReads {
     if (!this.#has('reads in batches')) this.round = Math.max(this.round, round);
     const confirmers = this.#has('keeps the confirmations of its last read') ? [...this.#lastConfirmers] : [];
     if (this.#has('shares confirmations between reads')) confirmers.push(...(this.#waiting[0]?.confirmers ?? []));
-    this.#waiting.push({ request, valueAtArrival, round, confirmers, heartbeats: 0 });
+    this.#waiting.push({ request, valueAtArrival, round, confirmers, heartbeats: 0, awaitsNoOp: false });
   }
 
   /** Returns the reads that get their response after this event. */
@@ -58,6 +59,7 @@ export class ModelReads {
     this.#count(event, facts.term);
     const isConfirmedByCommit = this.#has('takes a commit as a confirmation') && facts.commitIndex > this.#commitIndex;
     this.#commitIndex = facts.commitIndex;
+    for (const read of this.#waiting) read.awaitsNoOp ||= !facts.hasCommittedInOwnTerm;
     if (!this.#isStoreCurrent(facts)) return [];
 
     let ready = this.#waiting.filter((read) => isConfirmedByCommit || this.#isConfirmed(read));
@@ -92,7 +94,8 @@ export class ModelReads {
     return knowsCommits && (hasAppliedAll || this.#has('reads before it has applied'));
   }
 
-  #isConfirmed({ confirmers, heartbeats }: WaitingRead): boolean {
+  #isConfirmed({ confirmers, heartbeats, awaitsNoOp }: WaitingRead): boolean {
+    if (this.#has('takes its no-op as a confirmation') && awaitsNoOp) return true;
     if (this.#has('reads when it has waited long enough') && heartbeats >= 10) return true;
     const followers = this.#has('counts repeated replies for a read') ? confirmers.length : new Set(confirmers).size;
     return this.#has('trusts one follower with a read') ? followers > 0 : 2 * (followers + 1) > this.#size;

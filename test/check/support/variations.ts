@@ -238,6 +238,7 @@ const clientMistakes = {
   'keeps the confirmations of its last read': { rule: 'client-reads', styles: readsOutside },
   'shares confirmations between reads': { rule: 'client-reads', styles: readsOutside },
   'takes a commit as a confirmation': { rule: 'client-reads', styles: readsOutside },
+  'takes its no-op as a confirmation': { rule: 'client-reads', styles: readsOutside },
   'confirms reads with replies of an earlier term': { rule: 'client-reads', styles: readsOutside },
   'confirms reads with any reply to a snapshot': { rule: 'client-reads', styles: readsOutside },
   'reads when it has waited long enough': { rule: 'client-reads', styles: readsOutside },

@@ -33,8 +33,6 @@ export const sceneTitlesZhCN: Readonly<Record<SceneName, string>> = {
   'a read after all have crashed': '全部崩溃之后的读取',
   'a read with one follower of four': '四个跟随者只剩一个时的读取',
   'a read that meets a newer term': '遇到更新任期的读取',
-  'a read after a confirmed read': '已确认的读取之后的读取',
-  'a read during a round of heartbeats': '一轮心跳期间的读取',
   'a second read of one client': '同一客户端的第二次读取',
   'a read that waits in vain': '等不到确认的读取',
   'a read after half a round': '半轮心跳之后的读取',
@@ -43,5 +41,4 @@ export const sceneTitlesZhCN: Readonly<Record<SceneName, string>> = {
   'a read and replies of an earlier term': '读取与较早任期的响应',
   'a read and replies from before a crash': '读取与崩溃之前的响应',
   'a read and a late reply to a snapshot': '读取与迟到的快照响应',
-  'a read at a server that does not lead': '在非领导者处读取',
 };

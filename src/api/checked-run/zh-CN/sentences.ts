@@ -120,6 +120,8 @@ export const sentencesZhCN: Readonly<Record<string, string>> = {
     '$1 回应了客户端 $3 的第 $2 次调用，但它的条目还没有提交。',
   'Call # of client # gets a response when the entry of another call is applied.':
     '应用另一次调用的条目时，客户端 $2 的第 $1 次调用得到了回应。',
+  '# responds to a read of client # without hearing from a majority since it arrived. Replies to earlier requests do not count.':
+    '读取到达之后，$1 还没有得到多数派的确认，就向客户端 $2 返回了结果。对更早请求的响应不算数。',
   'A read has returned #, whose entry is not committed.': '一次读取返回了 $1，但它的条目并没有提交。',
   '# responds # to call # of client #, *': '$1 对客户端 $4 的第 $3 次调用回应 $2，$5',
   '# responds # to call # of client #. When the request arrived, # had not applied all committed entries. Is the value from that moment?*':
