@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { parseCheckedRun, type CheckStage } from '../../src/api/checked-run/checked-run.ts';
 import { SceneLessons } from '../../src/check/play/scene-lessons.ts';
 import { ProgramEndedError, type RaftProgram } from '../../src/check/protocol/protocol.ts';
@@ -11,7 +11,7 @@ import { writeFolder } from '../member/support/folders.ts';
 import { modelProgram } from './support/model-program.ts';
 
 const play = (program: RaftProgram, stage: CheckStage) =>
-  new SceneLessons(() => program, { command: 'raft', stage: null, seed: 1 }).play(stage);
+  new SceneLessons(() => program, { command: 'raft', stage: null, seed: 1 }).play(stage, new AbortController().signal);
 
 it('the lessons go on after a scene that fails, and each has a valid run with the store', async () => {
   const { scenes } = await play(
@@ -35,6 +35,25 @@ it('a program that ends is not asked again', async () => {
   const ask = () => Promise.reject(new ProgramEndedError('Ended.'));
   const { stages, scenes } = await play({ ...modelProgram([]), ask }, 'elections');
   expect([stages, ...scenes.map(({ run }) => run && run.damage?.text)]).toEqual([null, 'Ended.', null, null]);
+});
+
+it('a lesson has no question if the program fails before it', async () => {
+  const { scenes } = await play(modelProgram(['counts a vote twice']), 'elections');
+  expect(scenes.filter(({ steps }) => steps === null).map(({ name }) => name)).toEqual(['late and repeated votes']);
+});
+
+it('cancelling closes a program that hangs, and lets the next request run', async () => {
+  const request = new AbortController();
+  const hanging = {
+    ...modelProgram([]),
+    ask: () => new Promise(() => request.abort()),
+    close: vi.fn(async () => undefined),
+  };
+  const programs = [hanging, modelProgram([])];
+  const lessons = new SceneLessons(() => programs.shift()!, { command: 'raft', stage: null, seed: 1 });
+  await expect(lessons.play('replication', request.signal)).rejects.toThrow('aborted');
+  expect(hanging.close).toHaveBeenCalledOnce();
+  expect((await lessons.play('elections', new AbortController().signal)).scenes[0]?.run?.damage).toBeNull();
 });
 
 it('a store of another form counts as not reported, and a large one is cut', () => {

@@ -11,20 +11,21 @@ export interface SceneWords {
 /** Only the page of `raftpad check --play` loads these lessons. The answers hold in each language. */
 export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly answer: Answer }>> = {
   'two candidates of one term': {
-    situation: 'Chen and Ana both campaign in term 1, and Chen’s request reaches Bo after Bo has voted for Ana.',
+    situation:
+      'Chen and Ana both campaigned in term 1, and Ana won with Bo’s vote. Chen’s request is about to reach Bo.',
     question: 'May Bo vote for Chen too?',
     answer: 'no',
     why: 'Any two majorities share a server. If each server votes once in a term, and remembers it, that term has at most one leader (§5.2).',
   },
   'late and repeated votes': {
     situation:
-      'Among five servers, Ana gets Bo’s vote twice, campaigns again, and gets Chen’s vote and then Bo’s old one.',
+      'Ana needs three of five votes in term 2, and has her own and Chen’s. Bo’s vote from term 1 is about to arrive again.',
     question: 'Are these votes enough to lead?',
     answer: 'no',
     why: 'The network repeats and delays replies. Count voters instead of messages, and only those of the current term (§5.2).',
   },
   'two halves': {
-    situation: 'Among four servers, Ana gets Bo’s vote, and Chen gets Dee’s in the same term.',
+    situation: 'Among four servers, Ana has Bo’s vote, and Chen is about to get Dee’s in the same term.',
     question: 'Does this term get a leader?',
     answer: 'no',
     why: 'A majority is more than half. Two halves share no server, so each could elect its own leader (§5.2).',
@@ -42,7 +43,8 @@ export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly 
     why: 'A leader cannot tell a lost request from a lost reply. So a repeated request must change nothing, and succeed again (§5.5).',
   },
   'late requests and replies': {
-    situation: 'Bo has three commands from Ana when her older, shorter requests and his old replies arrive again.',
+    situation:
+      'Bo has stored several commands from Ana. One of her older requests, which ends earlier, is about to arrive.',
     question: 'May Bo shorten his log to fit an old request?',
     answer: 'no',
     why: 'Ana has counted Bo’s copies. He deletes entries only at a conflict, and a reply confirms only the entries of its own request (§5.3).',
@@ -80,10 +82,11 @@ export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly 
     why: 'A success shows only that the logs agree up to the last entry of the request. Anything behind it can be stale (figure 2).',
   },
   'figure 8': {
-    situation: 'Ana leads again and copies entries of her old term to Bo, while Chen has an entry of a newer term.',
-    question: 'Are two of three copies enough to commit the old entries?',
+    situation:
+      'Ana leads again, and is about to copy entries from her old term to Bo. Chen has an entry from a term in between.',
+    question: 'Are two of three copies, on their own, enough to commit the old entries?',
     answer: 'no',
-    why: 'Chen can still win Bo’s vote and replace them. Only an entry of the current term on a majority prevents that (§5.4.2).',
+    why: 'Chen could still win Bo’s vote and replace them. They commit only together with an entry of the current term, such as a no-op (§5.4.2).',
   },
   'figure 8, with a new command': {
     situation: 'Ana leads again, and copies her old entries and a new command to Bo, before Chen campaigns.',
@@ -93,8 +96,8 @@ export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly 
   },
   'figure 7': {
     situation:
-      'Several leaders have left five servers with different logs, and Eli campaigns with many entries of old terms.',
-    question: 'May Eli win with his long log?',
+      'Several leaders have left five servers with different logs. Eli campaigns, and his log ends in the oldest term.',
+    question: 'Can Eli win if his log is long enough?',
     answer: 'no',
     why: 'The last term counts first, and the length only between equal terms. So the winner has every committed entry, and can repair the other logs (§5.4.1).',
   },
@@ -124,7 +127,7 @@ export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly 
   },
   'a snapshot meets stale entries': {
     situation:
-      'Ana has five uncommitted commands, and gets a shorter snapshot of other entries from the new leader Bo.',
+      'Ana has five uncommitted commands. The new leader Bo is about to send her a shorter snapshot of other entries.',
     question: 'Must Ana discard her whole log?',
     answer: 'yes',
     why: 'Her log differs at the end of the snapshot, so all later entries belong to another history (figure 13).',
@@ -197,7 +200,7 @@ export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly 
   },
   'a read with one follower of four': {
     situation:
-      'Three of five servers have a new leader and a new write, while Ana gets a read and many replies from Bo alone.',
+      'Three of five servers have a new leader and a new write. Ana gets a read, and only Bo will reply to her, several times.',
     question: 'May Ana respond?',
     answer: 'no',
     why: 'Only a majority rules out a newer leader. One follower stays one, however often it replies (dissertation, §6.4).',

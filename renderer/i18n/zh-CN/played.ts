@@ -18,12 +18,14 @@ export const playedZhCN: typeof playedEn = {
   byHand: '亲手操作',
   lessons: {
     title: (scene) => sceneTitlesZhCN[scene],
-    hint: '每一课都用你的程序运行一个场景，保存代码后会自动重跑。raftpad check 还会加上随机运行。',
+    hint: '每一课都用你的程序运行一个场景，保存代码后会自动重跑。其他场景只在未通过时列出。raftpad check 还会加上随机运行。',
     score: (passed, scenes) => `通过 ${passed} 个，共 ${scenes} 个`,
     withCrashes: '在这个阶段，服务器还必须保存状态，并且可能崩溃。',
     answer: { yes: '是', no: '否' },
     start: '用你的程序运行',
     skip: '直接看结果',
+    showFailure: '查看出错的步骤',
+    unreached: '你的程序没能运行到这个情形。',
     continueByHand: '亲手继续',
     results: {
       passed: '你的程序通过了这个场景。',

@@ -3,17 +3,17 @@ import type { SceneWords } from '../en/scene-lessons.ts';
 
 export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
   'two candidates of one term': {
-    situation: 'Chen 和 Ana 都在任期 1 参选，Chen 的请求到达时，Bo 已经投给了 Ana。',
+    situation: 'Chen 和 Ana 都在任期 1 参选，Ana 凭 Bo 的选票当选。Chen 的请求即将到达 Bo。',
     question: 'Bo 可以再投给 Chen 吗？',
-    why: '任何两个多数都有共同的服务器。只要每个服务器在一个任期只投一票并且记住它，这个任期就最多有一个领导者（§5.2）。',
+    why: '任何两个多数派都有共同的服务器。只要每个服务器在一个任期只投一票并且记住它，这个任期就最多有一个领导者（§5.2）。',
   },
   'late and repeated votes': {
-    situation: '五个服务器中，Ana 两次收到 Bo 的选票，再次参选后收到 Chen 的选票，接着又收到 Bo 的旧选票。',
+    situation: 'Ana 在任期 2 需要五票中的三票，现在有她本人和 Chen 的两票。Bo 在任期 1 投的票即将再次到达。',
     question: '这些选票够她当领导者吗？',
     why: '网络会重复和延迟响应。要数投票者而不是消息，而且只数当前任期的（§5.2）。',
   },
   'two halves': {
-    situation: '四个服务器中，Ana 得到 Bo 的选票，Chen 在同一任期得到 Dee 的选票。',
+    situation: '四个服务器中，Ana 得到了 Bo 的选票，Chen 即将在同一任期收到 Dee 的选票。',
     question: '这个任期会有领导者吗？',
     why: '多数是指超过一半。两半没有共同的服务器，可能各选出一个领导者（§5.2）。',
   },
@@ -28,7 +28,7 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: '领导者分不清丢的是请求还是响应。所以重复的请求不能改变任何东西，而且要再次成功（§5.5）。',
   },
   'late requests and replies': {
-    situation: 'Bo 已有 Ana 的三条命令，这时她较早、较短的请求和他的旧响应再次到达。',
+    situation: 'Bo 已存下 Ana 的几条命令。她的一个旧请求即将到达，其中没有最新的条目。',
     question: 'Bo 可以按旧请求缩短日志吗？',
     why: 'Ana 已经把 Bo 的副本算进去了。只有冲突时才删除条目，而一个响应只确认它自己的请求里的条目（§5.3）。',
   },
@@ -58,9 +58,9 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: '成功只说明两份日志到请求的最后一个条目为止是一致的。之后的条目都可能已过期（图 2）。',
   },
   'figure 8': {
-    situation: 'Ana 再次成为领导者，把旧任期的条目复制给 Bo，而 Chen 有一个较新任期的条目。',
-    question: '三份中有两份副本，就够提交这些旧条目吗？',
-    why: 'Chen 仍然可以赢得 Bo 的选票并替换它们。只有当前任期的条目到达多数，才能阻止这件事（§5.4.2）。',
+    situation: 'Ana 再次成为领导者，即将把旧任期的条目复制给 Bo，而 Chen 有一个中间任期的条目。',
+    question: '仅凭三份中的两份副本，就能提交这些旧条目吗？',
+    why: 'Chen 仍可能赢得 Bo 的选票并替换它们。旧条目只能随当前任期的条目（例如空操作）一起提交（§5.4.2）。',
   },
   'figure 8, with a new command': {
     situation: 'Ana 再次成为领导者，在 Chen 参选之前，把旧条目和一条新命令复制给 Bo。',
@@ -68,8 +68,8 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: '这时 Bo 的日志比 Chen 的新，Chen 赢不了。提交新条目，也就提交了它之前的所有条目（§5.4.2）。',
   },
   'figure 7': {
-    situation: '几任领导者之后，五个服务器的日志各有不同，Eli 带着许多旧任期的条目参选。',
-    question: 'Eli 可以靠长日志当选吗？',
+    situation: '几任领导者之后，五个服务器的日志各有不同。Eli 参选，而他最后一个条目的任期最旧。',
+    question: '只要日志够长，Eli 就能当选吗？',
     why: '先比较最后的任期，任期相同才比较长度。所以当选者拥有每个已提交的条目，可以修复其他日志（§5.4.1）。',
   },
   'a leader returns with another log': {
@@ -93,7 +93,7 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: '那是回滚：已应用的命令会消失，或者执行两次。状态机只能前进（§7）。',
   },
   'a snapshot meets stale entries': {
-    situation: 'Ana 有五条未提交的命令，新领导者 Bo 发来一个较短的快照，其中是别的条目。',
+    situation: 'Ana 有五条未提交的命令。新领导者 Bo 即将发来一个较短的快照，其中是别的条目。',
     question: 'Ana 必须丢弃整个日志吗？',
     why: '她的日志在快照的末尾就不同，所以之后的条目都属于另一段历史（图 13）。',
   },
@@ -153,7 +153,7 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: '崩溃会丢失 commitIndex 和存储，但不会丢失日志。领导者要重新提交并应用日志，然后才读取（§8）。',
   },
   'a read with one follower of four': {
-    situation: '五个服务器中的三个有了新领导者和新的写入，而 Ana 收到一次读取，以及仅来自 Bo 的许多响应。',
+    situation: '五个服务器中的三个有了新领导者和新的写入。Ana 收到一次读取，接下来只有 Bo 会反复响应她。',
     question: 'Ana 可以回应吗？',
     why: '只有多数才能排除更新的领导者。一个跟随者不管响应多少次，都只算一个（博士论文 §6.4）。',
   },

@@ -17,6 +17,8 @@ export interface RunFuture {
 
 /** The shown moment of a checked run. Playing stops at each broken rule and at the damage. */
 export class RunPlayer implements Player {
+  /** A further step at which playing stops. */
+  breakpoint = Infinity;
   readonly #future: RunFuture | null;
   #replay: RunReplay;
   #atMs = $state(shownMsOf(0));
@@ -94,8 +96,8 @@ export class RunPlayer implements Player {
     this.#animation = requestAnimationFrame((nowMs) => {
       const passedMs = Math.max(0, Math.min(longestFrameMs, nowMs - lastFrameMs));
       const toMs = this.#atMs + (passedMs * this.speed * stepMs) / readingMs;
-      const finding = this.#nextFinding();
-      if (toMs >= shownMsOf(finding)) return this.show(finding);
+      const stop = this.#nextStop();
+      if (toMs >= shownMsOf(stop)) return this.show(stop);
       if (toMs >= shownMsOf(this.lastStep)) return void this.#passEnd();
       this.#atMs = toMs;
       this.#playFrom(nowMs);
@@ -113,9 +115,9 @@ export class RunPlayer implements Player {
   }
 
   /** Infinity if none follows. */
-  #nextFinding(): number {
+  #nextStop(): number {
     const { run } = this.replay;
-    const findings = [...breachesOf(run).map(({ step }) => step), run.damage?.step ?? 0];
-    return Math.min(...findings.filter((step) => shownMsOf(step) > this.#atMs));
+    const stops = [...breachesOf(run).map(({ step }) => step), run.damage?.step ?? 0, this.breakpoint];
+    return Math.min(...stops.filter((step) => shownMsOf(step) > this.#atMs));
   }
 }

@@ -1,5 +1,6 @@
 <!-- One scene as a lesson: the situation, a prediction, and after the steps of the student's program the reason for the rule. -->
 <script lang="ts">
+  import { failingStep } from '../../../src/api/checked-run/checked-run.ts';
   import type { Answer } from '../../../src/simulation/lab/lessons/lesson.ts';
   import { sceneLessonsEn } from '../../i18n/en/scene-lessons.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -19,15 +20,21 @@
   $effect(() => course.noteShownStep());
 
   const mainAction = $derived.by(() => {
+    const failure = failingStep(player.replay.run);
+    if (isDecided && lesson.result === 'failed' && player.shownStep < failure)
+      return { label: words.showFailure, run: () => player.show(failure) };
     if (isDecided) return next && { label: t.nextLesson, run: () => course.open(next) };
-    if (player.isPlaying || player.shownStep > 0)
-      return { label: words.skip, run: () => player.show(course.decisiveStep) };
+    if (player.isPlaying || course.hasStarted)
+      return { label: words.skip, run: () => player.show(course.steps.answer) };
     return { label: words.start, run: () => player.toggle() };
   });
 </script>
 
 <LessonCard title={words.title(lesson.name)} data-testid="lesson">
   <p class="text">{t.checked.sentences(situation, lesson.stage === 'persistence' ? words.withCrashes : '')}</p>
+  {#if lesson.run !== null && lesson.steps === null}<p class="text" data-testid="lesson-unreached">
+      {words.unreached}
+    </p>{/if}
   <Prediction
     {question}
     labels={words.answer}

@@ -22,7 +22,7 @@
   {:else}
     <SceneCard {course} {lesson} />
     <!-- The steps would give away the answer to the question. -->
-    {#if course.player.shownStep > 0 || course.isDecided}
+    {#if course.hasStarted}
       <div class="steps"><RunSteps player={course.player} hasHeader={false} /></div>
     {/if}
   {/if}

@@ -1,5 +1,5 @@
-import type { CheckStage } from '../../../src/api/checked-run/checked-run.ts';
-import type { PlayAnswer, PlayedScene } from '../../../src/api/checked-run/play.ts';
+import { failingStep, type CheckStage } from '../../../src/api/checked-run/checked-run.ts';
+import type { LessonSteps, PlayAnswer, PlayedScene } from '../../../src/api/checked-run/play.ts';
 import type { Answer } from '../../../src/simulation/lab/lessons/lesson.ts';
 import { RunPlayer } from '../checked/run-player.svelte.ts';
 import { askForScenes, fetchCodeVersion } from './play-connection.ts';
@@ -29,7 +29,8 @@ export class SceneCourse {
   #isDecided = $state(false);
   #isConnected = $state(true);
   #version: string | null = null;
-  #isUpdating = false;
+  /** Cancels the stages that are being played. */
+  #playing: AbortController | null = null;
 
   /** The pictures show the start of `run` until a lesson is opened. */
   constructor({ stages, run }: Pick<PlayAnswer, 'stages' | 'run'>) {
@@ -42,12 +43,8 @@ export class SceneCourse {
     return this.#stages;
   }
   get lessons(): SceneLesson[] {
-    return this.#stages.flatMap((stage) =>
-      (this.#scenes[stage] ?? []).map((scene) => ({
-        ...scene,
-        stage,
-        result: this.isPlaying(stage) ? 'playing' : resultOf(scene),
-      })),
+    return this.#allLessons.filter(
+      (lesson) => lesson.isListed || resultOf(lesson) === 'failed' || isSame(lesson, this.#opened),
     );
   }
   get opened(): SceneLesson | undefined {
@@ -59,9 +56,14 @@ export class SceneCourse {
       .slice(lessons.findIndex((lesson) => isSame(lesson, this.#opened)) + 1)
       .find(({ run }) => run !== null);
   }
-  /** The step that answers the question of the open lesson. */
-  get decisiveStep(): number {
-    return this.player.replay.run.breach?.step ?? this.player.lastStep;
+  /** Where the open lesson starts and stops. If its situation never arises, it shows the failing step instead. */
+  get steps(): LessonSteps {
+    const end = Math.min(failingStep(this.player.replay.run), this.player.lastStep);
+    return this.opened?.steps ?? { question: Math.max(0, end - 1), answer: end };
+  }
+  /** True once the student has played past the question. */
+  get hasStarted(): boolean {
+    return this.#isDecided || this.player.shownStep > this.steps.question;
   }
   /** Stays true when the student goes back to earlier steps. */
   get isDecided(): boolean {
@@ -80,7 +82,7 @@ export class SceneCourse {
   }
 
   noteShownStep(): void {
-    if (this.player.shownStep >= this.decisiveStep) this.#isDecided = true;
+    if (this.player.shownStep >= this.steps.answer) this.#isDecided = true;
   }
 
   open({ stage, name }: LessonId): void {
@@ -109,28 +111,42 @@ export class SceneCourse {
     void this.#update();
   }
 
+  get #allLessons(): SceneLesson[] {
+    return this.#stages.flatMap((stage) =>
+      (this.#scenes[stage] ?? []).map((scene) => ({
+        ...scene,
+        stage,
+        result: this.isPlaying(stage) ? 'playing' : resultOf(scene),
+      })),
+    );
+  }
+
   async #update(): Promise<void> {
-    if (this.#isUpdating) return;
-    this.#isUpdating = true;
+    const version = await fetchCodeVersion();
+    this.#isConnected = version !== null;
+    if (version === null) return;
+    if (version !== this.#version) {
+      this.#version = version;
+      this.#current = [];
+      this.#playing?.abort();
+    } else if (this.#playing !== null) return;
+
+    const playing = new AbortController();
+    this.#playing = playing;
     try {
-      while (await this.#playOutdatedStage());
+      while (await this.#playOutdatedStage(playing.signal));
     } finally {
-      this.#isUpdating = false;
+      if (this.#playing === playing) this.#playing = null;
     }
   }
 
   /** Takes the stage of the open lesson first. Returns false if there is nothing to do. */
-  async #playOutdatedStage(): Promise<boolean> {
-    const version = await fetchCodeVersion();
-    this.#isConnected = version !== null;
-    if (version === null) return false;
-    if (version !== this.#version) this.#current = [];
-    this.#version = version;
-
+  async #playOutdatedStage(signal: AbortSignal): Promise<boolean> {
     const outdated = this.#stages.filter((each) => this.isPlaying(each));
     const stage = outdated.find((each) => each === this.#opened?.stage) ?? outdated[0];
-    const answer = stage === undefined ? null : await askForScenes(stage);
-    if (stage === undefined || answer === null) return false;
+    if (stage === undefined) return false;
+    const answer = await askForScenes(stage, signal);
+    if (answer === null || signal.aborted) return false;
     this.#stages = answer.stages ?? this.#stages;
     this.#scenes = { ...this.#scenes, [stage]: answer.scenes };
     this.#current = [...this.#current, stage];
@@ -145,7 +161,8 @@ export class SceneCourse {
       opened?.run ?? this.lessons.filter((each) => each.stage === opened?.stage && each.run !== null).at(-1)?.run;
     if (!run) return;
     this.player.load(run);
-    this.player.show(this.#isDecided || opened?.run === null ? this.decisiveStep : 0);
+    this.player.breakpoint = this.steps.answer;
+    this.player.show(this.#isDecided || opened?.run === null ? this.steps.answer : this.steps.question);
   }
 }
 

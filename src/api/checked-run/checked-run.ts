@@ -237,3 +237,8 @@ function deliversSentMessages({ starts, steps }: CheckedRun): boolean {
   }
   return true;
 }
+
+/** Returns the step of the finding that the report leads with, or Infinity if the run passes. */
+export function failingStep({ breach, damage }: CheckedRun): number {
+  return (breach ?? damage)?.step ?? Infinity;
+}

@@ -80,6 +80,16 @@ export interface PlayedScene {
   readonly name: SceneName;
   /** Null if the program has ended in an earlier scene. */
   readonly run: CheckedRun | null;
+  /** Null if the program fails before the situation of the lesson arises, or never gets into it. */
+  readonly steps: LessonSteps | null;
+  /** False: the scene is shown only if the program fails it. */
+  readonly isListed: boolean;
+}
+
+/** A lesson opens after the step `question`, and stops after the step `answer`. */
+export interface LessonSteps {
+  readonly question: number;
+  readonly answer: number;
 }
 
 export type PlayRemark =

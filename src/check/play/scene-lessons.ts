@@ -1,13 +1,37 @@
 /** Plays the prepared scenes as lessons: whole and in their own order, where a check would shrink the first that fails. */
-import { basicStages, checkStages, type CheckedRun, type CheckStage } from '../../api/checked-run/checked-run.ts';
-import type { ScenesAnswer } from '../../api/checked-run/play.ts';
+import {
+  basicStages,
+  checkStages,
+  failingStep,
+  type CheckedRun,
+  type CheckStage,
+} from '../../api/checked-run/checked-run.ts';
+import type { LessonSteps, PlayedScene, ScenesAnswer } from '../../api/checked-run/play.ts';
+import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
 import { Calm, steadySeed } from '../runs/calm.ts';
 import type { Trial, TrialStep } from '../runs/trial.ts';
+import type { LessonMarks } from '../scenes/lesson-marks.ts';
 import { playScenes, sceneNames } from '../scenes/play-scenes.ts';
 import { withProgram } from '../search/own-state.ts';
 import { recordOf } from '../search/record.ts';
 import type { PlayOptions } from './play-session.ts';
+
+/** One scene for each idea. The others test variations of these. */
+const listedScenes: Readonly<Record<CheckStage, readonly SceneName[]>> = {
+  elections: ['two candidates of one term', 'late and repeated votes', 'two halves'],
+  replication: [
+    'lost entries',
+    'late requests and replies',
+    'an entry on half of the servers',
+    'a stale entry behind a long prefix',
+    'figure 8',
+    'figure 7',
+  ],
+  persistence: ['two candidates of one term'],
+  snapshots: ['a follower behind the snapshot', 'a snapshot meets stale entries'],
+  clients: ['a retry at the next leader', 'a read at a new leader', 'a read with one follower of four'],
+};
 
 export class SceneLessons {
   readonly #launch: () => RaftProgram;
@@ -20,36 +44,73 @@ export class SceneLessons {
     this.#options = options;
   }
 
-  /** Each request gets a process with the newest code. The requests take turns, so that only one such process runs. */
-  play(stage: CheckStage): Promise<ScenesAnswer> {
-    const answer = this.#queue.then(() => withProgram(this.#launch, (program) => this.#playStage(program, stage)));
+  /**
+   * Each request gets a process with the newest code. The requests take turns, so that only one such process runs.
+   * Aborting `signal` ends the process, even if it hangs, and rejects the promise.
+   */
+  play(stage: CheckStage, signal: AbortSignal): Promise<ScenesAnswer> {
+    const answer = this.#queue.then(() => {
+      signal.throwIfAborted();
+      return withProgram(this.#launch, (program) => this.#playStage(abortable(program, signal), stage));
+    });
     this.#queue = answer.catch(() => undefined);
     return answer;
   }
 
   async #playStage(program: RaftProgram, stage: CheckStage): Promise<ScenesAnswer> {
-    const runs: CheckedRun[] = [];
+    const played = new Map<SceneName, Pick<PlayedScene, 'run' | 'steps'>>();
     let stages: CheckStage[] | null = null;
-    for await (const { trial } of playScenes(program, stage)) {
+    for await (const { scene, trial, marks } of playScenes(program, stage)) {
       const known = [...basicStages, ...trial.announcedStages, this.#options.stage];
       if (trial.starts[0]?.transition) stages = checkStages.filter((each) => known.includes(each));
-      runs.push(await lessonOf(trial, this.#options.seed));
+      const run = await lessonOf(trial, marks, this.#options.seed);
+      played.set(scene, { run, steps: stepsWithin(run, marks.steps) });
       if (trial.hasProgramEnded) break;
     }
-    return { stages, scenes: sceneNames(stage).map((name, position) => ({ name, run: runs[position] ?? null })) };
+    const scenes = sceneNames(stage).map((name) => ({
+      name,
+      isListed: listedScenes[stage].includes(name),
+      ...(played.get(name) ?? { run: null, steps: null }),
+    }));
+    return { stages, scenes };
   }
 }
 
+function abortable(program: RaftProgram, signal: AbortSignal): RaftProgram {
+  const aborted = new Promise((resolve) => signal.addEventListener('abort', resolve));
+  return {
+    async ask(event) {
+      const answer = await Promise.race([program.ask(event), aborted]);
+      signal.throwIfAborted();
+      return answer;
+    },
+    takePrints: () => program.takePrints(),
+    close: () => program.close(),
+  };
+}
+
+/** The text of a lesson describes a correct program, so it no longer applies after a failure. */
+function stepsWithin(run: CheckedRun, steps: LessonSteps | null): LessonSteps | null {
+  const end = Math.min(run.steps.length, failingStep(run));
+  return steps === null || steps.question >= end ? null : { ...steps, answer: Math.min(steps.answer, end) };
+}
+
 /** A program that does nothing breaks no rule, so each lesson ends with a calm. It is shown only as far as it tells something. */
-async function lessonOf(trial: Trial, seed: number): Promise<CheckedRun> {
+async function lessonOf(trial: Trial, marks: LessonMarks, seed: number): Promise<CheckedRun> {
   const { calm, steps } = trial;
   const lastChange = steps.map(changesSomething).lastIndexOf(true) + 1;
-  const length = calm === null ? steps.length : Math.max(calm.afterStep, lastChange);
+  const endOfScene = calm === null ? steps.length : Math.max(calm.afterStep, lastChange);
   if (calm === null && !trial.hasFailed) await new Calm(trial, steadySeed).pass();
   const run = recordOf(trial, seed);
   if (trial.hasFailed) return run;
+  const length = Math.max(endOfScene, marks.steps?.answer ?? 0);
   const omittedSteps = Math.max(0, length - run.steps.length);
-  return { ...run, steps: run.steps.slice(0, length), calm: calm && run.calm, omittedSteps };
+  return {
+    ...run,
+    steps: run.steps.slice(0, length),
+    calm: calm !== null || length > endOfScene ? run.calm : null,
+    omittedSteps,
+  };
 }
 
 function changesSomething({ transition: step }: TrialStep): boolean {

@@ -1,4 +1,5 @@
 import { ana, bo, chen, type PreparedScene } from './director.ts';
+import { responds } from './lesson-marks.ts';
 
 export const clientScenes: readonly PreparedScene[] = [
   {
@@ -8,8 +9,12 @@ export const clientScenes: readonly PreparedScene[] = [
       await director.lead(ana, [bo, chen]);
       const append = director.call(1, 'append');
       await director.request(ana, append);
+      // Some programs do not repeat an entry in their heartbeats.
+      await director.deliver(director.letters('AppendEntries', ana, bo).slice(-1));
       await director.exchange(ana, [bo], { holds: 'AppendEntriesReply' });
       await director.elect(bo, [chen]);
+      director.mark.question();
+      director.mark.answer(responds(bo));
       await director.serve(bo, [chen], append);
       await director.serve(bo, [chen], director.call(2, 'append'));
       await director.serve(bo, [chen], append);
@@ -25,7 +30,9 @@ export const clientScenes: readonly PreparedScene[] = [
       const old = director.call(1, op);
       await director.serve(ana, [bo], old);
       await director.serve(ana, [bo], director.call(1, 'append'));
+      director.mark.question();
       await director.serve(ana, [bo], old);
+      director.mark.answer();
       await director.serve(ana, [bo], director.call(2, 'get'));
     },
   })),
@@ -44,7 +51,9 @@ export const clientScenes: readonly PreparedScene[] = [
       await director.exchange(ana, [chen]);
       await director.lead(chen, [bo]);
       await director.serve(chen, [bo], director.call(3, 'get'));
+      director.mark.question();
       await director.serve(chen, [bo], append);
+      director.mark.answer();
       await director.exchange(chen, [bo]);
       await director.compact(bo);
       await director.restart(ana, bo, chen);
@@ -64,11 +73,13 @@ export const clientScenes: readonly PreparedScene[] = [
       await director.serve(bo, [chen], director.call(1, 'append'));
       const get = director.call(2, 'get');
       await director.request(chen, get);
+      director.mark.question();
       await director.request(ana, get);
       await director.heartbeat(ana);
       await director.deliver(director.letters('AppendEntriesReply', bo, ana));
       // Bo fills the indexes at which Ana has appended the calls.
       await director.request(ana, director.call(3, 'append'));
+      director.mark.answer();
       await director.serve(bo, [chen], director.call(1, 'append'));
       await director.exchange(bo, [ana]);
       await director.calm();

@@ -7,6 +7,7 @@ import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RpcMessage } from '../protocol/protocol.ts';
 import { Calm, steadySeed } from '../runs/calm.ts';
 import type { Letter, Trial } from '../runs/trial.ts';
+import { LessonMarks } from './lesson-marks.ts';
 
 export const [ana, bo, chen, dee, eli] = [0, 1, 2, 3, 4] as const;
 
@@ -34,13 +35,19 @@ const maxRepeatedLetters = 100;
 
 export class SceneDirector {
   readonly trial: Trial;
+  readonly mark: LessonMarks;
 
   constructor(trial: Trial) {
     this.trial = trial;
+    this.mark = new LessonMarks(trial);
   }
 
   commitIndexOf(server: number): number {
     return this.trial.facts.server(server).state.commitIndex;
+  }
+
+  lastIndexOf(server: number): number {
+    return this.trial.facts.server(server).state.log.length;
   }
 
   /** Returns all letters of a kind between two servers, the oldest first. */

@@ -1,4 +1,5 @@
 import { ana, bo, chen, dee, type PreparedScene } from './director.ts';
+import { receives } from './lesson-marks.ts';
 
 export const electionScenes: readonly PreparedScene[] = [
   {
@@ -8,6 +9,7 @@ export const electionScenes: readonly PreparedScene[] = [
       await director.timeOut(chen);
       await director.lead(ana, [bo]);
       await director.restart(bo);
+      director.mark.around(receives(bo, 'RequestVote'));
       await director.askForVotes(chen, [bo]);
       await director.exchange(ana, [chen]);
       await director.lead(bo, [ana]);
@@ -22,6 +24,9 @@ export const electionScenes: readonly PreparedScene[] = [
       await director.campaign(ana, [bo]);
       await director.deliver(director.letters('RequestVoteReply', bo, ana));
       await director.campaign(ana, [chen]);
+      director.mark.question();
+      await director.deliver(director.letters('RequestVoteReply', bo, ana));
+      director.mark.answer();
       await director.deliverLate();
     },
   },
@@ -30,6 +35,7 @@ export const electionScenes: readonly PreparedScene[] = [
     servers: 4,
     async play(director) {
       await director.campaign(ana, [bo]);
+      director.mark.around(receives(chen, 'RequestVoteReply'));
       await director.campaign(chen, [dee]);
     },
   },

@@ -1,5 +1,6 @@
 import type { Trial } from '../runs/trial.ts';
 import { ana, bo, chen, dee, eli, type PreparedScene, type SceneDirector } from './director.ts';
+import { commitsWholeLog, confirmsEntry, receives, type StepCondition } from './lesson-marks.ts';
 
 export const logScenes: readonly PreparedScene[] = [
   {
@@ -8,6 +9,8 @@ export const logScenes: readonly PreparedScene[] = [
     async play(director) {
       await director.lead(ana, [bo, chen]);
       await director.command(ana, 2);
+      director.mark.question();
+      director.mark.answer(commitsWholeLog(ana));
       await director.calm();
     },
   },
@@ -18,6 +21,8 @@ export const logScenes: readonly PreparedScene[] = [
       await director.lead(ana, [bo, chen]);
       await director.command(ana, 1);
       await director.deliver(director.letters('AppendEntries', ana, bo).slice(-1));
+      director.mark.question();
+      director.mark.answer(commitsWholeLog(ana));
       await director.calm();
     },
   },
@@ -30,6 +35,7 @@ export const logScenes: readonly PreparedScene[] = [
       await director.replicate(ana, [bo], 2);
       await director.command(ana, 2);
       await director.deliver(director.letters('AppendEntriesReply', bo, ana));
+      director.mark.around(receivesOldEntries(bo));
       await director.deliverLate();
       await director.restart(ana, bo, chen);
       await director.calm();
@@ -40,6 +46,7 @@ export const logScenes: readonly PreparedScene[] = [
     servers: 4,
     async play(director) {
       await director.lead(ana, [bo, chen]);
+      director.mark.around(confirmsEntry(director.lastIndexOf(ana) + 1));
       await director.replicate(ana, [bo], 1);
     },
   },
@@ -48,7 +55,11 @@ export const logScenes: readonly PreparedScene[] = [
     servers: 3,
     async play(director, habits) {
       await director.lead(ana, [bo]);
-      for (const count of [4, 12, 112]) {
+      const batches = [4, 12, 112] as const;
+      const endOfFirstBatch = director.lastIndexOf(ana) + batches[0];
+      director.mark.question(({ after }) => after.log.length === endOfFirstBatch);
+      director.mark.answer(confirmsEntry(endOfFirstBatch));
+      for (const count of batches) {
         await director.replicate(ana, [bo], count);
         const limit = limitOfRequests(director.trial);
         if (limit === 0) continue;
@@ -62,6 +73,8 @@ export const logScenes: readonly PreparedScene[] = [
     servers: 3,
     async play(director, { longLog }) {
       await leaveStaleEntry(director, longLog);
+      director.mark.question();
+      director.mark.answer(({ me, before, keptEntries }) => me === ana && keptEntries < before.log.length);
       await director.exchange(bo, [ana]);
     },
   },
@@ -79,6 +92,7 @@ export const logScenes: readonly PreparedScene[] = [
         // A leader that steps back at each refusal ends up before the whole prefix.
         for (let index = director.commitIndexOf(chen); index > 0; index -= 1) await director.deliver(refusal);
       }
+      director.mark.around(receives(ana, 'AppendEntries'));
       await director.exchange(chen, [ana]);
     },
   })),
@@ -88,12 +102,15 @@ export const logScenes: readonly PreparedScene[] = [
     async play(director, { longLog }) {
       await director.lead(ana, [bo, chen]);
       await director.command(ana, longLog);
+      const lastOldIndex = director.lastIndexOf(ana);
       await director.restart(ana);
       await director.elect(chen, [bo]);
       await director.command(chen, 1);
       await director.restart(chen);
       await director.elect(ana, [bo]);
       await director.command(ana, newCommands);
+      director.mark.question();
+      director.mark.answer(confirmsEntry(newCommands === 0 ? lastOldIndex : director.lastIndexOf(ana)));
       const committed = director.trial.facts.committed.length;
       await director.exchange(ana, [bo], { until: () => director.commitIndexOf(ana) > committed });
       await director.lead(chen, [bo]);
@@ -118,7 +135,9 @@ export const logScenes: readonly PreparedScene[] = [
       await director.lead(ana, [bo, chen]);
       await director.replicate(ana, [bo, chen], 2);
       await director.replicate(ana, [chen], 1);
+      director.mark.question(receives(eli, 'electionTimeout'));
       await director.campaign(eli, [bo, chen, dee]);
+      director.mark.answer();
       await director.elect(bo, [chen, dee, eli]);
       await director.exchange(bo, [dee, eli]);
       await director.command(bo, 1);
@@ -137,7 +156,9 @@ export const logScenes: readonly PreparedScene[] = [
       await director.restart(bo);
       await director.elect(ana, [dee, eli]);
       await director.command(ana, 1);
+      director.mark.question();
       await director.deliver(director.letters('AppendEntriesReply', bo, ana));
+      director.mark.answer();
       await director.exchange(ana, [dee]);
       await director.calm();
     },
@@ -151,6 +172,15 @@ async function leaveStaleEntry(director: SceneDirector, prefixLength: number): P
   await director.command(ana, 1);
   await director.lead(bo, [chen]);
   await director.replicate(bo, [chen], 2);
+}
+
+/** A request whose entries end before the end of the follower's log. */
+function receivesOldEntries(follower: number): StepCondition {
+  return ({ me, event, before }) => {
+    if (me !== follower || event.event !== 'AppendEntries') return false;
+    const { prevLogIndex, entries } = event.args;
+    return entries.length > 0 && prevLogIndex + entries.length < before.log.length;
+  };
 }
 
 /** Returns the most entries in a request that stopped before the end of its leader's log, or 0. */

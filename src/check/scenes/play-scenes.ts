@@ -6,6 +6,7 @@ import { Trial } from '../runs/trial.ts';
 import { clientScenes } from './client-scenes.ts';
 import { SceneDirector, type PreparedScene, type ProgramHabits } from './director.ts';
 import { electionScenes } from './election-scenes.ts';
+import type { LessonMarks } from './lesson-marks.ts';
 import { logScenes } from './log-scenes.ts';
 import { readScenes } from './read-scenes.ts';
 import { snapshotScenes } from './snapshot-scenes.ts';
@@ -26,11 +27,12 @@ export function sceneNames(stage: CheckStage): SceneName[] {
 export async function* playScenes(
   program: RaftProgram,
   stage: CheckStage,
-): AsyncGenerator<{ scene: SceneName; trial: Trial }> {
+): AsyncGenerator<{ scene: SceneName; trial: Trial; marks: LessonMarks }> {
   const habits: ProgramHabits = { longLog: 3 };
   for (const scene of scenes[stage]) {
     const trial = await Trial.begin(program, { stage, servers: scene.servers });
-    await scene.play(new SceneDirector(trial), habits);
-    yield { scene: scene.name, trial };
+    const director = new SceneDirector(trial);
+    await scene.play(director, habits);
+    yield { scene: scene.name, trial, marks: director.mark };
   }
 }

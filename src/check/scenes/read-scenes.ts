@@ -5,6 +5,7 @@
  */
 import type { Letter } from '../runs/trial.ts';
 import { ana, bo, chen, dee, eli, type PreparedScene, type SceneDirector } from './director.ts';
+import { receives, responds } from './lesson-marks.ts';
 
 const [writer, reader, laterReader] = [1, 2, 3];
 
@@ -17,6 +18,8 @@ export const readScenes: readonly PreparedScene[] = [
       await director.serve(ana, [bo], director.call(writer, 'put'));
       // Bo has the entry, but does not know that it is committed.
       await director.elect(bo, [chen]);
+      director.mark.question(receives(bo, 'request'));
+      director.mark.answer(responds(bo));
       await director.serve(bo, [chen], director.call(reader, 'get'));
     },
   },
@@ -32,7 +35,9 @@ export const readScenes: readonly PreparedScene[] = [
       await director.serve(bo, [ana], director.call(writer, 'append'));
       // Chen lacks the write, and refuses. Bo has it, and accepts even a heartbeat without entries.
       await director.elect(ana, [chen]);
+      director.mark.question(receives(ana, 'request'));
       await read(director, ana, [chen, bo]);
+      director.mark.answer();
     },
   },
   {
@@ -44,7 +49,9 @@ export const readScenes: readonly PreparedScene[] = [
       for (let count = 0; count < 2; count += 1) await director.serve(ana, [bo], director.call(writer, 'append'));
       await director.restart(ana, bo, chen);
       await director.elect(ana, [chen]);
+      director.mark.question(receives(ana, 'request'));
       await read(director, ana, [chen]);
+      director.mark.answer();
     },
   },
   {
@@ -62,7 +69,9 @@ export const readScenes: readonly PreparedScene[] = [
     async play(director) {
       await leadAndWrite(director, ana, [bo, chen]);
       await leadAndWrite(director, bo, [chen]);
+      director.mark.question(receives(ana, 'request'));
       await director.deliver(await director.beginRound(ana, [bo, chen], director.call(reader, 'get')));
+      director.mark.answer();
       await director.exchange(bo, [ana]);
     },
   },
@@ -86,8 +95,10 @@ export const readScenes: readonly PreparedScene[] = [
       await leadAndWrite(director, bo, [chen]);
       const get = director.call(reader, 'get');
       await director.request(ana, get);
+      director.mark.question();
       for (let count = 0; count < 12; count += 1) await director.heartbeat(ana);
       await director.request(ana, get);
+      director.mark.answer();
     },
   },
   {
@@ -118,7 +129,9 @@ export const readScenes: readonly PreparedScene[] = [
       await leadAndWrite(director, ana, [bo, chen]);
       const replies = await director.beginRound(ana, [bo], director.call(reader, 'get'));
       await director.request(ana, director.call(writer, 'append'));
+      director.mark.question();
       await director.deliver(replies);
+      director.mark.answer();
       await director.lead(bo, [chen]);
       await read(director, bo, [chen], director.call(laterReader, 'get'));
     },
@@ -179,16 +192,20 @@ async function read(
 /** Bo answers the deposed Ana in several rounds, also after a retry, and each reply arrives twice. */
 async function readWithOneFollower(director: SceneDirector): Promise<void> {
   const get = director.call(laterReader, 'get');
+  director.mark.question(receives(ana, 'request'));
   for (let count = 0; count < 2; count += 1) {
     const replies = await director.beginRound(ana, [bo], get);
     await director.deliver([...replies, ...replies]);
   }
+  director.mark.answer();
 }
 
 /** The deposed Ana gets a read, and then replies to earlier requests: before her next heartbeat, and again after it. */
 async function readWithOldReplies(director: SceneDirector, replies: readonly Letter[]): Promise<void> {
   await director.request(ana, director.call(laterReader, 'get'));
+  director.mark.question();
   await director.deliver(replies);
   await director.heartbeat(ana);
   await director.deliver(replies);
+  director.mark.answer();
 }

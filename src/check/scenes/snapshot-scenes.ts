@@ -1,4 +1,5 @@
 import { ana, bo, chen, type PreparedScene } from './director.ts';
+import { installsSnapshot, receives } from './lesson-marks.ts';
 
 export const snapshotScenes: readonly PreparedScene[] = [
   {
@@ -8,6 +9,8 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.lead(ana, [bo]);
       await director.replicate(ana, [bo], 3);
       await director.compact(ana, 1);
+      director.mark.question();
+      director.mark.answer(installsSnapshot(chen));
       await director.exchange(ana, [chen]);
       await director.restart(chen);
       await director.replicate(ana, [chen], 2);
@@ -30,6 +33,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.exchange(ana, [bo]);
       await director.compact(ana, 2);
       await director.exchange(ana, [chen], { holds: 'InstallSnapshot' });
+      director.mark.around(receives(chen, 'InstallSnapshot'));
       await director.deliver([...entries, ...director.letters('InstallSnapshot', ana, chen)]);
       await director.calm();
     },
@@ -43,6 +47,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       const entries = director.letters('AppendEntries', ana, chen);
       await director.compact(ana, 2);
       await director.exchange(ana, [chen], { holds: 'InstallSnapshot' });
+      director.mark.around(receives(chen, 'InstallSnapshot'));
       await director.deliver([...entries, ...director.letters('InstallSnapshot', ana, chen)]);
     },
   },
@@ -55,6 +60,8 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.lead(bo, [chen]);
       await director.replicate(bo, [chen], 2);
       await director.compact(bo);
+      director.mark.question();
+      director.mark.answer(installsSnapshot(ana));
       await director.exchange(bo, [ana]);
       await director.restart(ana);
       await director.lead(ana, [chen]);
@@ -70,6 +77,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.replicate(ana, [bo], 2);
       await director.compact(ana);
       await director.exchange(ana, [chen], { holds: 'InstallSnapshot' });
+      director.mark.around(receives(ana, 'RequestVote'));
       await director.campaign(chen, [ana, bo]);
       // The snapshot of Bo is of an older term than Bo, and so is the request of Ana.
       await director.compact(bo);
@@ -87,6 +95,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.exchange(ana, [chen], { holds: 'AppendEntriesReply' });
       await director.compact(chen);
       await director.command(ana, 2);
+      director.mark.around(receives(chen, 'AppendEntries'));
       await director.calm();
     },
   },
@@ -101,7 +110,9 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.replicate(ana, [bo], 2);
       await director.compact(ana);
       await director.command(ana, 1);
+      director.mark.question();
       await director.deliver(director.letters('InstallSnapshotReply', chen, ana));
+      director.mark.answer();
       await director.elect(ana, [bo]);
       await director.deliver(director.letters('InstallSnapshotReply', chen, ana));
       await director.calm();

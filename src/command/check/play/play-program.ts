@@ -34,7 +34,7 @@ export async function playProgram(
   const { address, server } = await servePlay({
     files,
     answer: (request) => session.answer(request),
-    playScenes: (wanted) => lessons.play(wanted),
+    playScenes: (wanted, signal) => lessons.play(wanted, signal),
     codeVersion: () => codeVersion(command, '.'),
     failedRun: () => readRunFile(failedFile),
   });

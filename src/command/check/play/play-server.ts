@@ -20,7 +20,8 @@ export interface PlayHost {
   /** By their path below the secret. */
   readonly files: ReadonlyMap<string, PageFile>;
   answer(request: PlayRequest): Promise<PlayAnswer>;
-  playScenes(stage: CheckStage): Promise<ScenesAnswer>;
+  /** `signal` aborts when the page stops waiting for the answer. */
+  playScenes(stage: CheckStage, signal: AbortSignal): Promise<ScenesAnswer>;
   codeVersion(): Promise<string>;
   /** Returns the file of the last failed check, or null. */
   failedRun(): Promise<string | null>;
@@ -42,9 +43,11 @@ const fixedHeaders = {
 export async function servePlay(host: PlayHost): Promise<{ address: string; server: Server }> {
   const root = `/${randomBytes(16).toString('hex')}/`;
   const server = createServer((request, response) => {
-    void replyTo(request, root, host)
+    const closed = new AbortController();
+    response.once('close', () => closed.abort());
+    void replyTo(request, root, host, closed.signal)
       .catch((error: unknown) => {
-        if (request.complete) console.error('raftpad: a request of the page failed.', error);
+        if (request.complete && !closed.signal.aborted) console.error('raftpad: a request of the page failed.', error);
         return 500;
       })
       .then((reply) => {
@@ -57,13 +60,14 @@ export async function servePlay(host: PlayHost): Promise<{ address: string; serv
   return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${root}`, server };
 }
 
-async function replyTo(request: IncomingMessage, root: string, host: PlayHost): Promise<Reply> {
+async function replyTo(request: IncomingMessage, root: string, host: PlayHost, signal: AbortSignal): Promise<Reply> {
   const [path = ''] = (request.url ?? '').split('?');
   if (!isFromOwnPage(request)) return 403;
   if (!isSameSecret(path.slice(0, root.length), root)) return 404;
   const name = path.slice(root.length);
   if (name === playPaths.request) return await answerPost(request, playRequest, (body) => host.answer(body));
-  if (name === playPaths.scenes) return await answerPost(request, scenesRequest, ({ stage }) => host.playScenes(stage));
+  if (name === playPaths.scenes)
+    return await answerPost(request, scenesRequest, ({ stage }) => host.playScenes(stage, signal));
   if (request.method !== 'GET') return 405;
   if (name === playPaths.codeVersion) return { type: 'text/plain', body: await host.codeVersion() };
   if (name !== playPaths.failedRun) return host.files.get(name) ?? 404;
