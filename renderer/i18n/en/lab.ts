@@ -50,7 +50,7 @@ export const labEn = {
   chooseForMe: 'Choose it for me',
   next: 'Go on',
   nextLesson: 'Next lesson',
-  wasReset: 'The laptops were set back, so that this task fits.',
+  wasReset: 'The simulation restarted for this task, with new logs.',
   predict: 'Predict:',
   answer: { yes: 'Yes', no: 'No' },
   answerIs: (answer: string): string => `${answer}.`,

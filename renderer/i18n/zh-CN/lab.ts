@@ -49,7 +49,7 @@ export const labZhCN: typeof labEn = {
   chooseForMe: '替我选择',
   next: '继续',
   nextLesson: '下一课',
-  wasReset: '为了配合这一步，电脑已恢复到原定的状态。',
+  wasReset: '模拟已为这一步重新开始，日志也是新的。',
   predict: '先猜一猜：',
   answer: { yes: '会', no: '不会' },
   answerIs: (answer) => `${answer}。`,

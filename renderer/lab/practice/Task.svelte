@@ -43,7 +43,7 @@
   {#if tasks.length > 1}· {t.taskOf(current.task + 1, tasks.length)}{/if}
 </p>
 {#if extensions.length === 0 && i18n.isTechnical}<Differences />{/if}
-{#if current.wasReset}<p class="note" data-testid="lesson-reset">{t.wasReset}</p>{/if}
+{#if current.wasReset}<p class="reset" role="status" data-testid="lesson-reset">{t.wasReset}</p>{/if}
 <p class="text">{current.isWaiting ? words?.waiting : words?.text}</p>
 {#if task?.prediction !== undefined}
   <Prediction
@@ -89,6 +89,11 @@
   .note {
     color: var(--ink-3);
     font-size: 11.5px;
+  }
+  .reset {
+    margin-top: 4px;
+    color: var(--warn);
+    font-size: 12.5px;
   }
   li {
     display: grid;

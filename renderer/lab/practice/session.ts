@@ -68,7 +68,7 @@ export interface TaskState extends LinkedTask {
   readonly isWaiting: boolean;
   /** True if the shown moment is in the task, but before its first event. */
   readonly isUntouched: boolean;
-  /** True if the person's run did not fit the task, and was replaced. */
+  /** True if the lesson replaced the person's run at the start of this task, or to solve it. */
   readonly wasReset: boolean;
 }
 
@@ -77,10 +77,12 @@ export class LabSession {
   private readonly cores: LabCores;
   private lab: Lab;
   private shownMs = 0;
-  private discarded: Readonly<{ lab: Lab; shownMs: number; tasks: readonly TaskProgress[] }> | null = null;
+  private discarded: Readonly<{ lab: Lab; shownMs: number; tasks: readonly TaskProgress[]; wasReset: boolean }> | null =
+    null;
   /** The tasks that have begun in this run. The last one is current. */
   private tasks: readonly TaskProgress[] = [];
   private isSolving = false;
+  /** True if the first of `tasks` began by replacing an earlier run of its lesson. */
   private wasReset = false;
   private sent: LabView | null = null;
   private readonly borrowedHarms = new WeakMap<Lab, boolean>();
@@ -146,7 +148,7 @@ export class LabSession {
         return true;
       case 'return':
         if (this.discarded === null) return false;
-        ({ lab: this.lab, shownMs: this.shownMs, tasks: this.tasks } = this.discarded);
+        ({ lab: this.lab, shownMs: this.shownMs, tasks: this.tasks, wasReset: this.wasReset } = this.discarded);
         this.discarded = null;
         this.isSolving = false;
         return true;
@@ -193,6 +195,7 @@ export class LabSession {
 
   /** Replaces the run by one in which the task has just begun. */
   private restartAt(lesson: Lesson, position: number): void {
+    this.wasReset = this.progress !== null;
     this.lab = labForTask(this.cores, lesson, position);
     this.shownMs = this.lab.nowMs;
     this.tasks = [new TaskProgress(lesson, position, this.lab)];
@@ -204,15 +207,15 @@ export class LabSession {
     const task = progress?.lesson.tasks[progress.position + 1];
     if (progress === null || task === undefined) return;
     this.finishMillisecond();
-    const { lab, tasks } = this;
+    const { lab, tasks, wasReset } = this;
     const next = new TaskProgress(progress.lesson, progress.position + 1, lab);
     this.restartAt(next.lesson, next.position);
     this.discarded = null;
-    this.isSolving = this.wasReset = false;
+    this.isSolving = false;
     if (task.begin !== undefined) return;
     const fitsText = hasSameFaults(this.lab.view(), lab.view()) && task.fits?.(lab.view()) !== false;
-    this.wasReset = !fitsText || !next.isSolvable(lab);
-    if (this.wasReset) return;
+    if (!fitsText || !next.isSolvable(lab)) return;
+    this.wasReset = wasReset;
     this.lab = lab;
     this.shownMs = lab.nowMs;
     this.tasks = [...tasks, next];
@@ -226,13 +229,13 @@ export class LabSession {
 
   /** Begins the current task again if its solution no longer works. */
   private reachSolvableMoment(): void {
-    const { lab, shownMs, tasks, progress } = this;
+    const { lab, shownMs, tasks, wasReset, progress } = this;
     if (progress === null) return;
     this.fork();
     this.finishMillisecond();
     if (this.tasks.length === tasks.length && this.progress?.isSolvable(this.lab) === true) return;
     this.restartAt(progress.lesson, progress.position);
-    this.discarded = { lab, shownMs, tasks };
+    this.discarded = { lab, shownMs, tasks, wasReset };
   }
 
   private advance(toMs: number): void {
@@ -269,7 +272,7 @@ export class LabSession {
   /** Continues from the shown moment, if that is not the last one. A lesson keeps its set-up, which its tasks need. */
   private fork(): void {
     if (this.shownMs >= this.lab.nowMs) return;
-    this.discarded = { lab: this.lab, shownMs: this.shownMs, tasks: this.tasks };
+    this.discarded = { lab: this.lab, shownMs: this.shownMs, tasks: this.tasks, wasReset: this.wasReset };
     const [first] = this.tasks;
     this.lab = this.lab.rewound(Math.max(this.shownMs, first?.start.atMs ?? 0));
     this.shownMs = this.lab.nowMs;
@@ -287,7 +290,7 @@ export class LabSession {
   }
 
   private taskState(): TaskState | null {
-    const { progress, shownMs, isSolving, wasReset } = this;
+    const { progress, shownMs, isSolving } = this;
     if (progress === null) return null;
     const { lesson, position, start, done } = progress;
     const [ticked, answer] = [progress.doneAt(shownMs), progress.answerAt(shownMs)];
@@ -303,7 +306,7 @@ export class LabSession {
       isSolving,
       isWaiting,
       isUntouched,
-      wasReset,
+      wasReset: this.wasReset && progress === this.tasks[0],
     };
   }
 

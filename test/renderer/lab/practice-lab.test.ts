@@ -136,11 +136,12 @@ describe('a lesson', () => {
         view = updatedView(view, frame);
         return frame;
       };
-      for (const { solution, statements } of tasks) {
+      for (const [position, { begin, solution, statements }] of tasks.entries()) {
+        const wasReset = position > 0 && begin !== undefined;
         let { task } = handle(act(...(solution?.(view) ?? [])));
         for (let pause = 0; pause < statements.length && task!.done < statements.length; pause += 1)
           ({ task } = handle(show(view.atMs + wait)));
-        expect(task, `seed ${seed}`).toMatchObject({ done: statements.length, ...(seed === 0 && { wasReset: false }) });
+        expect(task, `seed ${seed}`).toMatchObject({ done: statements.length, ...(seed === 0 && { wasReset }) });
         for (let turn = 0; turn < 3 * seed; turn += 1) {
           handle(turn === 0 && seed === 1 ? heal : act(drawAction(random, view)));
           handle(show(view.atMs + random.between(0, 150)));
@@ -159,6 +160,17 @@ describe('a lesson', () => {
 
   it('says so if it sets the laptops back for a task', () => {
     expect(play('partition', solve, 100, heal, 300, next).task).toMatchObject({ task: 1, done: 0, wasReset: true });
+  });
+
+  it('says so if its button has to restart the task, until the person returns to the old run', () => {
+    const stopMajority = act(...[0, 2, 3].map((member) => ({ type: 'stop', member }) as const));
+    expect(play('same-order', stopMajority, solve).task?.wasReset).toBe(true);
+    expect(play('same-order', stopMajority, solve, { type: 'return' }).task?.wasReset).toBe(false);
+  });
+
+  it('on order keeps the committed words in their order for its second task', () => {
+    const applied = ({ moment }: LabFrame) => new Lab(core, decodeMoment(moment!)!).view().members[0]?.applied;
+    expect(applied(play('same-order', solve, wait, next))).toEqual(applied(play('same-order', solve, wait)));
   });
 
   it('travels in a link, with its task and its ticks', () => {

@@ -22,7 +22,8 @@ export const sameOrder = {
     },
     {
       id: 'catch-up',
-      begin: anaLeads('paper', 2, 650, 'stop,3@450;write,0,soup@460;write,0,salt@470'),
+      // The same order in which the solution of the first task commits the words.
+      begin: anaLeads('paper', 2, 650, 'stop,3@450;write,0,salt@460;write,0,soup@470'),
       solution: doAt(dee, 'start'),
       statements: [
         {
