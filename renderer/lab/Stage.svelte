@@ -30,7 +30,6 @@
     /** The type of the event that the sentence describes. */
     event: string | undefined;
     hint: string;
-    isMenuMarked?: boolean;
     source: ViewSource;
     legend?: Legend;
     /** The time of one step, in a run without a clock. */
@@ -55,7 +54,6 @@
     sentence,
     event,
     hint,
-    isMenuMarked = false,
     source,
     legend = tracedLegend,
     stepMs,
@@ -119,7 +117,7 @@
     style:--height="{members.length <= 5 ? 385 : isCrowd ? 420 : 455}px"
     class:wide={picture === 'diagram' || isCrowd}
   >
-    <div class="top" class:marked={isMenuMarked}>
+    <div class="top">
       <Headline {sentence} {event} />
       <Segments
         label={words.picture}
@@ -247,10 +245,6 @@
     gap: 6px;
     min-height: 56px;
     padding-bottom: 8px;
-  }
-  .marked > :global(.button) {
-    background: var(--accent);
-    color: var(--on-accent);
   }
   .picture {
     display: grid;

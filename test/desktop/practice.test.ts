@@ -71,7 +71,7 @@ describe('the practice lab', () => {
     await app.get('lesson').filter({ hasText: 'Ana is off.' }).waitFor();
     expect(await app.get('lab-play').getAttribute('data-playing')).toBe('false');
     await app.screenshot('practice-waiting');
-    await press('a');
+    await app.get('requested-align').click();
     await app.page.locator('[data-testid=lab-play][data-playing=true]').waitFor();
     await app.get('lesson-leader-crash').click();
     await speedUp(3);

@@ -46,7 +46,7 @@ export const labEn = {
   watch: 'Watch',
   nowWatch: 'Now watch',
   startLesson: 'Start the laptops',
-  timeWaits: 'Time stands still until you choose in “⋯”.',
+  timeWaits: 'Time stands still until you press the highlighted button.',
   chooseForMe: 'Choose it for me',
   next: 'Go on',
   nextLesson: 'Next lesson',

@@ -45,7 +45,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     tasks: {
       'align-timeouts': {
         text: 'Ana leads. Click her laptop, and switch it off. Time then stands still, so that you can give the others the same patience.',
-        waiting: 'Ana is off. Now open the marked “⋯”, and choose “Same patience for all”.',
+        waiting: 'Ana is off. Now choose “Same patience for all” below the logs.',
         solve: 'Switch Ana off, same patience',
         statements: {
           'votes-are-split': 'Several vote for themselves, so nobody can get three votes: a split vote',
@@ -53,8 +53,8 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         },
       },
       'spread-timeouts': {
-        text: 'Ana leads again. Switch her off. This time, choose “Different patience” in “⋯”.',
-        waiting: 'Ana is off. Now open the marked “⋯”, and choose “Different patience”.',
+        text: 'Ana leads again. Switch her off. This time, choose “Different patience” below the logs.',
+        waiting: 'Ana is off. Now choose “Different patience” below the logs.',
         solve: 'Switch Ana off, different patience',
         statements: {
           'only-one-asks': 'One asks before the others, and wins',
@@ -169,7 +169,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         },
       },
       'heal-links': {
-        text: 'The two sides have different logs. Whose changes stay? Open “⋯”, and repair everything.',
+        text: 'The two sides have different logs. Whose changes stay? Choose “Repair everything” below the logs.',
         question: 'Will “soup” count in the end?',
         solve: 'Mend all lines',
         statements: {
@@ -184,7 +184,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     title: 'Seven different logs',
     tasks: {
       'long-log-asks': {
-        text: 'After many failures, some laptops miss changes, and others have changes that never counted. The colour and number of a box show its term. Gus has a long log. Click him, choose “More…”, and end his patience.',
+        text: 'After many failures, some laptops miss changes, and others have changes that never counted. The colour and number of a box show its term. Gus has a long log. Click him and end his patience.',
         question: 'Does Gus win?',
         solve: 'End Gus’s patience',
         statements: {
@@ -207,7 +207,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     title: 'A majority, but too old',
     tasks: {
       'replace-entry': {
-        text: 'Ana, Bo and Chen have “rope” from term 2. Ana led term 4, did not let “rope” count, and is now off. Eli has “map” from term 3. Click Eli, choose “More…”, and end his patience.',
+        text: 'Ana, Bo and Chen have “rope” from term 2. Ana led term 4, did not let “rope” count, and is now off. Eli has “map” from term 3. Click Eli and end his patience.',
         question: 'Three of five have “rope”. Will it still be replaced?',
         solve: 'End Eli’s patience',
         statements: {
@@ -257,7 +257,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     title: 'Reading the latest text',
     tasks: {
       'ask-careless-leader': {
-        text: 'Ana is cut off, but still believes that she leads. The others have elected Bo, and written “soup”. Suppose that a leader simply answers. Click Ana, choose “More…”, and ask for the latest text.',
+        text: 'Ana is cut off, but still believes that she leads. The others have elected Bo, and written “soup”. Suppose that a leader simply answers. Click Ana and ask for the latest text.',
         question: 'Does the client get “soup”?',
         solve: 'Ask Ana',
         statements: {
@@ -341,7 +341,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     title: 'Trying again sooner',
     tasks: {
       'split-without': {
-        text: 'Ana is off. Choose “Same patience for all” in “⋯”, and watch how long the split vote lasts.',
+        text: 'Ana is off. Choose “Same patience for all” below the logs, and watch how long the split vote lasts.',
         solve: 'Same patience for all',
         statements: {
           'candidates-wait': 'Nobody can win, but the next election starts only when a whole patience has run out',
@@ -391,7 +391,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         },
       },
       'add-another': {
-        text: 'Choose “Add a laptop” in “⋯”.',
+        text: 'Choose “Add a laptop” below the logs.',
         question: 'Does Fay get a vote at once?',
         solve: 'Add Fay’s laptop',
         statements: {
@@ -405,7 +405,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     title: 'The leader leaves',
     tasks: {
       'remove-leader': {
-        text: 'Ana leads. Click her, choose “More…”, and remove her from the group.',
+        text: 'Ana leads. Click her and remove her from the group.',
         solve: 'Remove Ana',
         statements: {
           'leads-without-vote': 'Ana leads until this change counts, but no longer counts herself',
@@ -413,7 +413,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         },
       },
       'add-again': {
-        text: 'Click Ana, choose “More…”, and let her in again.',
+        text: 'Click Ana and let her in again.',
         question: 'Does she lead again?',
         solve: 'Let Ana in',
         statements: {

@@ -45,7 +45,7 @@ export const labZhCN: typeof labEn = {
   watch: '留意',
   nowWatch: '现在看',
   startLesson: '让电脑开始运行',
-  timeWaits: '时间停住了，等你在“⋯”里选择。',
+  timeWaits: '时间停住了，等你点击高亮的按钮。',
   chooseForMe: '替我选择',
   next: '继续',
   nextLesson: '下一课',

@@ -20,7 +20,7 @@ export const lessonsZhCN: AllLessonWords = {
     tasks: {
       'align-timeouts': {
         text: '安娜是领导者。点击她的电脑，把它关机。随后时间会停住，你可以让其他电脑的等待同时结束。',
-        waiting: '安娜关机了。现在打开标出的“⋯”，选择“让等待同时结束”。',
+        waiting: '安娜关机了。现在在日志下方选择“让等待同时结束”。',
         solve: '关掉安娜，让等待同时结束',
         statements: {
           'votes-are-split': '好几台都投给自己，谁也得不到三票：这叫选票瓜分',
@@ -28,8 +28,8 @@ export const lessonsZhCN: AllLessonWords = {
         },
       },
       'spread-timeouts': {
-        text: '安娜又是领导者了。把她关机。这一次，在“⋯”里选择“让等待先后结束”。',
-        waiting: '安娜关机了。现在打开标出的“⋯”，选择“让等待先后结束”。',
+        text: '安娜又是领导者了。把她关机。这一次，在日志下方选择“让等待先后结束”。',
+        waiting: '安娜关机了。现在在日志下方选择“让等待先后结束”。',
         solve: '关掉安娜，让等待先后结束',
         statements: {
           'only-one-asks': '有一台抢先请求投票，赢得了选举',
@@ -144,7 +144,7 @@ export const lessonsZhCN: AllLessonWords = {
         },
       },
       'heal-links': {
-        text: '两边的日志不一样。谁的修改会留下？打开“⋯”，全部修好。',
+        text: '两边的日志不一样。谁的修改会留下？在日志下方选择“全部修好”。',
         question: '“汤”最终会算数吗？',
         solve: '修好所有线',
         statements: {
@@ -159,7 +159,7 @@ export const lessonsZhCN: AllLessonWords = {
     title: '七份不同的日志',
     tasks: {
       'long-log-asks': {
-        text: '经历多次故障之后，有的电脑缺少修改，有的留着从未算数的修改。每一格的颜色和数字表示任期。高远的日志很长。点击他，选择“更多…”，让他不再等待。',
+        text: '经历多次故障之后，有的电脑缺少修改，有的留着从未算数的修改。每一格的颜色和数字表示任期。高远的日志很长。点击他，让他不再等待。',
         question: '高远会当选吗？',
         solve: '让高远不再等待',
         statements: {
@@ -182,7 +182,7 @@ export const lessonsZhCN: AllLessonWords = {
     title: '有多数，但太旧',
     tasks: {
       'replace-entry': {
-        text: '安娜、博雅和晨光都有任期 2 的“绳子”。安娜领导过任期 4，却没有让“绳子”算数，现在她关机了。伊莱有任期 3 的“地图”。点击伊莱，选择“更多…”，让他不再等待。',
+        text: '安娜、博雅和晨光都有任期 2 的“绳子”。安娜领导过任期 4，却没有让“绳子”算数，现在她关机了。伊莱有任期 3 的“地图”。点击伊莱，让他不再等待。',
         question: '五台里有三台存着“绳子”。它还会被替换吗？',
         solve: '让伊莱不再等待',
         statements: {
@@ -232,7 +232,7 @@ export const lessonsZhCN: AllLessonWords = {
     title: '读到最新的文字',
     tasks: {
       'ask-careless-leader': {
-        text: '安娜被隔离了，却仍以为自己是领导者。其他电脑已选出博雅，并写入了“汤”。假设领导者被问到就直接回答。点击安娜，选择“更多…”，询问最新的文字。',
+        text: '安娜被隔离了，却仍以为自己是领导者。其他电脑已选出博雅，并写入了“汤”。假设领导者被问到就直接回答。点击安娜，询问最新的文字。',
         question: '客户端会得到“汤”吗？',
         solve: '问安娜',
         statements: {
@@ -316,7 +316,7 @@ export const lessonsZhCN: AllLessonWords = {
     title: '早点再试',
     tasks: {
       'split-without': {
-        text: '安娜关机了。在“⋯”里选择“让等待同时结束”，看看选票瓜分会持续多久。',
+        text: '安娜关机了。在日志下方选择“让等待同时结束”，看看选票瓜分会持续多久。',
         solve: '让等待同时结束',
         statements: {
           'candidates-wait': '谁也赢不了，可大家还是等到有一台的耐心完全耗尽',
@@ -365,7 +365,7 @@ export const lessonsZhCN: AllLessonWords = {
         },
       },
       'add-another': {
-        text: '在“⋯”里选择“添加一台电脑”。',
+        text: '在日志下方选择“添加一台电脑”。',
         question: '菲菲会马上获得投票权吗？',
         solve: '添加菲菲的电脑',
         statements: {
@@ -379,7 +379,7 @@ export const lessonsZhCN: AllLessonWords = {
     title: '领导者离开',
     tasks: {
       'remove-leader': {
-        text: '安娜是领导者。点击她，选择“更多…”，把她移出小组。',
+        text: '安娜是领导者。点击她，把她移出小组。',
         solve: '移出安娜',
         statements: {
           'leads-without-vote': '在这处修改算数之前，安娜继续领导，但不再把自己算进去',
@@ -387,7 +387,7 @@ export const lessonsZhCN: AllLessonWords = {
         },
       },
       'add-again': {
-        text: '点击安娜，选择“更多…”，让她重新加入。',
+        text: '点击安娜，让她重新加入。',
         question: '她会重新成为领导者吗？',
         solve: '让安娜加入',
         statements: {

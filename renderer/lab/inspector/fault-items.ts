@@ -51,6 +51,8 @@ export interface FaultPage {
 /** The practice lab, as far as the menus need it. */
 export interface FaultReceiver {
   readonly view: LabView | null;
+  /** The actions that the current lesson asks for. They appear on the first page of a menu. */
+  readonly requestedActions: readonly LabAction[];
   act(...actions: readonly LabAction[]): void;
   write(member: number): void;
 }
@@ -104,6 +106,8 @@ export function faultPage(target: FaultTarget, practice: FaultReceiver, t: Messa
     );
     const lines = others.map((other): LabAction => ({ type: isIsolated ? 'heal' : 'cut', from: member, to: other }));
     const isOff = shown.power === 'off';
+    const isRequested = ({ id }: FaultItem): boolean =>
+      practice.requestedActions.some((action) => action.type === id && 'member' in action && action.member === member);
     return [
       isOff ? act('start', 'power', { type: 'start', member }) : act('stop', 'power', { type: 'stop', member }),
       act(isIsolated ? 'reconnect' : 'isolate', isIsolated ? 'link' : 'cut', ...lines),
@@ -115,12 +119,13 @@ export function faultPage(target: FaultTarget, practice: FaultReceiver, t: Messa
               : act('normal-disk', 'wait', { type: 'normal-disk', member }),
             { id: 'write', icon: 'pen', label: t.menu.write, leadsTo: () => practice.write(member) } as const,
           ]),
+      ...moreItems(member, { members }).filter(isRequested),
       { id: 'lines', icon: 'network', label: t.menu.lines, leadsTo: { type: 'lines', member } },
       { id: 'more', icon: 'more', label: t.menu.more, leadsTo: { type: 'more', member } },
     ];
   }
 
-  function moreItems(member: number, { members }: LabView): FaultItem[] {
+  function moreItems(member: number, { members }: Pick<LabView, 'members'>): FaultItem[] {
     const shown = members[member];
     if (shown === undefined) return [];
     const { group } = members[leaderIn({ members }) ?? member] ?? shown;

@@ -17,7 +17,7 @@
   import Keys from '../keys/Keys.svelte';
   import { playerCommands, runKey } from '../keys/commands.ts';
   import { tracedLegend } from '../legend.ts';
-  import { labCommands } from './lab-commands.ts';
+  import { isRequested, labCommands } from './lab-commands.ts';
   import OpenMoment from './OpenMoment.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
   import Safety from './Safety.svelte';
@@ -158,7 +158,6 @@
               onhistory={(ms: number) => (practice.historyMs = ms)}
               pageOf={(target: FaultTarget) => faultPage(target, practice, t)}
               sentence={practice.sentence(t)}
-              isMenuMarked={practice.isWaiting}
               event={view.event?.type}
               hint={practice.isStill ? i18n.messages.live.stillHint : t.hint}
             >
@@ -189,6 +188,14 @@
                       onclick={() => practice.continueFromHere()}>{t.continue}</button
                     >
                   {/if}
+                  {#each commands.filter((each) => isRequested(each, practice)) as { id, label, run } (id)}
+                    <button
+                      type="button"
+                      class="button {practice.isWaiting ? 'primary' : 'soft'}"
+                      data-testid="requested-{id}"
+                      onclick={run}>{label}</button
+                    >
+                  {/each}
                   {#snippet end()}<Safety {view} />{/snippet}
                 </Controls>
                 <Timeline

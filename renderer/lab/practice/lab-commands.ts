@@ -1,3 +1,4 @@
+import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import type { Messages } from '../../i18n/en/index.ts';
 import { command, playerCommands, type LabCommand } from '../keys/commands.ts';
 import type { PracticeState } from './practice-state.svelte.ts';
@@ -16,4 +17,18 @@ export function labCommands(practice: PracticeState, t: Messages['lab']): readon
     command('repair', 'link', menu.repairAll, ['b'], () => practice.repairAll(), inMenu),
     command('add', 'plus', menu.newLaptop, [], () => practice.addLaptop(), inMenu),
   ];
+}
+
+const commandOfAction: Partial<Record<LabAction['type'], string>> = {
+  'align-timers': 'align',
+  'spread-timers': 'spread',
+  'heal-all': 'repair',
+  add: 'add',
+};
+
+/** True if the current lesson asks for this command. An action on an existing member is in that member's menu instead. */
+export function isRequested({ id }: LabCommand, { view, requestedActions }: PracticeState): boolean {
+  return requestedActions.some(
+    (action) => commandOfAction[action.type] === id && !('member' in action && view?.members[action.member]),
+  );
 }

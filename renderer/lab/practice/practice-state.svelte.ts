@@ -123,6 +123,13 @@ export class PracticeState {
   get task(): TaskState | null {
     return this.#task;
   }
+  /** The actions that solve the current task, until it is complete. */
+  get requestedActions(): readonly LabAction[] {
+    const current = this.#task;
+    if (current === null || this.#view === null) return [];
+    const task = lessons.find(({ id }) => id === current.lesson)?.tasks[current.task];
+    return task?.solution === undefined || current.ticked === task.statements.length ? [] : task.solution(this.#view);
+  }
   get example(): BugExample | null {
     return this.#example;
   }

@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { faultPage } from '../../../renderer/lab/inspector/fault-items.ts';
 import { sentenceFor } from '../../../renderer/lab/sentence.ts';
 import { LabSession, updatedView, type LabFrame, type LabRequest } from '../../../renderer/lab/practice/session.ts';
 import { labEn } from '../../../renderer/i18n/en/lab.ts';
@@ -6,6 +7,7 @@ import { labZhCN } from '../../../renderer/i18n/zh-CN/lab.ts';
 import { translated } from '../../../renderer/lab/practice/translated.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import { Lab } from '../../../src/simulation/lab/lab.ts';
+import { labForTask } from '../../../src/simulation/lab/lessons/lesson.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { decodeLink, encodeLink } from '../../../src/simulation/lab/link.ts';
 import { decodeMoment } from '../../../src/simulation/lab/moment.ts';
@@ -149,6 +151,20 @@ describe('a lesson', () => {
         handle(next);
       }
     }
+  });
+
+  it.each([
+    ['different-logs', 'time-out', 6],
+    ['older-term', 'time-out', 4],
+  ])('%s has its action %s on the first page of the menu', (name, action, member) => {
+    const lesson = lessons.find(({ id }) => id === name)!;
+    const view = labForTask(cores, lesson, 0).view();
+    const firstPage = (requestedActions: readonly LabAction[]) =>
+      faultPage({ type: 'member', member }, { view, requestedActions, act: vi.fn(), write: vi.fn() }, labEn)!.items.map(
+        ({ id }) => id,
+      );
+    expect(firstPage([])).not.toContain(action);
+    expect(firstPage(lesson.tasks[0].solution!(view))).toContain(action);
   });
 
   it('pauses at each statement', () => {

@@ -22,7 +22,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
     tasks: {
       'align-timeouts': {
         text: 'Ana leads. Crash her. Time then stands still, so that you can align the election timeouts.',
-        waiting: 'Ana has crashed. Now open the marked “⋯”, and choose “Align election timeouts”.',
+        waiting: 'Ana has crashed. Now choose “Align election timeouts” below the logs.',
         solve: 'Crash Ana, align timeouts',
         statements: {
           'votes-are-split': 'Several candidates vote for themselves, and none can get a majority',
@@ -31,7 +31,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
       },
       'spread-timeouts': {
         text: 'Ana leads again. Crash her. This time, spread the election timeouts.',
-        waiting: 'Ana has crashed. Now open the marked “⋯”, and choose “Spread election timeouts”.',
+        waiting: 'Ana has crashed. Now choose “Spread election timeouts” below the logs.',
         solve: 'Crash Ana, spread timeouts',
         statements: {
           'only-one-asks': 'The first candidate of the term wins. That is why timeouts are random',
@@ -148,7 +148,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
         },
       },
       'heal-links': {
-        text: 'The two sides have different entries at index 6. Open “⋯”, and repair everything.',
+        text: 'The two sides have different entries at index 6. Choose “Repair everything” below the logs.',
         question: 'Will “soup” be committed in the end?',
         solve: 'Heal the partition',
         statements: {
@@ -163,7 +163,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
     title: 'Figure 7: different logs',
     tasks: {
       'long-log-asks': {
-        text: 'These are the logs of figure 7: Ana has the one at the top, and Bo to Gus have (a) to (f). Gus has 11 entries. Click him, choose “More…”, and end his election timeout.',
+        text: 'These are the logs of figure 7: Ana has the one at the top, and Bo to Gus have (a) to (f). Gus has 11 entries. Click him and end his election timeout.',
         solve: 'End Gus’s timeout',
         statements: {
           'all-refuse': 'All refuse: his lastLogTerm 3 is lower than theirs, so length does not matter (§5.4.1)',
@@ -185,7 +185,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
     title: 'Figure 8: older terms',
     tasks: {
       'replace-entry': {
-        text: 'Figure 8 (c), with Ana to Eli as S1 to S5: “rope” of term 2 is on three disks. Ana led term 4, did not commit it, and has crashed. Eli has “map” of term 3. End his election timeout (in “More…”).',
+        text: 'Figure 8 (c), with Ana to Eli as S1 to S5: “rope” of term 2 is on three disks. Ana led term 4, did not commit it, and has crashed. Eli has “map” of term 3. Click him and end his election timeout.',
         solve: 'End Eli’s timeout',
         statements: {
           'newer-log-wins': 'Eli wins: his lastLogTerm 3 is higher than that of his voters',
@@ -235,7 +235,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
     title: 'Reads: ReadIndex',
     tasks: {
       'ask-careless-leader': {
-        text: 'Ana is cut off, and still leads term 2. Bo leads term 3, and has committed “soup”. In this core, a leader answers reads at once. Choose a read in Ana’s “More…”.',
+        text: 'Ana is cut off, and still leads term 2. Bo leads term 3, and has committed “soup”. In this core, a leader answers reads at once. Click Ana and choose a read.',
         solve: 'Read at Ana',
         statements: {
           'old-answer': 'Ana answers “bread”: a stale read',
@@ -301,7 +301,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
     title: 'Early retries',
     tasks: {
       'split-without': {
-        text: 'Ana has crashed. Choose “Align election timeouts” in “⋯”, and watch how long the split vote lasts.',
+        text: 'Ana has crashed. Choose “Align election timeouts” below the logs, and watch how long the split vote lasts.',
         solve: 'Align election timeouts',
         statements: {
           'candidates-wait': 'Nobody can win, but the next term starts only after a full election timeout',
@@ -348,7 +348,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
         },
       },
       'add-another': {
-        text: 'Choose “Add a member” in “⋯”.',
+        text: 'Choose “Add a member” below the logs.',
         solve: 'Add Fay',
         statements: {
           'learns-first': 'Her log is empty, so Ana adds her as a learner',
@@ -361,7 +361,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
     title: 'Removing the leader',
     tasks: {
       'remove-leader': {
-        text: 'Ana leads. Click her, choose “More…”, and remove her from the cluster (§6).',
+        text: 'Ana leads. Click her and remove her from the cluster (§6).',
         statements: {
           'leads-without-vote': 'Ana leads until the new configuration is committed, but does not count herself',
           'successor-leads-at-once':
@@ -369,7 +369,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
         },
       },
       'add-again': {
-        text: 'Click Ana, choose “More…”, and add her again.',
+        text: 'Click Ana and add her again.',
         solve: 'Add Ana',
         statements: {
           'learns-first': 'She starts with an empty disk, and the leader adds her as a learner',

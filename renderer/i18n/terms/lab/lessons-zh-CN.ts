@@ -22,7 +22,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     tasks: {
       'align-timeouts': {
         text: '安娜是领导者。让她崩溃。随后时间会停住，你可以对齐选举超时。',
-        waiting: '安娜崩溃了。现在打开标出的“⋯”，选择“对齐选举超时”。',
+        waiting: '安娜崩溃了。现在在日志下方选择“对齐选举超时”。',
         solve: '让安娜崩溃，对齐选举超时',
         statements: {
           'votes-are-split': '几个候选者都投给自己，谁也得不到法定多数',
@@ -31,7 +31,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
       },
       'spread-timeouts': {
         text: '安娜又是领导者了。让她崩溃。这一次，错开选举超时。',
-        waiting: '安娜崩溃了。现在打开标出的“⋯”，选择“错开选举超时”。',
+        waiting: '安娜崩溃了。现在在日志下方选择“错开选举超时”。',
         solve: '让安娜崩溃，错开选举超时',
         statements: {
           'only-one-asks': '这个任期的第一个候选者当选。这就是选举超时要随机的原因',
@@ -145,7 +145,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         },
       },
       'heal-links': {
-        text: '两边在索引 6 的日志条目不同。打开“⋯”，全部修好。',
+        text: '两边在索引 6 的日志条目不同。在日志下方选择“全部修好”。',
         question: '“汤”最终会被提交吗？',
         solve: '修复分区',
         statements: {
@@ -160,7 +160,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '图 7：不同的日志',
     tasks: {
       'long-log-asks': {
-        text: '这是论文图 7 的日志：安娜对应最上面一份，博雅到高远对应 (a) 到 (f)。高远有 11 个日志条目。点击他，选择“更多…”，结束他的选举超时。',
+        text: '这是论文图 7 的日志：安娜对应最上面一份，博雅到高远对应 (a) 到 (f)。高远有 11 个日志条目。点击他，结束他的选举超时。',
         solve: '结束高远的选举超时',
         statements: {
           'all-refuse':
@@ -182,7 +182,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '图 8：较早的任期',
     tasks: {
       'replace-entry': {
-        text: '图 8 (c)，安娜到伊莱对应 S1 到 S5：任期 2 的“绳子”在三块磁盘上。安娜领导过任期 4，没有提交它，现已崩溃。伊莱有任期 3 的“地图”。在“更多…”里结束他的选举超时。',
+        text: '图 8 (c)，安娜到伊莱对应 S1 到 S5：任期 2 的“绳子”在三块磁盘上。安娜领导过任期 4，没有提交它，现已崩溃。伊莱有任期 3 的“地图”。点击他，结束他的选举超时。',
         solve: '结束伊莱的选举超时',
         statements: {
           'newer-log-wins': '伊莱当选：他的 lastLogTerm 是 3，比投票给他的成员大',
@@ -230,7 +230,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '读请求：ReadIndex',
     tasks: {
       'ask-careless-leader': {
-        text: '安娜被隔离了，仍是任期 2 的领导者。博雅是任期 3 的领导者，已提交“汤”。在这个实现里，领导者立即回答读请求。在安娜的“更多…”里发起一次读。',
+        text: '安娜被隔离了，仍是任期 2 的领导者。博雅是任期 3 的领导者，已提交“汤”。在这个实现里，领导者立即回答读请求。点击安娜，发起一次读。',
         solve: '向安娜发起读',
         statements: {
           'old-answer': '安娜回答“面包”：读到了过期的值',
@@ -296,7 +296,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '提前重试',
     tasks: {
       'split-without': {
-        text: '安娜崩溃了。在“⋯”里选择“对齐选举超时”，看看选票瓜分会持续多久。',
+        text: '安娜崩溃了。在日志下方选择“对齐选举超时”，看看选票瓜分会持续多久。',
         solve: '对齐选举超时',
         statements: {
           'candidates-wait': '谁也赢不了，但要等一个完整的选举超时，下一个任期才开始',
@@ -342,7 +342,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         },
       },
       'add-another': {
-        text: '在“⋯”里选择“添加成员”。',
+        text: '在日志下方选择“添加成员”。',
         solve: '添加菲菲',
         statements: {
           'learns-first': '她的日志是空的，所以安娜先把她添加为学习者',
@@ -355,14 +355,14 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '移除领导者',
     tasks: {
       'remove-leader': {
-        text: '安娜是领导者。点击她，选择“更多…”，把她移出集群（§6）。',
+        text: '安娜是领导者。点击她，把她移出集群（§6）。',
         statements: {
           'leads-without-vote': '新的集群配置提交之前，安娜继续领导，但不把自己计入法定多数',
           'successor-leads-at-once': '随后她退位并指定继任者，继任者不等选举超时就当选了',
         },
       },
       'add-again': {
-        text: '点击安娜，选择“更多…”，重新添加她。',
+        text: '点击安娜，重新添加她。',
         solve: '添加安娜',
         statements: {
           'learns-first': '她从空磁盘开始，领导者把她添加为学习者',
