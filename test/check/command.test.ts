@@ -45,6 +45,12 @@ it('passes a correct program, and writes no file', async () => {
   expect([status, readdirSync(folder)]).toEqual([0, []]);
 });
 
+it('prints its help in Chinese, with the same options', async () => {
+  const [english, chinese] = await Promise.all([check('--help'), check('--help', '--lang', 'zh-CN')]);
+  expect(chinese.stdout).toMatch(/^用法：/);
+  expect(chinese.stdout.match(/^ {2}--\S+(?=.*\p{Script=Han})/gmu)).toEqual(english.stdout.match(/^ {2}--\S+/gm));
+});
+
 it.each([
   [[], 'elections,replication,persistence'],
   [['--up-to', 'clients'], 'elections,replication,persistence,snapshots,clients'],

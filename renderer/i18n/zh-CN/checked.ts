@@ -35,7 +35,7 @@ export const checkedZhCN: typeof checkedEn = {
     installReply: (name, from, term) => `${name} 收到 ${from} 对任期 ${term} 的一条 InstallSnapshot 的响应。`,
     voteRequest: (name, from, term) => `${name} 收到 ${from} 在任期 ${term} 的 RequestVote。`,
     voteReply: (name, from, term, isGranted) =>
-      `${name} 得知 ${from} 在任期 ${term} ${isGranted ? '投了自己一票' : '拒绝投票'}。`,
+      `${name} 得知 ${from} 在任期 ${term} ${isGranted ? `把票投给了 ${name}` : `拒绝投票给 ${name}`}。`,
     append: (name, from, term, content) => `${name} 收到 ${from} 在任期 ${term} 发出的${content}。`,
     appendReply: (name, from, term, isSuccess) =>
       `${name} 得知 ${from} ${isSuccess ? '接受' : '拒绝'}了任期 ${term} 的一条 AppendEntries。`,
@@ -48,7 +48,7 @@ export const checkedZhCN: typeof checkedEn = {
   },
   effect: {
     sentence: (name, parts) => `${name} ${parts.join('，')}。`,
-    noAnswer: '程序没有给出有效的回答。',
+    noAnswer: '程序没有给出有效的输出。',
     role: {
       follower: (term) => `成为任期 ${term} 的跟随者`,
       candidate: (term) => `在任期 ${term} 参选`,
@@ -64,14 +64,14 @@ export const checkedZhCN: typeof checkedEn = {
     snapshot: (index) => `有了到条目 ${index} 为止的快照`,
     losesSnapshot: '丢失了快照',
     restores: (index) => `把状态机恢复到条目 ${index}`,
-    responds: (client, value) => `向客户端 ${client} 回应“${value}”`,
+    responds: (client, value) => `向客户端 ${client} 答复“${value}”`,
     applies: (indexes) => (indexes.length === 1 ? `应用条目 ${indexes.join()}` : `应用 ${indexes.length} 个条目`),
   },
   calls: {
     title: '客户端的调用',
     client: '客户端',
     call: '调用',
-    response: '回应',
+    response: '答复',
     steps: '步骤',
     waits: '还没有',
     values: (values) => values.map((value) => `“${value}”`).join('、'),

@@ -41,12 +41,12 @@ export const lessonsZhCN: AllLessonWords = {
     title: '一处修改的旅程',
     tasks: {
       write: {
-        text: '安娜是领导者。点击她的电脑，选择“写一个示例词”。客户端会把这个词发给她，然后等待回答。点击圆点可以查看消息。',
+        text: '安娜是领导者。点击她的电脑，选择“写一个示例词”。客户端会把这个词发给她，然后等待答复。点击圆点可以查看消息。',
         solve: '在安娜的电脑上写',
         statements: {
           'leader-appends': '安娜把它写进日志，再发送出去',
           'majority-commits': '安娜得知多数电脑已存好：现在它算数了，Raft 称之为“已提交”',
-          'client-answered': '这个词进入了安娜的结果，客户端得到回答',
+          'client-answered': '这个词进入了安娜的结果，客户端得到答复',
           'followers-apply': '安娜之后的消息告诉其他电脑：它算数了',
         },
       },
@@ -150,7 +150,7 @@ export const lessonsZhCN: AllLessonWords = {
         statements: {
           'old-leader-steps-down': '安娜听说了更新的任期，不再领导',
           'conflict-rolled-back': '她删掉“汤”，改用晨光的日志',
-          'client-unanswered': '她的客户端等不到回答，放弃了。从来没有人告诉它“汤”已保存',
+          'client-unanswered': '她的客户端等不到答复，放弃了。从来没有人告诉它“汤”已保存',
         },
       },
     },
@@ -232,18 +232,18 @@ export const lessonsZhCN: AllLessonWords = {
     title: '读到最新的文字',
     tasks: {
       'ask-careless-leader': {
-        text: '安娜被隔离了，却仍以为自己是领导者。其他电脑已选出博雅，并写入了“汤”。假设领导者被问到就直接回答。点击安娜，询问最新的文字。',
+        text: '安娜被隔离了，却仍以为自己是领导者。其他电脑已选出博雅，并写入了“汤”。假设领导者被问到就直接答复。点击安娜，询问最新的文字。',
         question: '客户端会得到“汤”吗？',
         solve: '问安娜',
         statements: {
-          'old-answer': '安娜回答“面包”，这已经过时了',
+          'old-answer': '安娜答复“面包”，这已经过时了',
         },
       },
       'ask-cut-off-laptop': {
         text: '还是同一时刻，但现在领导者会先确认自己仍在领导。再问安娜一次。',
         solve: '问安娜',
         statements: {
-          'no-old-answer': '没有电脑回应她的“我在”，所以她不回答客户端',
+          'no-old-answer': '没有电脑响应她的“我在”，所以她不答复客户端',
         },
       },
       'ask-new-leader': {
@@ -251,7 +251,7 @@ export const lessonsZhCN: AllLessonWords = {
         solve: '问博雅',
         statements: {
           'sends-round': '博雅让客户端等着，先向所有电脑发出“我在”',
-          'latest-answer': '多数电脑仍在跟随他，于是他回答“汤”',
+          'latest-answer': '多数电脑仍在跟随他，于是他答复“汤”',
         },
       },
     },
@@ -279,7 +279,7 @@ export const lessonsZhCN: AllLessonWords = {
         solve: '隔离伊莱',
         statements: {
           'asks-first': '伊莱只是询问其他电脑会不会投票给他',
-          'term-stays': '没有回应。他再问一次，任期保持不变',
+          'term-stays': '没有响应。他再问一次，任期保持不变',
         },
       },
       'heal-links': {
@@ -304,7 +304,7 @@ export const lessonsZhCN: AllLessonWords = {
         },
       },
       'cut-off-with': {
-        text: '现在启用 CheckQuorum 再来一次：领导者会清点谁还在回应。再次切断安娜的所有线。',
+        text: '现在启用 CheckQuorum 再来一次：领导者会清点谁还在响应。再次切断安娜的所有线。',
         solve: '隔离安娜',
         statements: {
           'leader-steps-down': '安娜有一阵子听不到多数电脑，便自行停止领导',
@@ -347,7 +347,7 @@ export const lessonsZhCN: AllLessonWords = {
         solve: '丢掉这条消息',
         statements: {
           'sent-again': '博雅等了一会儿，再次发送“汤”',
-          'applied-once': '客户端得到了回答。每处修改都有编号，所以不会算两次',
+          'applied-once': '客户端得到了答复。每处修改都有编号，所以不会算两次',
         },
       },
     },

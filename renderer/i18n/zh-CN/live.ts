@@ -5,8 +5,8 @@ const few = (names: readonly string[]): string => (names.length > 4 ? `${names.l
 export const liveZhCN: typeof liveEn = {
   leads: (name) => `${name}在领导。`,
   noLeader: () => '不知道谁在领导。',
-  lostLeader: (name, leader) => `${name}失去了领导者${leader}，先问其他电脑会不会投票给自己。`,
-  knowsNoLeader: (name) => `${name}不知道谁在领导，先问其他电脑会不会投票给自己。`,
+  lostLeader: (name, leader) => `${name}失去了领导者${leader}，先问其他电脑会不会投票给${name}。`,
+  knowsNoLeader: (name) => `${name}不知道谁在领导，先问其他电脑会不会投票给${name}。`,
   sentences: (first, second) => first + second,
   lags: '小组繁忙，此视图有延迟。笔记优先传送。',
   upToDate: '大家都有最新的修改。',

@@ -24,7 +24,7 @@ export const narrationZhCN: typeof narrationEn = {
   twoLead: (leader, deposed) => `${leader}是领导者，${deposed}仍是较早任期的领导者。轮到你了。`,
 
   event: {
-    preVote: (name) => `${name}不再等待，先问其他电脑会不会投票给自己。`,
+    preVote: (name) => `${name}不再等待，先问其他电脑会不会投票给${name}。`,
     campaign: (name) => `${name}发起选举，请求投票。`,
     preVoteRefused: (name) => `${name}不发起选举，继续等待。`,
     hearsLeader: (name, leader) => `${name}听到了${leader}，继续跟随。`,
@@ -39,8 +39,8 @@ export const narrationZhCN: typeof narrationEn = {
     },
     appended: (name, text, index) => `领导者${name}把${change(text, index)}写进自己的日志。`,
     committed: (name, text, index) => `${name}确认${change(text, index)}算数了。`,
-    answered: (name, text) => (text === '' ? `${name}回答：还没有人写过。` : `${name}回答：最新的文字是“${text}”。`),
-    unanswered: (name) => `${name}的客户端没有等到回答，放弃了。`,
+    answered: (name, text) => (text === '' ? `${name}答复：还没有人写过。` : `${name}答复：最新的文字是“${text}”。`),
+    unanswered: (name) => `${name}的客户端没有等到答复，放弃了。`,
     rolledBack: (name, texts) =>
       texts.length === 0 ? `${name}删掉了日志的末尾。` : `${name}从日志里删掉了${quoted(texts)}。`,
     groupChanges: '小组正在变化。在此期间，新旧小组都需要多数同意。',
@@ -84,14 +84,14 @@ export const narrationZhCN: typeof narrationEn = {
 
   request: {
     write: {
-      waiting: (text) => `写入“${text}”，等待回答`,
-      answered: (text) => `回答：“${text}”已保存`,
-      unanswered: (text) => `没有回答：不知道“${text}”是否已保存`,
+      waiting: (text) => `写入“${text}”，等待答复`,
+      answered: (text) => `答复：“${text}”已保存`,
+      unanswered: (text) => `没有答复：不知道“${text}”是否已保存`,
     },
     read: {
-      waiting: () => '询问最新的文字，等待回答',
-      answered: (text) => (text === '' ? '回答：还没有人写过' : `回答：“${text}”`),
-      unanswered: () => '询问没有得到回答',
+      waiting: () => '询问最新的文字，等待答复',
+      answered: (text) => (text === '' ? '答复：还没有人写过' : `答复：“${text}”`),
+      unanswered: () => '询问没有得到答复',
     },
   },
 
@@ -112,7 +112,7 @@ export const narrationZhCN: typeof narrationEn = {
     'has-leader': '拒绝：接收方已有领导者。',
     'not-caught-up': '拒绝：接收方刚刚加入，日志补齐之后才会投票。',
     'log-behind': '拒绝：对比 lastLogTerm 和 lastLogIndex，接收方认为自己的日志更新（§5.4.1）。',
-    'answer-counted': '候选者记下这个回答。当选需要法定多数的选票（§5.2）。',
+    'answer-counted': '候选者记下这个响应。当选需要法定多数的选票（§5.2）。',
     'heartbeat-accepted': '接受：接收方重置选举计时器，并在 leaderCommit 允许时提高 commitIndex（§5.2、§5.3）。',
     'entries-accepted': '接受：prevLogIndex 的检查通过，接收方追加自己缺少的日志条目（§5.3）。',
     'log-truncated': '接受：接收方删除日志的末尾，再追加消息中的日志条目（§5.3）。',
@@ -132,7 +132,7 @@ export const narrationZhCN: typeof narrationEn = {
     'incomplete-leader': (names, { index }) => `${list(names)}缺少已提交的条目 ${index}，却成了领导者。`,
     'different-commits': (names, { index }) => `${list([...new Set(names)])}在索引 ${index} 提交了不同的条目。`,
     'applied-twice': (names, { text }) => `“${text}”只写了一次，${list(names)}却应用了两次。`,
-    'stale-read': (names, { text }) => `“${text}”早已提交，${list(names)}的回答却漏掉了它。`,
+    'stale-read': (names, { text }) => `“${text}”早已提交，${list(names)}的答复却漏掉了它。`,
     'no-election': (names) => `${list(names)}已有两个完整的选举超时没听到领导者，却仍不发起选举。`,
   },
 

@@ -82,7 +82,7 @@ export const playedZhCN: typeof playedEn = {
   },
   checkAgain: '这只是一次运行。请让 raftpad check 再试试别的。',
   changedSteps: (steps) => `有 ${steps} 步已无法进行，或换用了另一条消息。`,
-  differs: (step) => `你的程序现在在第 ${step} 步给出了不同的回答，所以没有执行你的操作。`,
+  differs: (step) => `你的程序现在在第 ${step} 步给出了不同的输出，所以没有执行你的操作。`,
   differsText: '如果代码没变，请找找时钟、随机数或全局状态。',
   refusals: {
     impossible: '现在无法这样做。',

@@ -113,7 +113,7 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: '响应只确认它自己的请求，而且只在它自己的任期有效。matchIndex 过大，就会把不存在的副本算进去（§7）。',
   },
   'a retry at the next leader': {
-    situation: '一次 append 进入了 Bo 的日志，但 Ana 始终没有回应，于是客户端向新领导者 Bo 重试。',
+    situation: '一次 append 进入了 Bo 的日志，但 Ana 始终没有答复，于是客户端向新领导者 Bo 重试。',
     question: '这次调用可以两次进入日志吗？',
     why: 'Raft 只给条目排序，不比较内容。每个存储记住每个客户端最后的调用，只执行一次（§8）。',
   },
@@ -130,12 +130,12 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
   'retries across snapshots': {
     situation: 'Chen 只从快照得知一次 append，成为领导者后又收到它的重试。',
     question: 'Chen 必须认出这是重试吗？',
-    why: '客户端表是状态机的一部分。快照必须带上它，连同各个回应（§7、§8）。',
+    why: '客户端表是状态机的一部分。快照必须带上它，连同各个答复（§7、§8）。',
   },
   'clients of a deposed leader': {
     situation: 'Ana 不知道自己已被 Bo 取代，又收到一次读取和一次写入。',
-    question: '她可以用自己的存储回应吗？',
-    why: '她的存储已过期，她的条目也会被 Bo 的替换。要回应，就需要多数服务器确认这一次调用（§8）。',
+    question: '她可以用自己的存储答复吗？',
+    why: '她的存储已过期，她的条目也会被 Bo 的替换。要答复，就需要多数服务器确认这一次调用（§8）。',
   },
   'a read at a new leader': {
     situation: 'Ana 提交了一次写入，Bo 还没得知这次提交就当选，并收到一次读取。',
@@ -144,17 +144,17 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
   },
   'a read at a leader that returns': {
     situation: 'Ana 处理过读取，Bo 在自己的任期提交了写入，随后 Ana 再次当选并收到读取。',
-    question: '凭她第一个任期的提交就够回应吗？',
+    question: '凭她第一个任期的提交就够答复吗？',
     why: '其他领导者可能提交了更多。每个任期都需要自己的提交，而且存储要先应用到那里，才能读值（§8）。',
   },
   'a read after all have crashed': {
     situation: '所有服务器重启后，Ana 当选并收到读取，而她的快照缺少两次已完成的写入。',
-    question: '回应必须包含这两次写入吗？',
+    question: '答复必须包含这两次写入吗？',
     why: '崩溃会丢失 commitIndex 和存储，但不会丢失日志。领导者要重新提交并应用日志，然后才读取（§8）。',
   },
   'a read with one follower of four': {
     situation: '五个服务器中的三个有了新领导者和新的写入。Ana 收到一次读取，接下来只有 Bo 会反复响应她。',
-    question: 'Ana 可以回应吗？',
+    question: 'Ana 可以答复吗？',
     why: '只有多数才能排除更新的领导者。一个跟随者不管响应多少次，都只算一个（博士论文 §6.4）。',
   },
   'a read that meets a newer term': {
@@ -163,14 +163,14 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: '它们恰恰证明了相反的事。要先比较任期，退位时丢弃所有等待中的读取（博士论文 §6.4）。',
   },
   'a second read of one client': {
-    situation: '客户端的读取在 Ana 那里等待，却从新领导者 Bo 得到了回应，于是它把下一次读取发给 Ana。',
+    situation: '客户端的读取在 Ana 那里等待，却从新领导者 Bo 得到了答复，于是它把下一次读取发给 Ana。',
     question: '新的读取可以顶替等待中的那一次吗？',
     why: '客户端已经见过更新的值。确认属于某一次调用，而不属于客户端（§8）。',
   },
   'a read that waits in vain': {
     situation: '已被取代的 Ana 收到读取，没有人响应她的心跳。',
-    question: '她可以一直不回应这次读取吗？',
-    why: '沉默什么也证明不了。没有多数时，Raft 宁可不回应，也不给过期的值，客户端会去试别的服务器（§8）。',
+    question: '她可以一直不答复这次读取吗？',
+    why: '沉默什么也证明不了。没有多数时，Raft 宁可不答复，也不给过期的值，客户端会去试别的服务器（§8）。',
   },
   'a read after half a round': {
     situation: '五个服务器中，Chen 确认了 Ana 的第一次读取，随后取代了她，而 Bo 确认了第二次读取。',

@@ -83,7 +83,7 @@ export const stageZhCN: typeof stageEn = {
     withLearners: (voters, learners) => `${voters}；没有投票权：${learners}`,
     request: (rpc) => `${rpc} 请求`,
     response: (rpc) => `${rpc} 响应`,
-    because: (name) => `${name}这样回答的原因：`,
+    because: (name) => `${name}这样响应的原因：`,
     at: (name) => `在${name}这里：`,
     underWay: (name) => `消息还在路上。到达后会显示${name}依据的规则。`,
     tracedMember: '真实的电脑不报告 lastApplied、nextIndex 和 matchIndex。',

@@ -1,9 +1,17 @@
+import { parseArgs } from 'node:util';
 import { basicStages, checkStages } from '../../api/checked-run/checked-run.ts';
 import { runFileExtension } from '../../api/checked-run/run-link.ts';
-import { languages } from '../../api/shell/languages.ts';
+import { languages, type Language } from '../../api/shell/languages.ts';
 import { checkProgram, type CheckPlan } from '../../check/search/check-program.ts';
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
-import { asksForHelp, operandsIn, subcommand, type Invocation, type Subcommand } from '../shared/subcommand.ts';
+import {
+  asksForHelp,
+  operandsIn,
+  subcommand,
+  type Invocation,
+  type Subcommand,
+  type TranslatedHelp,
+} from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
 import { checkOne } from './check-one.ts';
 import { playProgram } from './play/play-program.ts';
@@ -12,7 +20,7 @@ import { csvHeader, csvRow, linkTo, reportJson } from './report.ts';
 import { starterLanguages, writeStarter } from './starters/starters.ts';
 import { looksLikeSubmission, submissionFolders } from './submissions.ts';
 import type { ReportWords } from './words/en.ts';
-import { languageOfLocale, namedLanguage, reportWords } from './words/report-words.ts';
+import { languageOf, languageOfLocale, namedLanguage, reportWords } from './words/report-words.ts';
 
 const defaultFile = `failed.${runFileExtension}`;
 /** With `--each`, one submission gets the time of this many slow answers. */
@@ -42,6 +50,28 @@ const optionTable = {
   play: { help: 'open the lab on your program, with lessons and steps by hand' },
 } as const;
 
+const helpZhCN: TranslatedHelp<keyof typeof optionTable | 'json' | 'help'> = {
+  usage: '用法：raftpad check [选项] [文件夹…] -- [命令…]',
+  description:
+    '按论文的规则测试你用任何语言写的 Raft，指出违反的规则，并给出一次违反它的简短运行。\n' +
+    '所有阶段都通过时，退出状态才是 0。协议见 docs/own-raft.zh-CN.md。',
+  options: {
+    start: `生成处理函数为空的起始代码：${starterLanguages.join('、')}`,
+    stage: `只运行一个阶段：${checkStages.join('、')}`,
+    'up-to': '运行这个阶段及之前的所有阶段（默认：persistence，或程序声明的阶段）',
+    seed: '随机运行的种子（默认：1）',
+    runs: '每个阶段的运行次数（默认：60 到 300）',
+    patience: '等待每条输出的秒数（默认：10）',
+    out: `把失败的运行保存到这个文件（默认：${defaultFile}）`,
+    lang: `报告的语言：${languages.join(' 或 ')}（默认：在终端里跟随区域设置，否则为 en）`,
+    each: '在每个文件夹里运行命令，并打印 CSV',
+    play: '在浏览器里用你的程序上课，或亲手逐步操作',
+    json: '以 JSON 打印结果或错误',
+    help: '显示本帮助',
+  },
+  examplesHeading: '示例：',
+};
+
 export const check: Subcommand = (name, args) => {
   const end = endOfOwnArguments(args);
   const command = args.slice(args[end] === '--' ? end + 1 : end);
@@ -57,9 +87,17 @@ export const check: Subcommand = (name, args) => {
       'raftpad check --each submissions/* --seed 4711 -- python3 raft.py > grades.csv',
     ],
     options: optionTable,
+    translatedHelp: languageOfHelp(args.slice(0, end)) === 'zh-CN' ? helpZhCN : undefined,
     run: (invocation) => runCheck(invocation, command),
   })(name, args.slice(0, end));
 };
+
+/** Help is printed even if the other arguments are invalid. */
+function languageOfHelp(args: readonly string[]): Language | null {
+  const { lang } = parseArgs({ args, options: { lang: { type: 'string' } }, strict: false }).values;
+  if (typeof lang === 'string') return languageOf(lang);
+  return process.stdout.isTTY ? languageOfLocale(process.env) : null;
+}
 
 /**
  * Returns the index of `--`, or else of the first word of the command. PowerShell removes the first `--` before npm's wrapper

@@ -31,8 +31,17 @@ export interface SubcommandDeclaration<Options extends OptionTable> {
   readonly examples: readonly string[];
   /** Every subcommand also has `--json` and `--help`. */
   readonly options: Options;
+  /** Replaces the English text of `--help`. */
+  readonly translatedHelp?: TranslatedHelp | undefined;
   /** Throws CommandFailure. */
   run(invocation: Invocation<Options>): Promise<ExitReason>;
+}
+
+export interface TranslatedHelp<Option extends string = string> {
+  readonly usage: string;
+  readonly description: string;
+  readonly options: Readonly<Record<Option, string>>;
+  readonly examplesHeading: string;
 }
 
 /** Runs with the arguments after its name, and returns the exit status. */
@@ -145,19 +154,20 @@ function usageOf(name: string, { operands }: { readonly operands: string }): str
 
 function helpOf<Options extends OptionTable>(name: string, declaration: SubcommandDeclaration<Options>): string {
   const table: OptionTable = { ...declaration.options, ...commonOptions };
+  const translated = declaration.translatedHelp;
   const options = Object.entries(table).map(([option, { value = '', help }]) => ({
     left: `--${option} ${value}`,
-    help,
+    help: translated?.options[option] ?? help,
   }));
   const width = Math.max(...options.map(({ left }) => left.length));
   return [
-    usageOf(name, declaration),
+    translated?.usage ?? usageOf(name, declaration),
     '',
-    declaration.description,
+    translated?.description ?? declaration.description,
     '',
     ...options.map(({ left, help }) => `  ${left.padEnd(width)}  ${help}`),
     '',
-    declaration.examples.length === 1 ? 'Example:' : 'Examples:',
+    translated?.examplesHeading ?? (declaration.examples.length === 1 ? 'Example:' : 'Examples:'),
     ...declaration.examples.map((example) => `  ${example}`),
     '',
   ].join('\n');

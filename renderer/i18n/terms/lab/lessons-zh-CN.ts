@@ -48,7 +48,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         statements: {
           'leader-appends': '安娜追加日志条目，发出 AppendEntries',
           'majority-commits': '安娜得知法定多数已存好，提高自己的提交索引',
-          'client-answered': '安娜把它应用到状态机，客户端得到回答',
+          'client-answered': '安娜把它应用到状态机，客户端得到答复',
           'followers-apply': '跟随者从之后的 AppendEntries 的 leaderCommit 得知提交，也应用了它',
         },
       },
@@ -151,7 +151,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         statements: {
           'old-leader-steps-down': '安娜看到更大的任期，退位（§5.1）',
           'conflict-rolled-back': '晨光的日志条目替换了她未提交的“汤”（§5.3）',
-          'client-unanswered': '她的客户端得不到回答。Raft 不会重发“汤”，这要由客户端来做',
+          'client-unanswered': '她的客户端得不到答复。Raft 不会重发“汤”，这要由客户端来做',
         },
       },
     },
@@ -230,17 +230,17 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '读请求：ReadIndex',
     tasks: {
       'ask-careless-leader': {
-        text: '安娜被隔离了，仍是任期 2 的领导者。博雅是任期 3 的领导者，已提交“汤”。在这个实现里，领导者立即回答读请求。点击安娜，发起一次读。',
+        text: '安娜被隔离了，仍是任期 2 的领导者。博雅是任期 3 的领导者，已提交“汤”。在这个实现里，领导者立即答复读请求。点击安娜，发起一次读。',
         solve: '向安娜发起读',
         statements: {
-          'old-answer': '安娜回答“面包”：读到了过期的值',
+          'old-answer': '安娜答复“面包”：读到了过期的值',
         },
       },
       'ask-cut-off-laptop': {
-        text: '还是同一时刻，但使用 ReadIndex：领导者回答之前，先确认自己仍是领导者（§8）。再向安娜发起一次读。',
+        text: '还是同一时刻，但使用 ReadIndex：领导者答复之前，先确认自己仍是领导者（§8）。再向安娜发起一次读。',
         solve: '向安娜发起读',
         statements: {
-          'no-old-answer': '她的心跳得不到法定多数的响应，所以客户端得不到回答',
+          'no-old-answer': '她的心跳得不到法定多数的响应，所以客户端得不到答复',
         },
       },
       'ask-new-leader': {
@@ -248,7 +248,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         solve: '向博雅发起读',
         statements: {
           'sends-round': '博雅记下自己的提交索引，发出一批新的心跳',
-          'latest-answer': '法定多数确认了他，于是他回答“汤”，不需要新的日志条目',
+          'latest-answer': '法定多数确认了他，于是他答复“汤”，不需要新的日志条目',
         },
       },
     },
@@ -324,8 +324,8 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
       'lose-with': {
         text: '在 Raftpad 里，成员会保留每条命令，直到它被应用。这是客户端的职责，不是 Raft 的规则。再次丢掉这个提案。',
         statements: {
-          'sent-again': '等了一阵没有回答，博雅用同一个序号重发“汤”',
-          'applied-once': '客户端得到了回答。有了序号，命令不会被应用两次（§8）',
+          'sent-again': '等了一阵没有答复，博雅用同一个序号重发“汤”',
+          'applied-once': '客户端得到了答复。有了序号，命令不会被应用两次（§8）',
         },
       },
     },

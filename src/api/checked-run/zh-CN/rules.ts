@@ -1,7 +1,7 @@
 import { checkedRules, figure2Rules, type CheckedRule, type DamageKind, type Demands } from '../rules.ts';
 
 const ruleTexts: Readonly<Record<CheckedRule, string>> = {
-  'persistent-state': '回答之前先保存 currentTerm、votedFor 和日志，崩溃后用它们启动。',
+  'persistent-state': '响应 RPC 之前先保存 currentTerm、votedFor 和日志，崩溃后用它们启动。',
   'current-term': 'currentTerm 从不降低。',
   'voted-for': 'votedFor 是在当前任期得到这一票的候选者。',
   'match-index': 'matchIndex 是已知跟随者拥有的最后一个条目。每次当选后它从 0 开始。',
@@ -38,9 +38,9 @@ const ruleTexts: Readonly<Record<CheckedRule, string>> = {
   'install-snapshot-6': '如果日志里有快照的最后一个条目，就保留它之后的条目。',
   'install-snapshot-7': '如果日志里没有快照的最后一个条目，就丢弃整个日志。',
   'install-snapshot-8': '快照比状态机新时，用它恢复状态机，崩溃后也一样，然后从快照之后继续。绝不回滚已应用的条目。',
-  'client-responses': '领导者回应每次调用，重试也不例外。',
-  'client-commit': '对写入日志的调用，要等它自己的条目提交之后才回应。',
-  'client-once': '每次调用只执行一次，重试时重复原来的回应。在存储及其快照里保留每个客户端最后的编号和回应。',
+  'client-responses': '领导者答复每次调用，重试也不例外。',
+  'client-commit': '对写入日志的调用，要等它自己的条目提交之后才答复。',
+  'client-once': '每次调用只执行一次，重试时重复原来的答复。在存储及其快照里保留每个客户端最后的编号和答复。',
   'client-reads': '通过日志读取。或者先提交一个本任期的条目，再让多数服务器响应你在请求之后发出的心跳。',
   'client-store': '存储包含每个客户端每次已应用调用的效果，快照之后也一样。',
   'own-state': '服务器之间不共享状态。除了保存的内容，启动之前的状态一概不保留。',
@@ -51,7 +51,7 @@ const ruleTitles: Readonly<Partial<Record<CheckedRule, string>>> = {
   compaction: '第 7 节，日志压缩',
   'snapshot-saving': '第 7 节，保存',
   'snapshot-sending': '第 7 节，发送',
-  'client-responses': '第 8 节，回应',
+  'client-responses': '第 8 节，答复',
   'client-commit': '第 8 节，提交',
   'client-once': '第 8 节，重试',
   'client-reads': '第 8 节，读取',
@@ -75,9 +75,9 @@ export const damagesZhCN: Demands<DamageKind> = {
   'log-matching': { title: '日志匹配', text: '两份日志的索引和任期相同，到那里为止就完全相同。' },
   'leader-completeness': { title: '领导者完备', text: '已提交的条目一定在之后每个领导者的日志里。' },
   'state-machine-safety': { title: '状态机安全', text: '不会有两个服务器在同一索引应用不同的条目。' },
-  linearizability: { title: '线性一致性', text: '每次调用在请求和回应之间恰好生效一次。' },
+  linearizability: { title: '线性一致性', text: '每次调用在请求和答复之间恰好生效一次。' },
   progress: { title: '活性', text: '没有故障时，多数服务器会选出领导者、应用命令，并保持这个领导者。' },
-  program: { title: '程序', text: '程序对每个事件回答一行有效的内容。' },
+  program: { title: '程序', text: '程序对每个事件输出一行有效的内容。' },
 };
 
 export const limitTitleZhCN = '这是协议的限制，不是你的 Raft 有错';

@@ -115,17 +115,17 @@ export const sentencesZhCN: Readonly<Record<string, string>> = {
 
   // Clients.
   '# responds to call # of client #, which nobody has made.':
-    '$1 回应了客户端 $3 的第 $2 次调用，但没有人发起过这次调用。',
+    '$1 答复了客户端 $3 的第 $2 次调用，但没有人发起过这次调用。',
   '# responds to call # of client #, whose entry is not committed.':
-    '$1 回应了客户端 $3 的第 $2 次调用，但它的条目还没有提交。',
+    '$1 答复了客户端 $3 的第 $2 次调用，但它的条目还没有提交。',
   'Call # of client # gets a response when the entry of another call is applied.':
-    '应用另一次调用的条目时，客户端 $2 的第 $1 次调用得到了回应。',
+    '应用另一次调用的条目时，客户端 $2 的第 $1 次调用得到了答复。',
   '# responds to a read of client # without hearing from a majority since it arrived. Replies to earlier requests do not count.':
-    '读取到达之后，$1 还没有得到多数派的确认，就向客户端 $2 返回了结果。对更早请求的响应不算数。',
+    '读取到达之后，$1 还没有得到多数派的确认，就答复了客户端 $2。对更早请求的响应不算数。',
   'A read has returned #, whose entry is not committed.': '一次读取返回了 $1，但它的条目并没有提交。',
-  '# responds # to call # of client #, *': '$1 对客户端 $4 的第 $3 次调用回应 $2，$5',
+  '# responds # to call # of client #, *': '$1 对客户端 $4 的第 $3 次调用答复 $2，$5',
   '# responds # to call # of client #. When the request arrived, # had not applied all committed entries. Is the value from that moment?*':
-    '$1 对客户端 $4 的第 $3 次调用回应 $2。请求到达时，$5 还没应用所有已提交的条目。这个值是那时读出的吗？$6',
+    '$1 对客户端 $4 的第 $3 次调用答复 $2。请求到达时，$5 还没应用所有已提交的条目。这个值是那时读出的吗？$6',
   'but has applied only # of # committed entries. *': '但 $2 个已提交的条目中只应用了 $1 个。$3',
   '# does not lead.': '$1 不是领导者。',
   '# has committed no entry of the own term.': '$1 还没有提交过本任期的条目。',
@@ -133,7 +133,7 @@ export const sentencesZhCN: Readonly<Record<string, string>> = {
     '请求到达之后，多数服务器确认过 $1 吗？$2 应用到 commitIndex 了吗？',
   'which is not the result of the committed calls.*': '这不是已提交的调用应有的结果。$1',
   'so # was appended twice.*': '可见 $1 被追加了两次。$2',
-  'but the first response was #.*': '但第一次的回应是 $1。$2',
+  'but the first response was #.*': '但第一次的答复是 $1。$2',
   'after # has entered the log more than once.*': '此前 $1 不止一次进入了日志。$2',
   'The store of # comes from a snapshot. Does all of it survive, also keys that JSON turns into texts?':
     '$1 的存储来自快照。所有内容都恢复了吗，包括被 JSON 变成文本的键？',
@@ -151,9 +151,9 @@ export const sentencesZhCN: Readonly<Record<string, string>> = {
     '在索引 $1，$2 提交了任期 $4 的 $3，而 $5 提交过任期 $7 的 $6。',
   'At index #, # applies *, but # applied *.': '在索引 $1，$2 应用了 $3，而 $4 应用过 $5。',
   '# leads term # without *, which # committed at index #.': '$1 是任期 $2 的领导者，却没有 $4 在索引 $5 提交的 $3。',
-  'One call gets different responses.': '同一次调用得到了不同的回应。',
-  'No order of these calls explains their responses.': '这些调用无论怎样排序，都解释不了它们的回应。',
-  'Client #, from step #: * has no response yet.': '客户端 $1，从第 $2 步起：$3 还没有回应。',
+  'One call gets different responses.': '同一次调用得到了不同的答复。',
+  'No order of these calls explains their responses.': '这些调用无论怎样排序，都解释不了它们的答复。',
+  'Client #, from step #: * has no response yet.': '客户端 $1，从第 $2 步起：$3 还没有答复。',
   'Client #, steps # to #: * is done.': '客户端 $1，第 $2 到 $3 步：$4 已完成。',
   'Client #, steps # to #: * returns #.': '客户端 $1，第 $2 到 $3 步：$4 返回 $5。',
 
@@ -165,7 +165,7 @@ export const sentencesZhCN: Readonly<Record<string, string>> = {
   '# leads, but no AppendEntries has succeeded at *': '$1 是领导者，但发给 $2 的 AppendEntries 一次也没有成功',
   '# is not applied at *': '$2 仍未应用 $1',
   '# still leads, but does not commit * without a further command': '$1 仍是领导者，但没有新命令就不提交 $2',
-  '# has not served all clients': '$1 还没有回应所有客户端',
+  '# has not served all clients': '$1 还没有答复所有客户端',
   'client # still retries call # at #': '客户端 $1 还在向 $3 重试第 $2 次调用',
   '# gives no reply to #. Does the handler return nothing?': '$1 没有响应 $2。处理函数是不是没有返回值？',
   '# has commitIndex #, but has not applied all entries up to there.':
@@ -181,7 +181,7 @@ export const sentencesZhCN: Readonly<Record<string, string>> = {
   '# does not append #.': '$1 没有追加 $2。',
   '# has the snapshot up to #, but # does not go on behind it.': '$1 已有到 $2 为止的快照，但 $3 没有从它之后继续。',
   '# leads, and gets call # of client #, but never responds to this request.':
-    '领导者 $1 收到了客户端 $3 的第 $2 次调用，却始终不回应。',
+    '领导者 $1 收到了客户端 $3 的第 $2 次调用，却始终不答复。',
   '# sends no heartbeat to #.': '$1 没有向 $2 发送心跳。',
   '# sends the snapshot to # again and again, although nextIndex lies behind its end.':
     'nextIndex 已在快照之后，$1 却反复向 $2 发送快照。',
@@ -219,22 +219,22 @@ export const sentencesZhCN: Readonly<Record<string, string>> = {
     '如果每次启动都用新进程，$1 在这一步的 $2 就不同。可见服务器共享了状态，或者在重启后保留了状态。$3',
   'Look for global, static or class variables, and for default arguments.':
     '请检查全局变量、静态变量、类变量和默认参数。',
-  answer: '回答',
+  answer: '输出',
   reply: '响应',
-  response: '回应',
+  response: '答复',
   'list of messages': '消息列表',
   'list of applied entries': '已应用条目列表',
 
   // The protocol and the process.
   'Your program failed: *': '你的程序出错了：$1',
   'The answer to # has a reply. Only RequestVote and AppendEntries take one.':
-    '对 $1 的回答带有 reply。只有 RequestVote 和 AppendEntries 才需要它。',
+    '处理 $1 时的输出带有 reply。只有 RequestVote 和 AppendEntries 才需要它。',
   'The answer to # has a reply. Only RequestVote, AppendEntries and InstallSnapshot take one.':
-    '对 $1 的回答带有 reply。只有 RequestVote、AppendEntries 和 InstallSnapshot 才需要它。',
-  'In the answer, # must be *, but it is missing.': '回答里缺少 $1，它必须是$2。',
-  'In the answer, # must be *, but it is *.': '回答里的 $1 必须是$2，实际却是 $3。',
+    '处理 $1 时的输出带有 reply。只有 RequestVote、AppendEntries 和 InstallSnapshot 才需要它。',
+  'In the answer, # must be *, but it is missing.': '输出里缺少 $1，它必须是$2。',
+  'In the answer, # must be *, but it is *.': '输出里的 $1 必须是$2，实际却是 $3。',
   'In the answer, "to" in send must be another of the # servers, but it is #.':
-    '回答里 send 的 "to" 必须是 $1 个服务器中的另一个，实际却是 $2。',
+    '输出里 send 的 "to" 必须是 $1 个服务器中的另一个，实际却是 $2。',
   'a whole number from 0': '从 0 起的整数',
   'true or false': ' true 或 false',
   'the number of a server, or null': '服务器的编号或 null',
@@ -257,18 +257,18 @@ export const sentencesZhCN: Readonly<Record<string, string>> = {
   'Your program wrote more than 1 MB to stdout for one event. Is there an endless loop?':
     '你的程序为一个事件向 stdout 写了超过 1 MB。是不是有死循环？',
   'Your program wrote # to stdout, which is only for answers in JSON. Print to stderr.':
-    '你的程序向 stdout 写了 $1，但那里只能写 JSON 回答。请打印到 stderr。',
+    '你的程序向 stdout 写了 $1，但那里只能写协议规定的 JSON。请打印到 stderr。',
   'Each event needs exactly one answer, with the id of the event. This one has another id: #':
-    '每个事件恰好需要一个回答，并带上事件的 id。这个回答的 id 不同：$1',
+    '每个事件恰好需要一条输出，并带上事件的 id。这条输出的 id 不同：$1',
   'Your program printed more than 10 MB for one event. Is there an endless loop?':
     '你的程序为一个事件打印了超过 10 MB。是不是有死循环？',
   'No answer for # s. Is there an endless loop, or no line break and flush after the answer?':
-    '$1 秒没有回答。是不是有死循环，或者回答之后没有换行并刷新输出？',
+    '$1 秒没有输出。是不是有死循环，或者输出之后没有换行并刷新缓冲区？',
   'Your program is too slow: the check took over # s.': '你的程序太慢：检查用时超过了 $1 秒。',
   'Cannot start #: *.': '无法启动 $1：$2。',
   'no such program exists': '没有这个程序',
   'it is not executable': '它不可执行',
   'Your program ended with *. It must answer each line until its input ends.':
-    '你的程序以 $1 结束了。在输入结束之前，它必须回答每一行。',
+    '你的程序以 $1 结束了。在输入结束之前，它必须每读一行就输出一行。',
   'status #': '退出码 $1',
 };

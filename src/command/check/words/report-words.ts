@@ -20,7 +20,7 @@ export function languageOfLocale(env: NodeJS.ProcessEnv): Language | null {
 }
 
 /** Takes `zh`, `zh-CN` or `zh_CN.UTF-8`. */
-function languageOf(locale: string): Language | null {
+export function languageOf(locale: string): Language | null {
   const codeOf = (name: string) => name.toLowerCase().split(/[-_.]/)[0];
   return languages.find((language) => codeOf(language) === codeOf(locale)) ?? null;
 }
