@@ -140,6 +140,22 @@ describe('the live view', { tags: 'linux' }, () => {
       },
     );
 
+    await step('replays a keystroke that was typed while the view was closed', async () => {
+      await ana.openNote('Offsite in Lisbon');
+      const leftAtMs = Date.now();
+      await ana.type('Q');
+      await ana.untilCommitted('Q');
+      const committedAtMs = Date.now();
+      await ana.get('nav-cluster').click();
+      await expect.poll(() => timeOf(ana)).toBeGreaterThan(committedAtMs);
+      await ana.get('lab-play').focus();
+      do await ana.page.keyboard.press('ArrowLeft');
+      while ((await timeOf(ana)) > committedAtMs);
+      expect(await timeOf(ana)).toBeGreaterThan(leftAtMs);
+      expect(await ana.get('lab-sentence').getAttribute('data-event')).toMatch(/appended|committed/);
+      await ana.get('live-now').press('Enter');
+    });
+
     await step('shows no travelling messages if the system asks for reduced motion', async () => {
       await ana.page.emulateMedia({ reducedMotion: 'reduce' });
       await chen.type('!');
@@ -166,7 +182,7 @@ describe('the live view', { tags: 'linux' }, () => {
       for (const measure of ['majority', 'commands', 'elections', 'disk']) {
         expect(Number(await ana.get(`chart-${measure}`).getAttribute('data-value')), measure).toBeGreaterThan(0);
       }
-      await ana.get('chart-disk').scrollIntoViewIfNeeded();
+      await ana.get('live-explanations').scrollIntoViewIfNeeded();
       await checkScreen(ana, 'live-charts');
     });
 

@@ -56,6 +56,19 @@ export const liveEn = {
   unplug: 'Disconnect this laptop for 20 seconds',
   unplugged: (seconds: number): string => `Disconnected. Back in ${seconds} s`,
 
+  keystroke: {
+    title: 'Watch your own keystroke',
+    text: 'Recording continues for a minute after you leave this page. Type in a note, come back, and press ← to step back to your change.',
+  },
+  differences: {
+    title: 'Differences from the Raft paper',
+    idle: 'After an idle minute, heartbeats slow from every 150 ms to every 5 seconds to save energy. The leader announces this, so nobody starts an election.',
+    timeout:
+      'The election timeout grows from 0.6 seconds to as much as 10 after slow disk writes, network delays or failed elections, and then shrinks again.',
+    slowLeader:
+      'A leader that stalls three times in 30 seconds hands over, unless the others are slow too. So the leader can change without a crash.',
+  },
+
   charts: {
     majority: 'Time to a majority',
     commands: 'Changes per second',

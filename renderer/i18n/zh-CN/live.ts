@@ -41,6 +41,17 @@ export const liveZhCN: typeof liveEn = {
   unplug: '让这台电脑断开 20 秒',
   unplugged: (seconds) => `已断开，${seconds} 秒后恢复`,
 
+  keystroke: {
+    title: '看看你敲的字如何复制',
+    text: '离开本页后，记录还会持续一分钟。在笔记里打个字，再回到这里，按 ← 退回到你的修改。',
+  },
+  differences: {
+    title: '与 Raft 论文的不同之处',
+    idle: '空闲一分钟后，心跳会从每 150 毫秒一次放慢到每 5 秒一次，以节省电量。领导者会事先通知，所以不会引发选举。',
+    timeout: '磁盘写入慢、网络延迟大或选举失败时，选举超时会从 0.6 秒延长，最长 10 秒，之后再逐渐缩短。',
+    slowLeader: '领导者在 30 秒内卡顿三次就会移交领导权，除非其他电脑也很慢。所以即使没有崩溃，领导者也可能更换。',
+  },
+
   charts: {
     majority: '到达多数电脑的时间',
     commands: '每秒修改数',

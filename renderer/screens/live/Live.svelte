@@ -1,6 +1,6 @@
 <!-- The real laptops: what they do now, what they did, and the changes that a person can make to the group. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import type { ClusterStatus, MemberLine, MemberStatus } from '../../../src/api/contract.ts';
   import InviteDialog from '../group/invites/InviteDialog.svelte';
   import LeaveDialog from '../group/members/LeaveDialog.svelte';
@@ -29,18 +29,15 @@
   const { playback } = watch;
 
   const isPresenting = $derived(app.projector.isChosen);
-  let visibility = $state<DocumentVisibilityState>();
+  let visibility = $state(document.visibilityState);
   let dialog = $state<'invite' | 'leave' | null>(null);
   let members = $state<{ handOverTo(member: string): Promise<void>; askToRemove(member: MemberLine): void }>();
 
   // Nobody watches a hidden window.
   const isWatching = $derived(visibility === 'visible' && app.member.connected);
   const silence = new Steady(() => isWatching && !watch.hasStarted, 10_000);
-  let attempt = $state(0);
-  $effect(() => {
-    void attempt;
-    return isWatching ? watch.start() : undefined;
-  });
+  $effect(() => (isWatching ? watch.start() : watch.stop()));
+  onDestroy(() => watch.linger());
   $effect(() => {
     const lines = cluster.members;
     untrack(() => watch.takeMembers(lines));
@@ -51,6 +48,11 @@
       ? null
       : Math.max(0, Math.floor((status.unpluggedUntilMs - playback.endMs - playback.delayMs) / 1_000)),
   );
+
+  function retry(): void {
+    watch.stop();
+    watch.start();
+  }
 
   function unplug(): void {
     playback.follow();
@@ -133,7 +135,7 @@
       {#if watch.lags}<p class="lags" role="status" data-testid="live-lags">{t.live.lags}</p>{/if}
     {:else if silence.holds}
       <p role="alert">
-        {t.live.silent} <button type="button" class="link" onclick={() => (attempt += 1)}>{t.app.tryAgain}</button>
+        {t.live.silent} <button type="button" class="link" onclick={retry}>{t.app.tryAgain}</button>
       </p>
     {:else}
       <Spinner label={t.app.loadingShort} />

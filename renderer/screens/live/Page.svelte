@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import Scaled from '../../lab/Scaled.svelte';
   import Chart from './Chart.svelte';
+  import Explanations from './Explanations.svelte';
   import type { Playback } from './playback.svelte.ts';
   import { measures } from './replay/measurements.ts';
 
@@ -39,6 +40,7 @@
           <Chart {measure} series={replay.measurements.series(measure, replay.startMs, endMs)} />
         {/each}
       </div>
+      <Explanations isLive={playback?.isLive === true} />
     {/if}
   </div>
 </main>
