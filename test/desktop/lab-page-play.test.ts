@@ -18,11 +18,11 @@ const model = pathToFileURL(join(projectDirectory, 'test', 'check', 'support', '
 const sourceWith = (...mistakes: string[]): string =>
   `process.argv.push(...${JSON.stringify(mistakes)}); await import(${JSON.stringify(model)});`;
 
-async function openPlay(mistake: string, ...options: string[]): Promise<{ page: Page; program: string }> {
+async function openPlay(source: string, ...options: string[]): Promise<{ page: Page; program: string }> {
   await buildIfNeeded(['command']);
   const folder = mkdtempSync(join(tmpdir(), 'raftpad-student-'));
   const program = join(folder, 'raft.mjs');
-  writeFileSync(program, sourceWith(mistake));
+  writeFileSync(program, source);
   const args = [join(outputDirectory, 'command.cjs'), 'check', '--play', ...options, '--', process.execPath, program];
   const command = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] });
   const ended = once(command, 'exit');
@@ -40,7 +40,7 @@ async function openPlay(mistake: string, ...options: string[]): Promise<{ page: 
 }
 
 it('a lesson in Chinese shows a mistake, and follows the mended code', { tags: 'browser' }, async () => {
-  const { page, program } = await openPlay('counts a vote twice', '--lang', 'zh-CN');
+  const { page, program } = await openPlay(sourceWith('counts a vote twice'), '--lang', 'zh-CN');
   const get = (id: string) => page.getByTestId(id);
   const scene = (result: string) => get('scenes-elections').locator(`[data-result=${result}]`);
   await get('play-view-lessons').click();
@@ -64,8 +64,35 @@ it('a lesson in Chinese shows a mistake, and follows the mended code', { tags: '
   expect(await page.pageErrors()).toEqual([]);
 });
 
+it(
+  'a lesson runs from its question to its answer, and saving cancels code that hangs',
+  { tags: 'browser' },
+  async () => {
+    const hangsAtCommand = `process.stdin.on('data', (line) => {
+    if (line.includes('"event":"command"')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+  });`;
+    const { page, program } = await openPlay(sourceWith('votes twice') + hangsAtCommand, '--patience', '3600');
+    const get = (id: string) => page.getByTestId(id);
+    await get('play-view-lessons').click();
+    await get('scenes-elections').getByText('Two candidates of one term').click();
+    expect(await get('lab-member').nth(2).getAttribute('data-role')).toBe('candidate');
+    await get('lesson-next').click();
+    await get('lesson').locator('[data-result=failed]').waitFor();
+
+    writeFileSync(program, sourceWith());
+    await get('lesson').locator('[data-result=passed]').waitFor();
+    await get('lesson-next').click();
+    await get('lesson-next').click();
+    await get('lesson-why').waitFor();
+    await page.locator('[data-testid=lab-play][data-playing=false]').waitFor();
+    expect(await get('lab-sentence').innerText()).toMatch(/^Ana .*Bo.* term 1/);
+    await get('lesson-close').click();
+    await expect.poll(() => get('scenes-replication').locator('[data-scene]').count()).toBe(6);
+  },
+);
+
 it('a student brings about figure 8 by hand, mends the program, and replays', { tags: 'browser' }, async () => {
-  const { page, program } = await openPlay('commits old entries');
+  const { page, program } = await openPlay(sourceWith('commits old entries'));
   const verdict = (type: string) => page.locator(`[data-testid=play-verdict][data-type=${type}]`).waitFor();
 
   for (const move of figure8) await perform(page, move);
