@@ -6,7 +6,7 @@
  * Each planted mistake must fail with each seed, and correct programs must pass that many runs in all.
  */
 import { parseArgs } from 'node:util';
-import { checkStages, type CheckStage } from '../../src/api/checked-run/checked-run.ts';
+import { checkStages } from '../../src/api/checked-run/checked-run.ts';
 import { playScenes } from '../../src/check/scenes/play-scenes.ts';
 import { playRuns, usualRuns } from '../../src/check/search/play-runs.ts';
 import { seededRandom } from '../seeded-random.ts';

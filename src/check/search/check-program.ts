@@ -110,11 +110,17 @@ class ProgramCheck {
   async #playScenes(program: RaftProgram): Promise<FailedTrial | null> {
     // The loop also reaches the stages that are added on its way.
     for (const stage of this.#outcomes.keys()) {
+      let harmlessRead: FailedTrial | null = null;
       for await (const { scene, trial } of playScenes(program, stage)) {
         if (this.#plan.addsAnnouncedStages)
           for (const each of trial.announcedStages) this.#outcomes.set(each, notRun(each));
-        if (trial.hasFailed) return { outcome: { stage, result: 'failed', runs: 0, scene }, trial };
+        if (!trial.hasFailed) continue;
+        const failed: FailedTrial = { outcome: { stage, result: 'failed', runs: 0, scene }, trial };
+        if (trial.damage !== null || trial.breach?.rule !== 'client-reads') return failed;
+        // An unconfirmed read usually returns the right value. A later scene may show a stale one, which is more convincing.
+        harmlessRead ??= failed;
       }
+      if (harmlessRead !== null) return harmlessRead;
       this.#passedScenes.push(stage);
     }
     return null;
