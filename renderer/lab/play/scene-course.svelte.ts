@@ -36,7 +36,7 @@ export class SceneCourse {
   constructor({ stages, run }: Pick<PlayAnswer, 'stages' | 'run'>) {
     this.#stages = $state.raw(stages);
     this.player = new RunPlayer({ ...run, steps: [], faults: [], calm: null, breach: null, damage: null });
-    this.player.changeSpeed(2);
+    this.player.changeSpeed(1);
   }
 
   get stages(): readonly CheckStage[] {
