@@ -1,7 +1,7 @@
 /**
  * A read may bypass the log on three conditions (section 8 of the paper, 6.4 of the dissertation): the leader has committed an
  * entry of its term, a majority has answered requests that it sent after the read arrived, and its store has exactly the
- * committed writes. The rules check them in every run. These scenes set up cases that random runs can miss.
+ * committed writes. An invariant checks the majority in every run. These scenes set up cases that random runs can miss.
  */
 import type { Letter } from '../runs/trial.ts';
 import { ana, bo, chen, dee, eli, type PreparedScene, type SceneDirector } from './director.ts';
