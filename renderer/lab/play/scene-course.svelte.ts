@@ -56,7 +56,7 @@ export class SceneCourse {
       .slice(lessons.findIndex((lesson) => isSame(lesson, this.#opened)) + 1)
       .find(({ run }) => run !== null);
   }
-  /** Where the open lesson starts and stops. If its situation never arises, it shows the failing step instead. */
+  /** The first and last step of the open lesson. If its situation never arises, it shows the failing step instead. */
   get steps(): LessonSteps {
     const end = Math.min(failingStep(this.player.replay.run), this.player.lastStep);
     return this.opened?.steps ?? { question: Math.max(0, end - 1), answer: end };

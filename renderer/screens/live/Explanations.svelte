@@ -1,4 +1,4 @@
-<!-- How to watch a keystroke, and what a reader of the Raft paper would not expect of a real cluster. -->
+<!-- Explains how to watch a keystroke, and what a reader of the Raft paper would not expect of a real cluster. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
 

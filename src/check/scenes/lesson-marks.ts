@@ -1,4 +1,4 @@
-/** Where the lesson on a scene asks its question, and where it is answered. Marks never change the moves of a scene. */
+/** The steps of a scene at which its lesson asks and answers the question. Marks never change the moves of a scene. */
 import type { LessonSteps } from '../../api/checked-run/play.ts';
 import type { ProgramEvent } from '../protocol/protocol.ts';
 import type { Transition } from '../rules/cluster-facts.ts';
