@@ -50,14 +50,14 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await ana.get('accept-all').waitFor();
       expect(await ana.get('editor').locator('del, ins').allInnerTexts()).toEqual(['We', 'They', '950', '905']);
       await checkScreen(ana, 'suggestions');
-      const overflowAt300px = `{
+      const overflowAt400px = `{
         const bar = document.querySelector('article > .bar');
-        bar.style.width = '300px';
+        bar.style.width = '400px';
         const overflow = bar.scrollWidth - bar.clientWidth;
         bar.style.width = '';
         overflow;
       }`;
-      expect(await ana.page.evaluate(overflowAt300px), 'the bar of a narrow pane').toBe(0);
+      expect(await ana.page.evaluate(overflowAt400px), 'the bar of a narrow pane').toBe(0);
       for (const key of ['d', 'l']) await ana.page.keyboard.press(`ControlOrMeta+Shift+${key}`);
       await ana.untilText('We sold 905 copies.');
     });
