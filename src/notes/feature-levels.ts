@@ -43,7 +43,7 @@ export interface LevelRules {
   readonly knowsTypists: boolean;
   /** No command of an observer takes a note out of the bin for ever: it neither empties the bin, nor makes it overflow. */
   readonly guardsBin: boolean;
-  /** `empty-bin` can name a single note. */
+  /** `empty-bin` can name a single note, and bring its tombstone from another epoch. */
   readonly purgesById: boolean;
   /** A permanently deleted note leaves a tombstone (tombstone.ts). */
   readonly keepsTombstones: boolean;

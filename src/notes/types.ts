@@ -132,9 +132,9 @@ export type Command =
     } & Timed)
   /**
    * Removes the notes that were deleted up to the log index `upTo`. The person has not seen later ones. From feature level 6 on,
-   * `only` limits the command to one note.
+   * `only` limits the command to one note, and `tombstone` is the encoded tombstone that this note left in another epoch.
    */
-  | { readonly type: 'empty-bin'; readonly upTo: number; readonly only?: NoteId }
+  | { readonly type: 'empty-bin'; readonly upTo: number; readonly only?: NoteId; readonly tombstone?: Uint8Array }
   /**
    * `changes` applies to the note at version `base`. `sequence` counts the member's edits of this note from 1,
    * including rejected ones, so that a repeated edit always has the same result. `continues`: see rebase.ts.

@@ -3,7 +3,7 @@ import type { Method, Params } from '../../src/api/contract.ts';
 import { foldersWith } from './support/decoded-files.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
-import { commitUnconfirmed } from './support/unconfirmed-change.ts';
+import { changeKinds, commitUnconfirmed, type ChangeKind } from './support/unconfirmed-change.ts';
 
 let office: Office;
 afterEach(() => office.close());
@@ -115,19 +115,45 @@ describe('emptying the bin', () => {
   });
 });
 
+it('an edit that reached the log through a stand-in does not bring back its note if the author missed the answer', async () => {
+  office = await Office.open({ laptops: 5 });
+  await office.createNote('Keep this.');
+  const note = await office.createNote('Exam');
+  office.arrange('AB');
+  await office.time.pass(15_000);
+  const [standIn, author] = office.laptops.slice(0, 2).sort((a, b) => (a.member.self < b.member.self ? -1 : 1)) as [
+    Laptop,
+    Laptop,
+  ];
+  const window = await office.time.finish(standIn.open(note));
+  await call(author, 'notes.append', { note, text: 'Questions' });
+  await office.time.pass(5_000);
+  void author.call('notes.append', { note, text: secret });
+  while (!window.text.includes(secret)) await office.time.pass(1);
+  office.arrange(`${standIn.name.charAt(0)}CDE`);
+  await office.time.pass(15_000);
+  await call(standIn, 'notes.delete', { note });
+  await call(standIn, 'bin.empty', {});
+  await office.time.pass(purgeMs);
+  await office.gather();
+  await office.time.pass(purgeMs);
+  await expectPurged();
+});
+
 describe.each(['stays on', 'loses power'])('an author who misses a confirmation, %s, and gets a snapshot', (how) => {
   /** Ana is cut off as soon as Bo has her change. Bo then deletes the note permanently. */
-  async function purgeUnconfirmed(kind: string, meanwhile?: (ana: Laptop, note: string) => Promise<unknown>) {
+  async function purgeUnconfirmed(kind: ChangeKind, meanwhile?: (ana: Laptop, note: string) => Promise<unknown>) {
     office = await Office.open({ laptops: 3 });
     const [ana, bo] = office.laptops as [Laptop, Laptop];
     await office.createNote('Keep this.');
     const note = await office.createNote('Exam');
-    await commitUnconfirmed(office, 'BC', { author: ana, witness: bo, note, text: secret, asDraft: kind === 'draft' });
+    await commitUnconfirmed(office, 'BC', { author: ana, witness: bo, note, text: secret, kind });
     await meanwhile?.(ana, note);
     await office.time.pass(100);
     if (how === 'loses power') ana.cutPower();
     await office.time.pass(15_000);
-    expect((await call(bo, 'notes.read', { note })).text).toContain(secret);
+    expect(JSON.stringify(await call(bo, 'notes.read', { note }))).toContain(secret);
+    await call(bo, 'notes.rename', { note, title: 'Obsolete' });
     await call(bo, 'notes.delete', { note });
     await call(bo, 'bin.empty', {});
     await office.time.pass(purgeMs);
@@ -136,12 +162,18 @@ describe.each(['stays on', 'loses power'])('an author who misses a confirmation,
     await office.time.pass(purgeMs);
   }
 
-  it.each(['edit', 'draft'])('does not bring back the committed %s', async (kind) => {
+  it.each(changeKinds)('does not bring back the committed %s', async (kind) => {
     await purgeUnconfirmed(kind);
     await expectPurged();
   });
 
-  it.each(['edit', 'draft'])('keeps the text that she typed after the %s', async (kind) => {
+  it('keeps a second title that she never sent', async () => {
+    await purgeUnconfirmed('rename', (ana, note) => call(ana, 'notes.rename', { note, title: 'Unsent' }));
+    const { notes } = await call(office.laptops[1]!, 'notes.list', {});
+    expect(notes.map(({ title }) => title)).toContain('Unsent');
+  });
+
+  it.each(['edit', 'draft'] as const)('keeps the text that she typed after the %s', async (kind) => {
     await purgeUnconfirmed(kind, (ana, note) => call(ana, 'notes.append', { note, text: 'Unsent' }));
     expect((await office.gather()).map(({ text }) => text)).toContain(`Exam\n${secret}\nUnsent\n`);
   });

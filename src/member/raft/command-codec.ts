@@ -328,8 +328,8 @@ function breakMark({ afterBreak }: { readonly afterBreak?: boolean }): { afterBr
   return afterBreak === true ? { afterBreak } : {};
 }
 
-function onlyMark({ only }: { readonly only?: string }): { only?: string } {
-  return only === undefined ? {} : { only };
+function onlyMark({ only, tombstone }: Omit<raftpad.EmptyBin, 'upTo'>): Omit<raftpad.EmptyBin, 'upTo'> {
+  return only === undefined ? {} : { only, ...(tombstone && { tombstone }) };
 }
 
 function visitorMark({ visitor }: { readonly visitor?: string }): { visitor?: string } {

@@ -56,8 +56,7 @@ const opposite = { theirs: 'own', own: 'theirs' } as const;
  * epoch use the same stamps for different edits, and each would take the other's lines for ones that it has deleted.
  */
 export function withForkedWriter(version: StampedNote, shared: Stamp, id: number): StampedNote {
-  // A `logged` stamp is only valid with a vouching writer.
-  const alias = isVouchingLog(shared.writer) ? vouchingLogWriter(id) : logWriter(id);
+  const alias = forkedWriter(shared.writer, id);
   const isForked = ({ writer, step }: Stamp): boolean => writer === shared.writer && step > shared.step;
   const renamed = (stamp: Stamp): Stamp => ({
     writer: isForked(stamp) ? alias : stamp.writer,
@@ -81,6 +80,12 @@ export function withForkedWriter(version: StampedNote, shared: Stamp, id: number
     earlier: version.earlier.map((line) => ({ ...restamped(line), until: renamed(line.until) })),
     doubts: version.doubts.map(restamped),
   };
+}
+
+/** Returns the writer that `withForkedWriter` substitutes for `writer`. */
+export function forkedWriter(writer: Writer, id: number): Writer {
+  // A `logged` stamp is only valid with a vouching writer.
+  return isVouchingLog(writer) ? vouchingLogWriter(id) : logWriter(id);
 }
 
 /** The sequence numbers of unanswered edits belong to the abandoned log. In another log, they name other edits. */

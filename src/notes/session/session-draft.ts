@@ -227,7 +227,9 @@ export class SessionDraft {
       const { atMs } = command;
       const authors = command.type === 'edit-note' ? authorsIn(command) : {};
       if ('title' in command) {
-        const name = { editor, sequence: writer.nextSequence(), atMs };
+        // A rename in flight keeps its name, by which a tombstone recognises it.
+        const sequence = i === 0 && sent?.type === 'rename-note' ? sent.sequence : writer.nextSequence();
+        const name = { editor, sequence, atMs };
         this.#replace(retitle(this.#version, command.title, writer.nextStamp(), name), null);
       } else if (command.type !== 'edit-note') continue;
       else if (i === 0 && sent?.type === 'edit-note') {

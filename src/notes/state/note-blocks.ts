@@ -33,7 +33,8 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
   block.clear();
   writeId(block, note.id);
   block.text(note.title);
-  const flags = [note.pinned, note.isDated, note.doubts.length > 0, note.beforeRetag !== null];
+  const hasOtherEdits = [...note.editors.values()].some(({ otherEdit }) => otherEdit !== undefined);
+  const flags = [note.pinned, note.isDated, note.doubts.length > 0, note.beforeRetag !== null, hasOtherEdits];
   block.number(flags.reduce((sum, isSet, bit) => sum + Number(isSet) * 2 ** bit, 0));
   writeChange(block, note);
   if (note.beforeRetag !== null) writeChange(block, note.beforeRetag);
@@ -51,6 +52,8 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
     block.number(progress.accepted);
     block.number(progress.version);
     block.number(progress.atMs);
+    if (hasOtherEdits) block.number(progress.otherEdit?.sequence ?? 0);
+    if (progress.otherEdit !== undefined) block.number(progress.otherEdit.atMs);
   }
   return block.view();
 }

@@ -17,6 +17,8 @@ export interface EditorProgress {
   readonly version: number;
   /** The time of the last accepted edit on the editor's clock, or 0. */
   readonly atMs: number;
+  /** From feature level 6 on: the last rename, or edit in a merged draft. Only the note's tombstone needs it. */
+  readonly otherEdit?: { readonly sequence: number; readonly atMs: number };
 }
 
 /** The values of a note's last change: see `NoteSummary`. */

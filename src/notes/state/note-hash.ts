@@ -10,13 +10,15 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
   const { version, weights } = capture.history;
   const hasher = new Hasher().text(id).text(title).number(changedIndex).text(changedBy).number(changedAtMs);
   hasher.word(Number(capture.pinned) + 2 * Number(capture.isDated)).number(editors.size);
-  for (const [editor, progress] of editors)
+  for (const [editor, progress] of editors) {
     hasher
       .text(editor)
       .number(progress.sequence)
       .number(progress.accepted)
       .number(progress.version)
       .number(progress.atMs);
+    if (progress.otherEdit !== undefined) hasher.number(progress.otherEdit.sequence).number(progress.otherEdit.atMs);
+  }
   hasher
     .number(version)
     .number(version - weights.length)

@@ -42,6 +42,8 @@ export interface AcceptedMerge {
   readonly changes: ChangeSet;
   /** The revisions that lead to the merged text, oldest first. */
   readonly versions: readonly MergedVersion[];
+  /** The edits behind the new lines and revisions, and the last change. */
+  readonly newEdits: readonly EditName[];
   /** Edits that the draft contains, and that must have no effect if they still arrive. */
   readonly usedUp: readonly EditName[];
   /** The new doubts, with their places in the merged text. */
@@ -124,7 +126,9 @@ export function judgeDraft(
     .map((doubt) => storedDoubt(doubt, note.changedBy));
   const named = delta.versions.flatMap((each) => each.edits);
   const isWriting = isNew || isRenamed || named.length === 0 || !named.every(isMechanical);
-  return { merged, changes, versions, usedUp, doubts, isWriting, lastChange };
+  const written = delta.runs.slice().filter((run) => !hasSeen(committed.clock, run.stamp));
+  const newEdits = [...written.map(({ edit }) => edit), ...named, last].flatMap((edit) => edit ?? []);
+  return { merged, changes, versions, newEdits, usedUp, doubts, isWriting, lastChange };
 }
 
 /** A line that the log has deleted leaves no name behind. The last author of the note then stands for that side. */

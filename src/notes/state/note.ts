@@ -12,7 +12,7 @@ import { NoteHistory } from '../recent-edits/note-history.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import type { NotePast } from '../revisions/versions.ts';
 import type { Clock, Writer } from '../stamps/clock.ts';
-import type { EditName } from '../stamps/lines.ts';
+import { isMechanical, type EditName } from '../stamps/lines.ts';
 import { newNote, stampWhole } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep, retitle } from '../stamps/steps.ts';
@@ -182,7 +182,12 @@ export class Note {
 
   // `writer`, here and below: the writer of the log, or null at feature level 1.
 
-  rename(command: RenameCommand, context: ApplyContext, writer: Writer | null): NoEffectReason | null {
+  rename(
+    command: RenameCommand,
+    context: ApplyContext,
+    rules: LevelRules,
+    writer: Writer | null,
+  ): NoEffectReason | null {
     const { title, sequence, atMs } = command;
     const editor = context.member;
     const last = this.#lastOf(editor, sequence);
@@ -192,6 +197,7 @@ export class Note {
     const stamped = this.stamped();
     if (stamped !== null && writer !== null)
       this.#stamps = retitle(stamped, title, logStamp(stamped, writer, context), editName(command, editor));
+    if (rules.keepsTombstones) this.#recordOtherEdit(editName(command, editor));
     this.#retitle(title, context.index);
     this.#touch(context, atMs);
     return null;
@@ -285,7 +291,7 @@ export class Note {
     const origin =
       command.afterBreak && rules.guardsEditsAfterBreak ? ({ continues, afterBreak: true } as const) : { continues };
     this.#history.push({ author: last.number, sequence, changes, ...origin });
-    this.#progress(editor, { number: last.number, sequence, accepted: sequence, version: this.version, atMs });
+    this.#progress(editor, { ...last, sequence, accepted: sequence, version: this.version, atMs });
     this.#touch(context, atMs, visitorAt(rebased));
     return {
       type: 'edited',
@@ -300,7 +306,7 @@ export class Note {
 
   /** Takes over the result of a merge, as one edit of `bringer`. Requires room for this editor. */
   merge(
-    { merged, changes, versions, usedUp, doubts, isWriting, lastChange }: AcceptedMerge,
+    { merged, changes, versions, newEdits, usedUp, doubts, isWriting, lastChange }: AcceptedMerge,
     { member: bringer, index }: ApplyContext,
     rules: LevelRules,
   ): AcceptedEdit {
@@ -314,6 +320,7 @@ export class Note {
       this.#revisions = this.#revisions.withVersion({ ...version, authors: numbered }, rules);
     }
     for (const edit of usedUp) this.#useUp(edit);
+    if (rules.keepsTombstones) for (const edit of newEdits) this.#recordOtherEdit(edit);
     [this.#text, this.#stamps] = [merged.text, merged];
     this.#doubts = joinDoubts(followDoubts(this.#doubts, changes, merged.text), doubts);
     this.#retitle(merged.title.text, index);
@@ -452,6 +459,14 @@ export class Note {
   #useUp({ editor, sequence }: EditName): void {
     const last = this.#lastOf(editor, sequence);
     if (typeof last !== 'string') this.#progress(editor, { ...last, sequence });
+  }
+
+  /** Keeps the newest edit, because drafts can arrive in any order. */
+  #recordOtherEdit(edit: EditName): void {
+    const { editor, sequence, atMs } = edit;
+    const progress = this.#editors.get(editor);
+    if (progress === undefined || isMechanical(edit) || atMs < (progress.otherEdit?.atMs ?? 0)) return;
+    this.#progress(editor, { ...progress, otherEdit: { sequence, atMs } });
   }
 
   #progress(editor: EditorId, progress: EditorProgress): void {

@@ -32,11 +32,19 @@ import { authorWithId } from '../text/author-ids.ts';
 import type { Doubt } from '../text/doubts.ts';
 import { isTitle } from '../text/names.ts';
 import type { Hashing } from './state-digest.ts';
-import { blankTombstone, tombstoneOf, writeTombstone, type Tombstone } from './tombstone.ts';
+import {
+  blankTombstone,
+  decodeTombstone,
+  joinTombstones,
+  tombstoneOf,
+  writeTombstone,
+  type Tombstone,
+} from './tombstone.ts';
 import { limits } from '../types.ts';
 import type {
   AcceptedEdit,
   ApplyContext,
+  Command,
   DeletedNote,
   EditorId,
   HeldTitle,
@@ -51,6 +59,8 @@ export interface NoteDocument {
   readonly version: number;
   readonly text: Text;
 }
+
+type EmptyBinCommand = Extract<Command, { type: 'empty-bin' }>;
 
 /** All notes, the bin, and the tombstones of notes that left the bin. */
 export class Notebook {
@@ -97,10 +107,10 @@ export class Notebook {
     return applied({ type: 'note-created', note: id });
   }
 
-  rename(command: RenameCommand, context: ApplyContext): Applied {
+  rename(command: RenameCommand, context: ApplyContext, rules: LevelRules): Applied {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
-    const refusal = note.rename(command, context, this.#writer);
+    const refusal = note.rename(command, context, rules, this.#writer);
     if (refusal !== null) return noEffect(refusal);
     return applied(...this.#comeBack(note, context), { type: 'note-renamed', note: note.id });
   }
@@ -219,13 +229,21 @@ export class Notebook {
     return applied({ type: 'note-restored', note: note.id });
   }
 
-  emptyBin(upTo: number, rules: LevelRules, only?: NoteId): Applied {
+  emptyBin({ upTo, only, tombstone }: Omit<EmptyBinCommand, 'type'>, rules: LevelRules): Applied {
+    const carried = tombstone && decodeTombstone(tombstone);
+    if (carried === null) return noEffect('bad-command');
     const seen = this.#bin
       .notes()
       .filter(({ note, deletion }) => deletion.index <= upTo && (only === undefined || note.id === only));
     const notes = seen.map(({ note }) => note).reverse();
     for (const { id } of notes) this.#bin.remove(id);
-    return applied(...this.#purged(notes, rules));
+    const events = this.#purged(notes, rules);
+    if (carried !== undefined && isNoteId(only) && this.#find(only) === undefined) {
+      // A note that this log never had needs a tombstone too, or another laptop could still bring it.
+      if (!this.#tombstones.has(only)) events.push({ type: 'note-purged', note: only });
+      this.#setTombstone(only, joinTombstones(this.tombstone(only), carried));
+    }
+    return applied(...events);
   }
 
   /** Returns the wanted notes, last changed first. */
@@ -438,14 +456,18 @@ export class Notebook {
     for (const note of notes) {
       this.#historyBudget.remove(note);
       this.#revisionBudget.remove(note);
-      this.#tombstones.set(note.id, rules.keepsTombstones ? tombstoneOf(note.capture()) : blankTombstone);
+      this.#setTombstone(note.id, rules.keepsTombstones ? tombstoneOf(note.capture()) : blankTombstone);
     }
+    return notes.map(({ id }) => ({ type: 'note-purged', note: id }));
+  }
+
+  #setTombstone(id: NoteId, tombstone: Tombstone): void {
+    this.#tombstones.set(id, tombstone);
     this.#purgedHash = null;
     for (const oldest of this.#tombstones.keys()) {
       if (this.#tombstones.size <= limits.deletedNotes) break;
       this.#tombstones.delete(oldest);
     }
-    return notes.map(({ id }) => ({ type: 'note-purged', note: id }));
   }
 }
 

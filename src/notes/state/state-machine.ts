@@ -106,7 +106,7 @@ export class NotesState {
       case 'create-note':
         return this.#notebook.create(command, context, this.rules);
       case 'rename-note':
-        return this.#notebook.rename(command, context);
+        return this.#notebook.rename(command, context, this.rules);
       case 'pin-note':
         return this.#notebook.pin(command, context);
       case 'settle-doubt':
@@ -124,7 +124,7 @@ export class NotesState {
       case 'restore-note':
         return this.#notebook.restore(command, context);
       case 'empty-bin':
-        return this.#notebook.emptyBin(command.upTo, this.rules, this.rules.purgesById ? command.only : undefined);
+        return this.#notebook.emptyBin(this.rules.purgesById ? command : { upTo: command.upTo }, this.rules);
       case 'set-register':
         return registered(command.name, this.#registers.set(command.name, command.value));
       case 'compare-and-set-register':

@@ -235,7 +235,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const head = new ByteReader(yield);
   const id = readId(head);
   const title = head.text();
-  const flags = head.number(rules.storesDoubts ? 15 : 3);
+  const flags = head.number(allNoteFlags(rules));
   const hasFlag = (flag: number): boolean => (flags & flag) !== 0;
   const lastChange = readChange(head);
   const beforeRetag = hasFlag(8) ? readChange(head) : null;
@@ -243,7 +243,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const version = head.number();
   const edits = head.number(Math.min(limits.historyLength, version));
   const titles = rules.hasStamps ? readTitles(head, title) : [];
-  const editors = readEditors(head, version, rules);
+  const editors = readEditors(head, version, rules, hasFlag(16));
 
   const text = yield* parseText(units);
   const history = new HistoryReader(edits, version, [...editors.values()], rules.hasStamps);
@@ -266,6 +266,11 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     titles,
     doubts,
   };
+}
+
+function allNoteFlags({ keepsTombstones, storesDoubts }: LevelRules): number {
+  if (keepsTombstones) return 31;
+  return storesDoubts ? 15 : 3;
 }
 
 function readChange(reader: ByteReader): HeldChange {
@@ -296,7 +301,12 @@ function* parseStamps(): BlockParser<Uint8Array> {
   }
 }
 
-function readEditors(reader: ByteReader, noteVersion: number, rules: LevelRules): Map<EditorId, EditorProgress> {
+function readEditors(
+  reader: ByteReader,
+  noteVersion: number,
+  rules: LevelRules,
+  hasOtherEdits: boolean,
+): Map<EditorId, EditorProgress> {
   const editors = new Map<EditorId, EditorProgress>();
   while (!reader.atEnd) {
     const editor = reader.text();
@@ -306,8 +316,15 @@ function readEditors(reader: ByteReader, noteVersion: number, rules: LevelRules)
     // The author of a draft may never have sent a command.
     if (sequence === 0 && !rules.hasStamps) throw damaged('an editor has made no edit');
     const [accepted, version] = [reader.number(sequence), reader.number(noteVersion)];
-    editors.set(editor, { number: editors.size, sequence, accepted, version, atMs: reader.number() });
+    const progress = { number: editors.size, sequence, accepted, version, atMs: reader.number() };
+    const other = hasOtherEdits ? reader.number() : 0;
+    editors.set(
+      editor,
+      other === 0 ? progress : { ...progress, otherEdit: { sequence: other, atMs: reader.number() } },
+    );
   }
+  if (hasOtherEdits && [...editors.values()].every(({ otherEdit }) => otherEdit === undefined))
+    throw damaged('a note lacks the edits that its flags announce');
   return editors;
 }
 

@@ -1,10 +1,10 @@
-import type { ByteReader } from '../encoding/byte-reader.ts';
-import type { ByteWriter } from '../encoding/byte-writer.ts';
+import { ByteReader } from '../encoding/byte-reader.ts';
+import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { Hasher } from '../encoding/hash128.ts';
-import { damaged } from '../encoding/snapshot-error.ts';
-import { hasSeen, mostWriters, type Clock } from '../stamps/clock.ts';
-import { sameEdit, type EditName } from '../stamps/lines.ts';
-import { isRepeated } from '../stamps/repeated-edits.ts';
+import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
+import { hasSeen, isLogWriter, mostWriters, stampKey, type Clock } from '../stamps/clock.ts';
+import { sameEdit, type EditName, type StampedLine } from '../stamps/lines.ts';
+import { isRepeated, repeatLimits } from '../stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { limits } from '../types.ts';
 import type { NoteCapture } from './note-capture.ts';
@@ -12,16 +12,29 @@ import type { NoteCapture } from './note-capture.ts';
 /** Records which changes a permanently deleted note contained, without any of their content. */
 export interface Tombstone {
   readonly clock: Clock;
-  /** The last accepted edit of each member. A member has only one edit in flight, so no earlier one can be unconfirmed. */
+  /** The last accepted edit and the `otherEdit` of each member. A member has only one change in flight, so no earlier one can be unconfirmed. */
   readonly lastEdits: readonly EditName[];
 }
+
+const maxEdits = 2 * limits.editors;
 
 /** Proves nothing. A note that was deleted below feature level 6 has this one. */
 export const blankTombstone: Tombstone = { clock: new Map(), lastEdits: [] };
 
 export function tombstoneOf({ stamps, editors }: NoteCapture): Tombstone {
-  const lastEdits = Array.from(editors, ([editor, { accepted, atMs }]) => ({ editor, sequence: accepted, atMs }));
+  const lastEdits = [...editors].flatMap(([editor, { accepted, atMs, otherEdit }]) => [
+    { editor, sequence: accepted, atMs },
+    ...(otherEdit ? [{ editor, ...otherEdit }] : []),
+  ]);
   return { clock: stamps?.clock ?? new Map(), lastEdits: lastEdits.filter(({ sequence }) => sequence > 0) };
+}
+
+/** Returns a tombstone that proves what either one proves, within the limits of a snapshot. */
+export function joinTombstones(a: Tombstone, b: Tombstone): Tombstone {
+  const clock = new Map(a.clock);
+  for (const [writer, step] of b.clock) clock.set(writer, Math.max(step, clock.get(writer) ?? 0));
+  const lastEdits = [...a.lastEdits, ...b.lastEdits.filter((edit) => !containedEdit(a, edit))];
+  return { clock: new Map([...clock].slice(-mostWriters)), lastEdits: lastEdits.slice(-maxEdits) };
 }
 
 /** The time must match too, because a laptop with an outdated outbox can reuse a sequence number. */
@@ -33,11 +46,34 @@ export function containedEdit({ lastEdits }: Tombstone, edit: EditName | null): 
 export function containedVersion(tombstone: Tombstone, version: StampedNote): boolean {
   const { clock } = tombstone;
   const arrived = version.repeated.filter(({ edit }) => containedEdit(tombstone, edit));
+  const lines = linesOf(version);
+  // A long edit has fingerprints of its last lines only, but all its lines are from the same step.
+  const long = arrived.filter((each) => each.lines.length === repeatLimits.lines);
+  const longSteps = new Set(lines.filter((line) => isRepeated(long, line)).map(({ stamp }) => stampKey(stamp)));
+  // The edit's name alone is no proof, because a draft's merge by word gives it to a line that two people wrote.
+  const isFromContainedEdit = ({ stamp, edit }: StampedLine): boolean =>
+    (isLogWriter(stamp.writer) || longSteps.has(stampKey(stamp))) && containedEdit(tombstone, edit);
   return (
-    hasSeen(clock, version.title.stamp) &&
-    linesOf(version).every((line) => hasSeen(clock, line.stamp) || isRepeated(arrived, line)) &&
+    (hasSeen(clock, version.title.stamp) || containedEdit(tombstone, version.title.edit)) &&
+    lines.every((line) => hasSeen(clock, line.stamp) || isRepeated(arrived, line) || isFromContainedEdit(line)) &&
     version.earlier.every(({ until, replacedBy }) => hasSeen(clock, until) || containedEdit(tombstone, replacedBy))
   );
+}
+
+export function encodeTombstone(tombstone: Tombstone): Uint8Array {
+  const out = new ByteWriter();
+  writeTombstone(out, tombstone);
+  return out.view();
+}
+
+/** Returns null if the bytes are invalid. */
+export function decodeTombstone(bytes: Uint8Array): Tombstone | null {
+  try {
+    return readTombstone(new ByteReader(bytes));
+  } catch (error) {
+    if (error instanceof SnapshotError) return null;
+    throw error;
+  }
 }
 
 export function writeTombstone(out: ByteWriter | Hasher, { clock, lastEdits }: Tombstone): void {
@@ -59,7 +95,7 @@ export function readTombstone(reader: ByteReader): Tombstone {
   const writers = reader.number(mostWriters);
   const clock = new Map(Array.from({ length: writers }, () => [reader.text(), reader.number()]));
   if (clock.size < writers) throw damaged('a deleted note lists a writer twice');
-  const lastEdits = Array.from({ length: reader.number(limits.editors) }, () => ({
+  const lastEdits = Array.from({ length: reader.number(maxEdits) }, () => ({
     editor: reader.text(),
     sequence: reader.number(),
     atMs: reader.number(),

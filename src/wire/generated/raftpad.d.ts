@@ -1564,6 +1564,7 @@ export declare namespace raftpad {
     interface EmptyBin {
         upTo?: number;
         only?: string;
+        tombstone?: Uint8Array;
     }
     namespace EmptyBin {
         const codec: () => Codec<EmptyBin>;

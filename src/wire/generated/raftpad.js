@@ -10081,6 +10081,10 @@ export var raftpad;
                         w.uint32(18);
                         w.string(obj.only);
                     }
+                    if (obj.tombstone != null) {
+                        w.uint32(26);
+                        w.bytes(obj.tombstone);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -10096,6 +10100,10 @@ export var raftpad;
                             }
                             case 2: {
                                 obj.only = reader.string();
+                                break;
+                            }
+                            case 3: {
+                                obj.tombstone = reader.bytes();
                                 break;
                             }
                             default: {

@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { restoreState, StateRestorer } from '../../../src/notes/state/state-restorer.ts';
+import { encodeTombstone } from '../../../src/notes/state/tombstone.ts';
 import { limits } from '../../../src/notes/types.ts';
 import { Machine, machineWithNote, note, noEffect, otherNote } from '../support/commands.ts';
 import { snapshotOf } from '../support/snapshots.ts';
@@ -102,6 +103,34 @@ it.each([
   machine.delete(otherNote);
   machine.run({ type: 'empty-bin', upTo: 100, only: otherNote });
   expect(machine.deletedNotes().map((each) => each.note)).toEqual(left);
+});
+
+const carried = { clock: new Map([['k3', 4]]), lastEdits: [{ editor: 'eve', sequence: 7, atMs: 9 }] };
+
+it('a tombstone keeps a rename across a snapshot, and takes in the tombstone from another epoch', () => {
+  const machine = machineWithNote('Plan', 6);
+  machine.run({ type: 'rename-note', note, title: 'Exam', sequence: 1, atMs: 5 }, 'ben');
+  machine.delete(note);
+  const restored = restoreState([snapshotOf(machine)]);
+  expect(restored.digest()).toBe(machine.digest());
+  restored.apply(
+    { type: 'empty-bin', upTo: 100, only: note, tombstone: encodeTombstone(carried) },
+    { index: 101, member: 'ben' },
+  );
+  const { clock, lastEdits } = restored.tombstone(note);
+  expect([clock.get('k3'), lastEdits]).toEqual([4, [{ editor: 'ben', sequence: 1, atMs: 5 }, ...carried.lastEdits]]);
+});
+
+it.each([
+  ['an existing note', 6, note, encodeTombstone(carried)],
+  ['an invalid ID', 6, 'nonsense', encodeTombstone(carried)],
+  ['truncated bytes', 6, otherNote, encodeTombstone(carried).slice(0, -1)],
+  ['feature level 5', 5, otherNote, encodeTombstone(carried)],
+])('a carried tombstone has no effect with %s', (_what, level, only, tombstone) => {
+  const machine = machineWithNote('Plan', level);
+  const before = machine.digest();
+  machine.run({ type: 'empty-bin', upTo: 100, only, tombstone });
+  expect(machine.digest()).toBe(before);
 });
 
 function afterDeletion(level: number, mark: { readonly moved?: true }): Machine {

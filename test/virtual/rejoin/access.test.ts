@@ -319,3 +319,30 @@ describe('the text of a guest without a vote, whose side has blocked Bo,', () =>
     expect([textsOn(ana), group.copies()]).toEqual([['The code is 4711.'], []]);
   });
 });
+
+it.each([
+  ['stays on her laptop while an invite that her side ended is open', false],
+  ['merges once an invite that her side ended is revoked', true],
+])('the text of a guest without a vote %s', async (_what, isRevoked) => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const { invite } = await group.call(chen, 'createInvite', {});
+  const note = await group.office.createNote('The code is 1234.');
+  const dee = await group.addLaptop();
+  await group.arrange('AB', 'CD');
+  await group.recover(chen);
+  const inviteGuest = async (host: Laptop) => {
+    const { link } = await group.call(host, 'createInvite', { room: true, guestsVote: false });
+    await group.call(dee, 'joinByInvite', { link });
+    await group.rejoined(dee);
+  };
+  await inviteGuest(chen);
+  await group.call(chen, 'revokeInvite', { invite });
+  await group.replace(dee, note, '1234', '4711');
+  await group.arrange('ABD');
+  if (isRevoked) await group.call(ana, 'revokeInvite', { invite });
+  await inviteGuest(ana);
+  expect([textsOn(ana), group.copies()]).toEqual(
+    isRevoked ? [['The code is 4711.'], []] : [['The code is 1234.'], ['Plan']],
+  );
+});

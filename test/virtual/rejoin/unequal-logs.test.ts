@@ -1,17 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { commitUnconfirmed } from '../support/unconfirmed-change.ts';
+import { changeKinds, commitUnconfirmed, type ChangeKind } from '../support/unconfirmed-change.ts';
 import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 const plan = 'We leave on Monday.\n\nThe bus costs 10 euros.\n';
 
 describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoch, and %s rejoins first', (first) => {
-  /** Chen recovers alone, and Ana leads the others. */
-  async function split(laptops = 5) {
+  /** Chen recovers alone, and Ana leads the others. With `hasRivalEntry`, he led instead, and logged an entry that they lack. */
+  async function split(laptops = 5, hasRivalEntry = false) {
     const group = await SplitGroup.open({ laptops });
     const [ana, bo, chen] = group.laptops;
     const note = await group.office.createNote(plan);
     if (clusterOf(ana).role !== 'leader') await group.call(ana, 'handOver', { to: ana.member.self });
     await group.office.gather();
+    if (hasRivalEntry) {
+      await group.call(chen, 'handOver', { to: chen.member.self });
+      await group.office.gather();
+      group.office.arrange('ABDEFG');
+      void chen.call('notes.pin', { note, pinned: true });
+    }
     await group.arrange('ABDEFG');
     await group.recover(chen);
     const reunite = async () => {
@@ -85,38 +91,66 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
     await group.purge(bo, note);
     expect(await reunite()).toEqual(['We leave on Friday.\n\nThe bus costs 15 euros.\n']);
   });
-});
 
-describe.each(['edit', 'draft'])(
-  'When Ana brings an unconfirmed %s before Bo brings its permanent deletion',
-  (kind) => {
-    it.each([
-      ['the note stays deleted', null],
-      ['her later change survives', 'Ana'],
-      ['a change of the other side survives', 'Chen'],
-    ])('%s', async (_what, writer) => {
-      const group = await SplitGroup.open({ laptops: 5 });
-      const [ana, bo, chen] = group.laptops;
-      const note = await group.office.createNote(plan);
-      await group.arrange('ABDE');
-      await group.recover(chen);
-      await commitUnconfirmed(group.office, 'BDE', {
-        author: ana,
-        witness: bo,
-        note,
-        text: 'Bring a tent.',
-        asDraft: kind === 'draft',
-      });
+  it('a note that was created and permanently deleted after the fork does not return', async () => {
+    const { group, reunite } = await split();
+    const [ana, bo] = group.laptops;
+    const { note } = await group.call(ana, 'notes.create', { title: 'Exam' });
+    await commitUnconfirmed(group.office, 'BDE', { author: ana, witness: bo, note, text: 'Answers', kind: 'edit' });
+    await group.arrange('BDE');
+    await group.purge(bo, note);
+    expect(await reunite()).toEqual([plan]);
+  });
+
+  it('a draft that only deletes a line, and that Bo had seen, does not bring the note back', async () => {
+    const { group, note, reunite } = await split();
+    const [ana, bo, , , eva] = group.laptops;
+    await group.arrange('AE');
+    await group.replace(ana, note, 'We leave on Monday.\n', '');
+    await group.arrange('AE');
+    await group.arrange('BDE');
+    expect(textsOn(eva)).toEqual(['\nThe bus costs 10 euros.\n']);
+    await group.purge(bo, note);
+    await group.arrange('BDE');
+    expect(await reunite()).toEqual([]);
+  });
+
+  describe('and Bo has permanently deleted a note with a change whose confirmation Ana missed,', () => {
+    async function purgeUnconfirmed(kind: ChangeKind, hasRivalEntry = false) {
+      const { group, note, reunite } = await split(5, hasRivalEntry);
+      const [ana, bo] = group.laptops;
+      await group.replace(bo, note, '10', '15');
+      await commitUnconfirmed(group.office, 'BDE', { author: ana, witness: bo, note, text: 'Bring a tent.', kind });
       await group.arrange('BDE');
-      expect([ana, bo].map((laptop) => textsOn(laptop)[0]!.includes('tent'))).toEqual([false, true]);
+      expect([ana, bo].map((laptop) => JSON.stringify(notesOn(laptop).note(note)).includes('tent'))).toEqual([
+        false,
+        true,
+      ]);
       await group.purge(bo, note);
-      if (writer !== null) await group.replace(writer === 'Ana' ? ana : chen, note, 'Monday', 'Friday');
-      await group.arrange('AC');
-      await group.rejoin(ana);
-      await group.arrange('ABC');
-      await group.rejoin(bo);
-      const survivors = writer === null ? [] : [`${plan.replace('Monday', 'Friday')}Bring a tent.\n`];
-      expect([textsOn(chen), group.copies()]).toEqual([survivors, []]);
+      return { group, note, reunite };
+    }
+
+    it.each(changeKinds)('her %s does not bring it back', async (kind) => {
+      const { reunite } = await purgeUnconfirmed(kind);
+      expect(await reunite()).toEqual([]);
     });
-  },
-);
+
+    it('it stays deleted although the stamps of the two logs collide', async () => {
+      const { reunite } = await purgeUnconfirmed('draft', true);
+      expect(await reunite()).toEqual([]);
+    });
+
+    it.each([
+      ['Ana', 'edit', false],
+      ['Ana', 'draft', true],
+      ['Chen', 'edit', true],
+      ['Chen', 'draft', false],
+    ] as const)('a change by %s after her %s survives (colliding stamps: %s)', async (writer, kind, hasRivalEntry) => {
+      const { group, note, reunite } = await purgeUnconfirmed(kind, hasRivalEntry);
+      const [ana, , chen] = group.laptops;
+      await group.replace(writer === 'Ana' ? ana : chen, note, 'Monday', 'Friday');
+      const rest = writer === 'Ana' || first === 'Ana' ? '15 euros.\nBring a tent.' : '10 euros.';
+      expect(await reunite()).toEqual([`We leave on Friday.\n\nThe bus costs ${rest}\n`]);
+    });
+  });
+});

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { withForkedWriter } from '../../../notes/drafts/abandoned-version.ts';
-import { covers, hasSeen, type Clock } from '../../../notes/stamps/clock.ts';
+import { covers } from '../../../notes/stamps/clock.ts';
 import { derivedId } from '../../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import { containedVersion } from '../../../notes/state/tombstone.ts';
+import { containedEdit, encodeTombstone } from '../../../notes/state/tombstone.ts';
 import { limits, type NoteId } from '../../../notes/types.ts';
 import type { FileLayer } from '../../../storage/files/file-layer.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
@@ -15,6 +15,12 @@ import { copyAttachments } from '../found/found-texts.ts';
 import { logOf, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes, type AbandonedNote } from './abandoned-notes.ts';
 import { pinsToCarry } from './pins-to-carry.ts';
+import {
+  carriedTombstone,
+  hasUnseenAbandonedChange,
+  hasUnseenSurvivingChange,
+  writtenIndex,
+} from './unseen-changes.ts';
 import { waitUntil } from './wait-until.ts';
 
 /**
@@ -57,21 +63,36 @@ export class NoteCarrier {
   /** @param mayPurge false: the notes only move to the bin */
   async carryPermanentDeletions(mayPurge: boolean): Promise<void> {
     const { notes, consensus, commitProgress } = this.#surviving;
-    for (const note of this.#abandoned.notes.purgedNotes()) {
+    for (const note of this.#abandoned.notes.purgedNotes().filter((each) => !this.#isTombstoneKnown(each))) {
       await this.#committed(note);
       if (notes.document(note) !== null && !(await this.#rescueUnseenChanges(note))) continue;
       await this.#delete(note);
       await this.#committed(note);
-      const upTo = notes.deletedIndex(note);
-      if (upTo === null || !mayPurge || !notes.rules.purgesById) continue;
-      await consensus.run({ type: 'empty-bin', upTo, only: note }, 'A permanent deletion', commitProgress.stallLimit());
+      if (notes.document(note) !== null || !mayPurge || !notes.rules.purgesById) continue;
+      const upTo = notes.deletedIndex(note) ?? 0;
+      const tombstone = encodeTombstone(carriedTombstone(note, this.#abandoned));
+      await consensus.run(
+        { type: 'empty-bin', upTo, only: note, tombstone },
+        'A permanent deletion',
+        commitProgress.stallLimit(),
+      );
     }
+  }
+
+  #isTombstoneKnown(note: NoteId): boolean {
+    const { notes } = this.#surviving;
+    const [own, theirs] = [this.#abandoned.notes.tombstone(note), notes.tombstone(note)];
+    return (
+      isPurged(notes, note) &&
+      covers(theirs.clock, own.clock) &&
+      own.lastEdits.every((edit) => containedEdit(theirs, edit))
+    );
   }
 
   /** Returns false if the note must stay, because its changes are nowhere else. */
   async #rescueUnseenChanges(note: NoteId): Promise<boolean> {
     const { notes } = this.#surviving;
-    if (writtenIndex(notes, note) <= this.#abandoned.commonIndex || this.#hasOnlyAbandonedChanges(note)) return true;
+    if (!hasUnseenSurvivingChange(note, this.#abandoned, notes)) return true;
     // Someone may still be typing.
     for (let rescued: StampedNote | null = null; rescued === null || rescued !== notes.stamped(note);) {
       rescued = notes.stamped(note);
@@ -81,34 +102,12 @@ export class NoteCarrier {
     return notes.document(this.#successorOf(note)) !== null;
   }
 
-  /** True if the note's new text is known to the deleter. It then came through a laptop that missed the deletion and rejoined earlier. */
-  #hasOnlyAbandonedChanges(note: NoteId): boolean {
-    const { notes, committed, commonIndex, hasRivalEntries, ofCommonEpoch } = this.#abandoned;
-    const [version, writer] = [this.#surviving.notes.stamped(note), notes.logWriter];
-    if (version === null || writer === null || hasRivalEntries) return false;
-    const tombstone = notes.tombstone(note);
-    const seen = new Map([...(this.#abandoned.base?.clock(note) ?? []), ...tombstone.clock]);
-    seen.set(ofCommonEpoch?.logWriter ?? writer, commonIndex).set(writer, committed);
-    // A deleted line leaves no stamp. Unless the other side has brought something, that deletion is the unseen change.
-    const wasBrought =
-      hasSeen(version.clock, { writer, step: commonIndex + 1 }) || this.#hasDraftSinceFork(note, version, seen);
-    return wasBrought && containedVersion({ ...tombstone, clock: seen }, version);
-  }
-
-  /** True if a draft has written a line or the title since the fork, or has made a step that `seen` contains. */
-  #hasDraftSinceFork(note: NoteId, { title, runs, clock }: StampedNote, seen: Clock): boolean {
-    const { base, commonIndex } = this.#abandoned;
-    if ([title, ...runs.slice()].some(({ stamp }) => (stamp.logged?.step ?? 0) > commonIndex)) return true;
-    const atFork = base?.clock(note) ?? seen;
-    return [...clock].some(([writer, step]) => hasSeen(seen, { writer, step }) && !hasSeen(atFork, { writer, step }));
-  }
-
   async #carry(own: AbandonedNote, pinned: boolean | undefined): Promise<boolean> {
     const { notes, documents, commitProgress } = this.#surviving;
     const { note, session, drafts } = own;
     const isDeleted = session.isDeleted || (!session.isWaiting && this.#abandoned.notes.isDeleted(note));
     if (isPurged(notes, note)) {
-      const isUnseen = session.hasOwnChanges || writtenIndex(this.#abandoned.notes, note) > this.#knownIndex;
+      const isUnseen = hasUnseenAbandonedChange(own, this.#abandoned, notes, this.#knownIndex);
       return isDeleted || !isUnseen || (drafts !== null && (await this.#rescue(note, drafts)));
     }
     const deletes = isDeleted && this.#deletionHolds(own);
@@ -180,10 +179,4 @@ export class NoteCarrier {
 
 function isPurged(notes: NotesState, note: NoteId): boolean {
   return notes.isDeleted(note) && notes.deletedIndex(note) === null;
-}
-
-/** Returns the log index of the last change by a person, or 0 for a deleted note. Renaming a tag does not count. */
-function writtenIndex(notes: NotesState, note: NoteId): number {
-  const summary = notes.summary(note);
-  return (summary?.beforeRetag ?? summary)?.changedIndex ?? 0;
 }

@@ -32,9 +32,7 @@ export async function carryRevocations(abandoned: AbandonedEpoch, cluster: Clust
   const proposed = revoked.filter(needsConfirmation);
   const expelled = revoked.filter((laptop) => !proposed.includes(laptop));
   if (expelled.length > 0) await cluster.expel(expelled, stepTimeoutMs);
-  for (const { id } of notes.invites().filter(isOpen)) {
-    if (wasEnded(abandoned.notes.invite(id), abandoned)) await invitations.revoke(id, stepTimeoutMs);
-  }
+  for (const { id } of invitesToRevoke(abandoned, notes)) await invitations.revoke(id, stepTimeoutMs);
   if (revoked.length > 0) await rejoins.carried(abandoned.epoch, revoked, proposed);
   await waitUntil(cluster.parts, () => !rejoins.awaitsDecision(abandoned.epoch));
 }
@@ -42,14 +40,23 @@ export async function carryRevocations(abandoned: AbandonedEpoch, cluster: Clust
 /**
  * For a laptop that may not revoke anything: waits for the decision about the removals that another laptop has carried.
  *
- * @returns false if nobody has carried the removal of a laptop that can still receive notes
+ * @returns false if nobody has carried the removal of a laptop that can still receive notes, or the end of an invite that is still open
  * @throws ApiError
  */
-export async function awaitRemovals(abandoned: AbandonedEpoch, cluster: Cluster): Promise<boolean> {
+export async function awaitRevocations(abandoned: AbandonedEpoch, cluster: Cluster): Promise<boolean> {
   const { rejoins, former } = cluster.parts.admissions;
   await waitUntil(cluster.parts, () => !rejoins.awaitsDecision(abandoned.epoch));
   const hasAccess = (laptop: MemberId): boolean => cluster.members().includes(laptop) || former.mayReturn(laptop);
-  return !uncarriedRemovals(abandoned, cluster).some(hasAccess);
+  return (
+    !uncarriedRemovals(abandoned, cluster).some(hasAccess) &&
+    invitesToRevoke(abandoned, cluster.parts.notes).length === 0
+  );
+}
+
+function invitesToRevoke(abandoned: AbandonedEpoch, surviving: NotesState): Invite[] {
+  return surviving
+    .invites()
+    .filter((invite) => isOpen(invite) && wasEnded(abandoned.notes.invite(invite.id), abandoned));
 }
 
 function uncarriedRemovals(abandoned: AbandonedEpoch, cluster: Cluster): MemberId[] {

@@ -7,7 +7,7 @@ import { textsOnlyIn } from '../found/find-texts.ts';
 import { storeFoundTexts } from '../found/save-found-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { NoteCarrier } from './carry-notes.ts';
-import { awaitRemovals, carryRevocations } from './carry-revocations.ts';
+import { awaitRevocations, carryRevocations } from './carry-revocations.ts';
 
 const retryMs = 3_000;
 
@@ -50,7 +50,7 @@ async function merge(
   const isTrusted = needsApproval !== true && !cluster.isObserver();
   await consensus.read(commitProgress.stallLimit());
   if (isTrusted) await carryRevocations(abandoned, cluster);
-  const maySendText = skipsMerge !== true && (isTrusted || (await awaitRemovals(abandoned, cluster)));
+  const maySendText = skipsMerge !== true && (isTrusted || (await awaitRevocations(abandoned, cluster)));
   cluster.restoreEdits();
   const carrier = new NoteCarrier(abandoned, cluster.parts, parts.directory.files);
   const unmerged = maySendText ? await carrier.carryChanges() : null;
