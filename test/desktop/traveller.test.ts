@@ -15,6 +15,9 @@ describe('a traveller who recovers alone', () => {
     await chen.join(bo, 'Chen');
     await bo.until('all vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 3);
     const note = await writeNote(bo, 'Plan', 'We leave on Monday.');
+    await writeNote(bo, 'Agenda', 'Tents');
+    await chen.openNote('Agenda');
+    await chen.untilText('Tents');
     await chen.openNote('Plan');
     await chen.untilText('We leave on Monday.');
 
@@ -37,6 +40,7 @@ describe('a traveller who recovers alone', () => {
       await ana.start();
       const splices = [{ from: 12, to: 18, insert: 'Friday' }];
       await bo.call('notes.edit', { note, splices, committed: true, timeoutMs: 60_000 });
+      await writeNote(bo, 'Minutes', 'Signed');
       await chen.get('elsewhere').waitFor();
       await checkScreen(chen, 'traveller-1-asked');
       await ana.openNote('Plan');
@@ -52,7 +56,20 @@ describe('a traveller who recovers alone', () => {
       await ana.get('decline-removal').click();
       const merged = 'We leave on Friday. Bring boots.';
       for (const app of [chen, ana]) await app.untilText(merged);
-      expect(await notesOf(bo)).toEqual([['Plan', merged]]);
+      expect(await notesOf(bo)).toEqual([
+        ['Agenda', 'Tents'],
+        ['Minutes', 'Signed'],
+        ['Plan', merged],
+      ]);
+    });
+
+    await step('Chen has no copies, and only the team’s new note is unread, also after a reload', async () => {
+      const unreadTitles = () => chen.get('unread').locator('..').allTextContents();
+      await expect.poll(unreadTitles).toEqual(['Minutes']);
+      expect(await chen.get('recovery-banner-button').count()).toBe(0);
+      await checkScreen(chen, 'traveller-4-back');
+      await chen.page.reload();
+      await expect.poll(unreadTitles).toEqual(['Minutes']);
     });
   });
 });

@@ -290,7 +290,7 @@ export const groupEn = {
     elsewhere: {
       behind: (by: string): string => `${by} went on without this laptop`,
       apart: (by: string): string => `${by} went on separately`,
-      original: (by: string): string => `${by} is still working in your original group`,
+      original: (): string => 'Your original group is still active',
     },
     elsewhereText: {
       behind: (laptops: readonly string[], time: string): string =>
@@ -344,7 +344,7 @@ export const groupEn = {
         `${verb(names, 'was', 'were')} removed on this side. Ask someone in the group to confirm or decline that on their laptop. Your changes stay here until then.`,
     },
     rejoined: 'This laptop has joined again',
-    rejoinedText: 'Your notes from before are kept in the data folder.',
+    rejoinedText: 'Your notes from before are in Settings, under “Notes from earlier groups”.',
     found: (texts: number): string => `${count(texts, 'text is', 'texts are')} not in the notes`,
     foundShort: 'Decide what to keep.',
     foundShow: 'Show',

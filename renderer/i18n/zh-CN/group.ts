@@ -243,7 +243,7 @@ export const groupZhCN: typeof groupEn = {
     elsewhere: {
       behind: (by) => `${by}没有等这台电脑，继续了`,
       apart: (by) => `${by}在别处单独继续了`,
-      original: (by) => `${by}所在的原小组仍在使用`,
+      original: () => '你原来的小组仍在使用',
     },
     elsewhereText: {
       behind: (laptops, time) => `从${time}起，${list(laptops)}有较新的笔记。重新加入就能得到。`,
@@ -293,7 +293,7 @@ export const groupZhCN: typeof groupEn = {
         `这一方已移除${list(names)}。请让小组成员在自己的电脑上确认或拒绝。在此之前，你的修改只保存在本机。`,
     },
     rejoined: '这台电脑已重新加入',
-    rejoinedText: '之前的笔记保存在数据文件夹里。',
+    rejoinedText: '之前的笔记在“设置”的“以前小组的笔记”中。',
     found: (texts) => `有 ${number(texts)} 段文字不在笔记里`,
     foundShort: '请决定保留哪些。',
     foundShow: '查看',

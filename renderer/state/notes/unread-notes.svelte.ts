@@ -37,8 +37,8 @@ export class UnreadNotes {
     this.#key = key;
     const saved = remembered(key);
     const [readIndex, marks] = Array.isArray(saved) ? (saved as unknown[]) : [];
-    const start = typeof readIndex === 'number' ? readIndex : cluster.appliedIndex;
-    this.#readIndex = Math.max(start, cluster.admittedIndex ?? 0);
+    this.#readIndex =
+      typeof readIndex === 'number' ? readIndex : Math.max(cluster.appliedIndex, cluster.admittedIndex ?? 0);
     for (const [note, mark] of Object.entries(marks ?? {})) if (isChangeMark(mark)) this.#seen.set(note, mark);
     if (typeof readIndex !== 'number') this.save();
   }
@@ -69,6 +69,13 @@ export class UnreadNotes {
       this.#readIndex,
     );
     for (const line of lines) if (line.waiting) this.#seen.set(line.note, markOf(line));
+    this.save();
+  }
+
+  /** Call this before a rejoin. Indexes mean nothing in the other log, so only the time of each read change is kept. */
+  forgetIndexes(lines: readonly NoteLine[]): void {
+    for (const line of lines) this.#seen.set(line.note, this.has(line) ? unseen : [0, line.changedAtMs]);
+    this.#readIndex = 0;
     this.save();
   }
 

@@ -13,6 +13,11 @@
   const words = $derived(t.recovery);
   const rejoining = new Action();
   const names = $derived(elsewhere.laptops.map(({ name }) => name));
+
+  async function rejoin(): Promise<void> {
+    if (app.notes.notes !== null) app.unread.forgetIndexes(app.notes.notes);
+    await app.connection.call('rejoin', { epoch: elsewhere.epoch });
+  }
 </script>
 
 <SoloScreen>
@@ -43,7 +48,7 @@
         class="button primary large"
         disabled={rejoining.busy}
         data-testid="rejoin-button"
-        onclick={() => void rejoining.run(() => app.connection.call('rejoin', { epoch: elsewhere.epoch }))}
+        onclick={() => void rejoining.run(rejoin)}
       >
         {words.goOver}
       </button>
