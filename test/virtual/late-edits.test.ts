@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { keysOf, type Action } from './stories/story.ts';
 import { Typist } from './stories/two-sided-day.ts';
 import type { Laptop } from './support/laptop.ts';
@@ -65,4 +65,148 @@ it('late edits in separate sentences get no warning', async () => {
 
 it('a brief delay counts as live co-editing', async () => {
   expect(await play(tasks, [replaceTask, tick], { stallMs: 200 })).toMatchObject({ warnings: [] });
+});
+
+const tickWarning = [['- [ ] Pay the rent', '- [x] Buy bread']];
+
+/** Five laptops, of which all have the note open. `followers` are sorted by ID, so the first in a room is its stand-in. */
+async function fiveLaptops(base: string) {
+  const office = await Office.open({ laptops: 5 });
+  onTestFinished(() => office.close());
+  const { time, laptops } = office;
+  const note = await office.createNote(base);
+  await time.finish(Promise.all(laptops.map((laptop) => laptop.open(note))));
+  const idOf = ({ member }: Laptop): string => member.lifecycle.requireCluster().parts.documents.use(note).editor;
+  const followers = laptops
+    .filter(({ member }) => member.status().cluster?.role === 'follower')
+    .sort((a, b) => (idOf(a) < idOf(b) ? -1 : 1)) as [Laptop, Laptop, Laptop, Laptop];
+  const textOn = (laptop: Laptop): string => laptop.windowOf(note)!.text;
+  const warningsOn = (laptop?: Laptop) =>
+    office.doubtsIn(note, laptop).map(({ sides }) => sides.map(({ text }) => text ?? '').sort());
+  return {
+    time,
+    followers,
+    warningsOn,
+    /** All other laptops stay together. */
+    separate: (...rooms: Laptop[][]): void => {
+      const rest = laptops.filter((laptop) => !rooms.flat().includes(laptop));
+      office.arrange(...[rest, ...rooms].map((room) => room.map(({ name }) => name.charAt(0)).join('')));
+    },
+    type: async (laptop: Laptop, action: Action): Promise<void> => {
+      new Typist(office, laptop.name, laptop.windowOf(note)!, keysOf(textOn(laptop), [action])).schedule(100);
+      await time.pass(100);
+    },
+    untilShown: async (laptop: Laptop, words: string): Promise<void> => {
+      for (let ms = 0; ms < 5_000 && !textOn(laptop).includes(words); ms++) await time.pass(1);
+      expect(textOn(laptop)).toContain(words);
+    },
+    ending: async () => ({ text: (await office.gather())[0]!.text, warnings: warningsOn() }),
+  };
+}
+
+describe('a stall between a laptop and its stand-in', () => {
+  async function stall(base: string, [ofStandIn, ofChild]: readonly [Action, Action], pauseMs: number, restMs: number) {
+    const scene = await fiveLaptops(base);
+    const { time, separate, type } = scene;
+    const [standIn, child] = scene.followers;
+    separate([standIn, child]);
+    await time.pass(15_000);
+    await type(child, { after: '\n', paste: '\n' });
+    separate([standIn], [child]);
+    await type(standIn, ofStandIn);
+    await time.pass(pauseMs);
+    await type(child, ofChild);
+    await time.pass(restMs);
+    separate([standIn, child]);
+    await time.pass(6_000);
+    const offline = [standIn, child].map(scene.warningsOn);
+    const ending = await scene.ending();
+    expect(offline).toEqual([ending.warnings, ending.warnings]);
+    return ending;
+  }
+
+  it.each([
+    ['the laptop ticks', [replaceTask, tick], 0, 1_800],
+    ['the stand-in ticks', [tick, replaceTask], 0, 1_800],
+    ['the laptop ticks at the last moment', [replaceTask, tick], 1_800, 0],
+    ['the stand-in refuses the tick as too old', [replaceTask, tick], 2_000, 900],
+  ] as const)('gets a warning if %s', async (_name, actions, pauseMs, restMs) => {
+    expect((await stall(tasks, actions, pauseMs, restMs)).warnings).toEqual(tickWarning);
+  });
+
+  it('gets a warning if each deletes another copy of a repeated line', async () => {
+    const actions = [
+      { after: 'Boots.\n', remove: 'Go.\n' },
+      { after: 'Go.\n', remove: 'Go.\n' },
+    ] as const;
+    const { warnings } = await stall('Trip\nBoots.\nGo.\nGo.\nRest.\n', actions, 0, 1_800);
+    expect(warnings).toEqual([['Go.\nRest.', 'Go.\nRest.']]);
+  });
+
+  it('gets no warning if it is brief', async () => {
+    expect((await stall(tasks, [replaceTask, tick], 0, 0)).warnings).toEqual([]);
+  });
+
+  it('gets no warning for separate sentences', async () => {
+    const actions = [
+      { after: 'leave', type: ' early' },
+      { after: 'Bring', type: ' green' },
+    ] as const;
+    expect(await stall('We leave. Bring tea.\n', actions, 0, 1_800)).toEqual({
+      text: 'We leave early. Bring green tea.\n\n',
+      warnings: [],
+    });
+  });
+});
+
+describe('a late edit that is rebased, but not committed yet,', () => {
+  /** The author is back just long enough to receive the new task. */
+  async function rebase(action: Action) {
+    const scene = await fiveLaptops(tasks);
+    const { time, separate, type } = scene;
+    const [neighbour, author, colleague] = scene.followers;
+    separate([author]);
+    await type(colleague, { after: '] ', remove: 'Buy bread', paste: 'Pay the rent' });
+    await time.pass(3_500);
+    await type(author, action);
+    separate();
+    await scene.untilShown(author, 'Pay the rent');
+    separate([author]);
+    return { ...scene, author, neighbour };
+  }
+
+  async function commitThroughNeighbour(action: Action, afterwards?: Action) {
+    const { time, separate, type, untilShown, ending, author, neighbour } = await rebase(action);
+    separate([author, neighbour]);
+    await time.pass(20_000);
+    await untilShown(neighbour, action.paste!);
+    separate([author]);
+    await time.pass(10_000);
+    if (afterwards !== undefined) await type(author, afterwards);
+    return ending();
+  }
+
+  it.each([
+    ['crash', 200],
+    ['cutPower', 200],
+    ['cutPower', 15_000],
+  ] as const)('gets its warning after a restart (%s after %i ms)', async (stop, waitMs) => {
+    const { time, ending, author } = await rebase(tick);
+    await time.pass(waitMs);
+    author[stop]();
+    await time.finish(author.start());
+    expect((await ending()).warnings).toEqual(tickWarning);
+  });
+
+  it('gets its warning if a neighbour brings it to the log', async () => {
+    expect((await commitThroughNeighbour(tick)).warnings).toEqual(tickWarning);
+  });
+
+  it('does not clash with its own copy that a neighbour brings to the log', async () => {
+    const addDog = { after: 'Feed the cat', paste: ' and the dog' };
+    expect(await commitThroughNeighbour(addDog, { after: 'and the ', remove: 'dog', type: 'fish' })).toEqual({
+      text: '- [ ] Pay the rent\n- [ ] Feed the cat and the fish\n',
+      warnings: [],
+    });
+  });
 });

@@ -4,6 +4,7 @@
  */
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
+import { acrossLines } from '../../../src/notes/stamps/across-lines.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { insertionsOf } from '../../../src/notes/text/rebase.ts';
 import { diffText } from '../../../src/notes/text/text-diff.ts';
@@ -33,10 +34,15 @@ export function carryOver(local: LocalEdits, current: Text, end: number): CarryO
   const { text, unconfirmed } = notHeld(local);
   // The word that goes on must find its beginning, also where someone else wrote the same letters beside it.
   const place = placeOfNext(unconfirmed, local.endOfOwnText);
-  const plain = diffText(text, current);
+  const plain = diffAcrossLines(text, current);
   const anchored = place === null ? null : differenceAround(text, place, current, end);
   // The author may have gone back to an older word that ends in the same character. So `end` only decides between equally small diffs.
   return { unconfirmed, difference: anchored !== null && sizeOf(anchored) <= sizeOf(plain) ? anchored : plain };
+}
+
+/** Edits must follow their words into another line if someone has split or joined a paragraph. */
+function diffAcrossLines(before: Text, after: Text): ChangeSet {
+  return acrossLines(diffText(before, after), before);
 }
 
 /** Returns the number of deleted and inserted characters. */
@@ -77,8 +83,8 @@ export function textAfter(edits: readonly Edit[], text: Text): Text {
 function differenceAround(text: Text, place: number, current: Text, end: number): ChangeSet | null {
   const letter = text.sliceString(place - 1, place);
   if (letter === '' || letter !== current.sliceString(end - 1, end)) return null;
-  const before = diffText(text.slice(0, place - 1), current.slice(0, end - 1));
-  const after = diffText(text.slice(place), current.slice(end));
+  const before = diffAcrossLines(text.slice(0, place - 1), current.slice(0, end - 1));
+  const after = diffAcrossLines(text.slice(place), current.slice(end));
   const changes: { from: number; to: number; insert: Text }[] = [];
   before.iterChanges((from, to, _fromB, _toB, insert) => changes.push({ from, to, insert }));
   after.iterChanges((from, to, _fromB, _toB, insert) => changes.push({ from: place + from, to: place + to, insert }));

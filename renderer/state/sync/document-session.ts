@@ -5,7 +5,7 @@
  */
 import { Text } from '@codemirror/state';
 import type { EditorState, Transaction } from '@codemirror/state';
-import type { DocumentState, Events, NoteSelection } from '../../../src/api/contract.ts';
+import type { DocumentState, Events, NoteSelection, Params } from '../../../src/api/contract.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { diffText } from '../../../src/notes/text/text-diff.ts';
 import type { TextSelection } from '../../../src/notes/text/selections.ts';
@@ -20,6 +20,7 @@ import { pendingInEditor, selectionAtMember, selectionInEditor, type Range } fro
 import { EditorSlot } from './editor-slot.ts';
 import { editorSteps } from './editor-steps.ts';
 import { IncomingEvents, type QueuedEvent, type QueuedUpdates } from './incoming-events.ts';
+import { OriginalEdits } from './original-edits.ts';
 import type { Editor, SessionState, SessionView } from './session-view.ts';
 import { SyncedText } from './synced-text.ts';
 import { unsentEdits, type UnsentEdits } from './unsent-edits.ts';
@@ -68,6 +69,8 @@ export class DocumentSession {
   #phase: SessionPhase = { type: 'opening' };
   /** The editor's text without its unconfirmed changes. */
   #synced = new SyncedText(Text.empty, 0);
+  /** Null: nothing has come from the member since the last batch was sent. */
+  #original: OriginalEdits | null = null;
   #askedStep: AskedStep = { type: 'none' };
   /** The number of batches that the member has not persisted yet, also from earlier phases. */
   #unanswered = 0;
@@ -222,14 +225,15 @@ export class DocumentSession {
     const [phase, step] = [this.#phase, this.#askedStep];
     if (state === undefined || phase.type !== 'open' || phase.batch.exists) return;
     const { version, unconfirmed } = progressOf(state);
-    const edits = nextBatch(unconfirmed);
+    const [edits, original] = [nextBatch(unconfirmed), this.#original];
+    if (edits.length === unconfirmed.length) this.#original = null;
     if (edits.length === 0) return;
     this.#wasEdited = true;
     if (step.type === 'latest') {
       this.#askedStep = { type: 'none' };
       step.onOutdated();
     }
-    void this.#push(phase, edits, version);
+    void this.#push(phase, edits, { version, ...original?.toPush(state) });
   }
 
   receive(event: Events['document']): void {
@@ -268,6 +272,7 @@ export class DocumentSession {
       const isUndoable = awaited !== null && clientId === memberClientId;
       const transaction = isOwn ? confirmOwn(state) : receiveAll(state, edits, { by, isUndoable });
       transactions.push(transaction);
+      this.#keepOriginal(transaction);
       if (isOwn) batch.confirmed();
       if (isUndoable) awaited.hasChanged = true;
       this.#synced.received(edits, isOwn, transaction.state);
@@ -276,14 +281,24 @@ export class DocumentSession {
     this.#goOn(event.pending);
   }
 
-  async #push(phase: OpenPhase, edits: readonly Edit[], version: number): Promise<void> {
+  /** Call this before `#synced` moves on. */
+  #keepOriginal(transaction: Transaction): void {
+    this.#original ??= new OriginalEdits(this.#synced.text, transaction.startState);
+    this.#original.received(transaction);
+  }
+
+  async #push(
+    phase: OpenPhase,
+    edits: readonly Edit[],
+    base: Pick<Params<'notes.push'>, 'version' | 'original'>,
+  ): Promise<void> {
     const { member, note, clientId } = this.#options;
     const { epoch, confirmed } = this.#synced;
     const updates = edits.map(({ changes, continues }) => ({ clientId, changes: toChange(changes), continues }));
     const sent = phase.batch.sent(edits.length);
     this.#unanswered++;
     try {
-      const answer = member.call('notes.push', { note, epoch, version, updates });
+      const answer = member.call('notes.push', { note, epoch, ...base, updates });
       const { refused } = await answer.finally(() => this.#unanswered--);
       if (this.#phase !== phase) return;
       this.#synced.persisted(confirmed + edits.length);
@@ -319,13 +334,16 @@ export class DocumentSession {
     const editor = this.#editor;
     if (editor === null) this.#slot.fill(text, version);
     else if (doubtful === null) {
-      editor.update([restart(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) })]);
+      const transaction = restart(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
+      this.#keepOriginal(transaction);
+      editor.update([transaction]);
     } else {
       editor.update([
         restart(editor.state, { version, unconfirmed: [], difference: diffText(editor.state.doc, current) }),
       ]);
       this.#options.onDoubt?.(doubtful);
     }
+    if (epoch !== this.#synced.epoch) this.#original = null;
     this.#synced = new SyncedText(current, count, epoch);
     const incoming = new IncomingEvents(this.#slot, (event) => this.#apply(event));
     const state = { type: 'open', unkept: null, refused: null } as const;

@@ -59,6 +59,11 @@ export const noteMethods = {
       epoch: z.string().max(64),
       version: z.number().int().min(0),
       updates: z.array(documentUpdate).min(1).max(5000),
+      /** The updates as they were typed, as one change of an earlier `version`, for the review of late edits. */
+      original: z
+        .object({ version: z.number().int().min(0), changes: change })
+        .strict()
+        .optional(),
     })
     .strict(),
   'notes.close': z.object({ note: noteId }).strict(),

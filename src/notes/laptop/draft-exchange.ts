@@ -7,7 +7,7 @@ import {
 } from '../drafts/messages.ts';
 import { versionId } from '../drafts/version-id.ts';
 import { covers, hasSeen, newestStamp, type Writer } from '../stamps/clock.ts';
-import { findingsAbout, untoldFindings, type MergeFinding } from '../stamps/findings.ts';
+import { findingsAbout, untoldFindings, type MergeFinding, type VersionWithFindings } from '../stamps/findings.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
@@ -90,6 +90,17 @@ export class DraftExchange {
     if (each === null) return;
     if (!each.draft.waiting.isEmpty) this.#drafts.takeWaiting(each);
     this.#publish(each, before);
+  }
+
+  /** Continues with a version that only adds warnings to the draft, and shares it. */
+  warn({ open, draft }: OpenDraft, { note: warned, findings }: VersionWithFindings): void {
+    const before = draft.id;
+    // A private draft could be taken back, and its warnings with it.
+    open.session.drafting.share();
+    draft.restamp(warned);
+    this.#inUse.changed(open);
+    this.#drafts.notices.tell(open.session.note, warned, findings);
+    if (this.#neighbourhood.hasNoLeader) this.#publish({ open, draft }, before, findings);
   }
 
   received(from: EditorId, message: Exclude<NoteMessage, { type: 'version' | 'want' }>): void {
@@ -255,6 +266,7 @@ export class DraftExchange {
     const { draft } = each;
     // Any version but the direct successor may contain the edit that is under way.
     if (follows !== draft.id && draft.waiting.sentEdit !== null) return this.#offer(note);
+    each.open.session.drafting.watch(this.#parts.host.now());
     if (!this.#drafts.adopt(each, version)) return this.#offer(note);
     this.#keepForAbsent(draft, findings);
     // The children have not seen the own steps of this laptop.
@@ -304,14 +316,16 @@ export class DraftExchange {
 
   #apply({ open, draft }: OpenDraft, step: DraftStep): boolean {
     const { note } = open.session;
-    const effect = draft.apply(step, this.#parts.host.now());
+    const nowMs = this.#parts.host.now();
+    open.session.drafting.watch(nowMs);
+    const effect = draft.apply(step, nowMs);
     if (effect === null) return false;
     if (effect === 'confirmed') {
       this.#parts.unanswered.forget(open.session);
       if (!draft.waiting.isEmpty) this.#parts.unanswered.watch(open.session);
     }
     draft.reachedStandIn();
-    this.#inUse.emit(open, open.session.drafting.show(effect === 'confirmed' ? null : effect), step.editor);
+    this.#inUse.emit(open, open.session.drafting.showTyped(effect === 'confirmed' ? null : effect), step.editor);
     this.#inUse.changed(open);
     this.#inUse.keepChangedNote(open, step.editor);
     this.#neighbourhood.sendDown({ ...step, type: 'step', note });

@@ -1,60 +1,131 @@
+import { ChangeSet } from '@codemirror/state';
 import { rulesOf } from '../feature-levels.ts';
 import { reviewRebase } from '../merging/review-rebase.ts';
 import type { LateEdits } from '../session/late-edits.ts';
-import { clockAfter } from '../stamps/clock.ts';
-import { findingsOfKind } from '../stamps/findings.ts';
+import { clockAfter, type Stamp } from '../stamps/clock.ts';
+import { findingsOfKind, type VersionWithFindings } from '../stamps/findings.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
 import { mergeCommands } from '../state/merge-commands.ts';
 import type { MergeCommand } from '../state/staged-merges.ts';
+import { joinDoubts, locateDoubts } from '../text/doubts.ts';
 import type { NoteId } from '../types.ts';
-import type { DraftKeeper } from './draft-keeper.ts';
-import type { LaptopParts } from './notes-in-use.ts';
+import type { DraftExchange } from './draft-exchange.ts';
+import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
+import type { LaptopParts, NoteInUse } from './notes-in-use.ts';
 
 interface ProposedWarnings {
-  readonly note: NoteId;
   readonly late: LateEdits;
+  /** The version of the note that was reviewed. */
+  readonly version: number;
   readonly ids: readonly number[];
   readonly attempt: number;
 }
 
 /** The log drops a warning whose text has changed on the way. A place that changes so often has a reader anyway. */
 const maxAttempts = 8;
+/** An overloaded host makes all its visitors late. Their reviews get only this much time per tick, so that they do not make it worse. */
+const visitorsBudgetMs = 25;
 
-/** Reviews late edits after their commit. The warnings reach the log as a merge that changes no text, which needs no draft. */
+/** Reviews late edits once they are ordered. The warnings become a step that changes no text: of the draft, or else of the log. */
 export class LateWarnings {
   readonly #parts: LaptopParts;
   readonly #drafts: Pick<DraftKeeper, 'writer'>;
+  readonly #exchange: Pick<DraftExchange, 'warn'>;
   /** By `MergeCommand.delta`. */
   readonly #proposed = new Map<number, ProposedWarnings>();
+  readonly #postponed = new Set<NoteInUse>();
+  #visitorsSpentMs = 0;
 
-  constructor(parts: LaptopParts, drafts: Pick<DraftKeeper, 'writer'>) {
+  constructor(parts: LaptopParts, drafts: Pick<DraftKeeper, 'writer'>, exchange: Pick<DraftExchange, 'warn'>) {
     this.#parts = parts;
     this.#drafts = drafts;
+    this.#exchange = exchange;
   }
 
-  review(note: NoteId, late: LateEdits, attempt = 1): void {
-    const { self, notes, host } = this.#parts;
-    const committed = notes.stamped(note);
-    const edits = late.against(notes.history(note, late.baseVersion) ?? [], self);
-    if (committed === null || edits === null || !rulesOf(notes.featureLevel).storesDoubts) return;
-    const atMs = host.now();
-    const review = reviewRebase(edits, { committed, doubts: notes.doubtsOf(note), atMs }, () =>
-      this.#drafts.writer.singleStamp(),
-    );
-    if (review === null) return;
-    const warned = { ...committed, clock: clockAfter(committed.clock, review.stamp), doubts: review.doubts };
-    const ids = review.doubts.map(({ id }) => id);
-    const findings = review.findings.slice(0, findingsOfKind);
-    for (const command of mergeCommands(note, warned, committed, { onlyIfCovers: false, atMs, findings }))
-      if (host.propose(command) === 'proposed') this.#proposed.set(command.delta, { note, late, ids, attempt });
+  /** Call this whenever edits of the note may have stopped waiting. */
+  advance(open: NoteInUse): void {
+    const { session } = open;
+    const { notes, host, outbox } = this.#parts;
+    if (session.hasWaitingText) return;
+    if (session.draft !== null) this.#review(open, session.draft.takeLateEdits());
+    else if (session.log.late !== null) {
+      this.#review(open, session.log.takeLateEdits(notes));
+      // The base text can be large, so it does not wait for the deferred write.
+      if (outbox.isDeferred(session.note) && outbox.hasRecords(session.note)) outbox.save(session);
+    }
+    while (session.visitors?.isEmpty === false) {
+      this.#parts.wantsTick();
+      if (this.#visitorsSpentMs >= visitorsBudgetMs) return void this.#postponed.add(open);
+      const startMs = host.now();
+      this.#review(open, session.visitors.take(session.text));
+      this.#visitorsSpentMs += Math.abs(host.now() - startMs);
+    }
+  }
+
+  /** Returns the notes whose reviews have waited for this tick. */
+  tick(): NoteInUse[] {
+    const postponed = [...this.#postponed];
+    this.#postponed.clear();
+    this.#visitorsSpentMs = 0;
+    return postponed;
   }
 
   /** A merge that this laptop proposed was applied. */
-  answered({ delta, part, parts }: MergeCommand): void {
+  answered({ note, delta, part, parts }: MergeCommand): void {
+    const { self, notes } = this.#parts;
     const proposed = this.#proposed.get(delta);
     if (proposed === undefined || part < parts - 1) return;
     this.#proposed.delete(delta);
-    const { note, late, ids, attempt } = proposed;
-    const stored = new Set(this.#parts.notes.doubtsOf(note).map(({ id }) => id));
-    if (attempt < maxAttempts && !ids.every((id) => stored.has(id))) this.review(note, late, attempt + 1);
+    const { late, version, ids, attempt } = proposed;
+    const stored = new Set(notes.doubtsOf(note).map(({ id }) => id));
+    const since = notes.history(note, version);
+    if (since === null || attempt >= maxAttempts || ids.every((id) => stored.has(id))) return;
+    for (const { editor, changes } of since)
+      late.ordered({ editor, changes: ChangeSet.fromJSON(changes), isTheirs: editor !== self });
+    this.#warnInLog(note, late, attempt + 1);
+  }
+
+  #review(open: NoteInUse, late: LateEdits | null): void {
+    const { note, draft } = open.session;
+    if (late === null || !rulesOf(this.#parts.notes.featureLevel).storesDoubts) return;
+    if (draft === null) this.#warnInLog(note, late, 1);
+    else this.#warnInDraft({ open, draft }, late);
+  }
+
+  #warnInDraft({ open, draft }: OpenDraft, late: LateEdits): void {
+    const warned = this.#withWarnings(open.session.note, draft.version, late, () => this.#drafts.writer.nextStamp());
+    if (warned !== null) this.#exchange.warn({ open, draft }, warned);
+  }
+
+  #warnInLog(note: NoteId, late: LateEdits, attempt: number): void {
+    const { notes, host } = this.#parts;
+    const [committed, version] = [notes.stamped(note), notes.document(note)?.version];
+    if (committed === null || version === undefined) return;
+    const warned = this.#withWarnings(note, committed, late, () => this.#drafts.writer.singleStamp());
+    if (warned === null) return;
+    const ids = warned.note.doubts.map(({ id }) => id);
+    const options = { onlyIfCovers: false, atMs: host.now(), findings: warned.findings };
+    for (const command of mergeCommands(note, warned.note, committed, options))
+      if (host.propose(command) === 'proposed') this.#proposed.set(command.delta, { late, version, ids, attempt });
+  }
+
+  /** Returns null if no place needs a new warning. */
+  #withWarnings(
+    note: NoteId,
+    present: StampedNote,
+    late: LateEdits,
+    nextStamp: () => Stamp,
+  ): VersionWithFindings | null {
+    const { self, notes, host } = this.#parts;
+    const sides = late.sidesOf(present.text, self);
+    if (sides === null) return null;
+    const doubts = locateDoubts([...notes.doubtsOf(note), ...present.doubts], present.text);
+    const review = reviewRebase(sides, { present, doubts, atMs: host.now() }, nextStamp);
+    if (review === null) return null;
+    const clock = clockAfter(present.clock, review.stamp);
+    return {
+      note: { ...present, clock, doubts: joinDoubts(present.doubts, review.doubts) },
+      findings: review.findings.slice(0, findingsOfKind),
+    };
   }
 }

@@ -1,5 +1,6 @@
 import type { DocumentChange } from '../session/document-change.ts';
 import type { NoteCommand } from '../session/listed-commands.ts';
+import { remoteClientId } from '../session/local-document.ts';
 import { NoteSession } from '../session/note-session.ts';
 import { savedSession, savedSessions, type OutboxEntries } from '../session/outbox-records.ts';
 import { savedText, savedTitle, soleSentEdit, unsentText, type LostEdits } from '../session/saved-session.ts';
@@ -190,7 +191,10 @@ export class NotesInUse {
   }
 
   emit({ session }: NoteInUse, change: DocumentChange, by?: EditorId): void {
-    this.#parts.host.report({ type: 'text', note: session.note, epoch: session.position().epoch, change, by });
+    const { self, host } = this.#parts;
+    const isRemote = change.updates[0]?.clientId === remoteClientId;
+    session.visitors?.record(change, isRemote ? (by ?? null) : self, host.now());
+    host.report({ type: 'text', note: session.note, epoch: session.position().epoch, change, by });
   }
 
   /** Takes back a waiting deletion, because `changedBy` has made a change that the deleter never saw. */
@@ -295,7 +299,7 @@ export class NotesInUse {
       // The log has not reached the version or the creation of the note yet. Then the commands wait.
       if (this.isPurged(note)) this.#rescueSaved(note, kept);
       else this.#behind.set(note, kept);
-    } else if (open.session.isWaiting) this.#arrived.push(open);
+    } else if (open.session.isWaiting || open.session.log.late !== null) this.#arrived.push(open);
     else {
       // The log has the edits or the draft, or a crash has left their records behind.
       if (unsentText(kept) !== null || this.#parts.outbox.hasRecords(note)) this.#parts.outbox.save(open.session);

@@ -1,6 +1,6 @@
 import { differenceRecord, stepsRecord, wholeRecord } from '../drafts/saved-draft.ts';
 import type { NoteSession } from '../session/note-session.ts';
-import { baseKey, draftKey, encodeJson, savedSession, type OutboxEntries } from '../session/outbox-records.ts';
+import { baseKey, draftKey, encodeJson, lateKey, savedSession, type OutboxEntries } from '../session/outbox-records.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
@@ -28,8 +28,8 @@ export class OutboxWriter {
   /** The other keys of each note. */
   readonly #keys = new Map<NoteId, Set<string>>();
   readonly #drafts = new Map<NoteId, StoredDraft>();
-  /** The versions of the saved base texts. */
-  readonly #bases = new Map<NoteId, number>();
+  /** The versions of the saved base texts, by key. */
+  readonly #bases = new Map<string, number>();
   /** Null: the note leaves the outbox. */
   #changed = new Map<NoteId, NoteSession | null>();
   /** The notes of the write that is under way. */
@@ -184,11 +184,9 @@ export class OutboxWriter {
     const previous = this.#drafts.get(note);
     const stored = this.#writeDraft(note, session?.draft ?? null, put);
     const base = session?.needsLineMerge === true ? session.base : null;
-    if (base === null) this.#bases.delete(note);
-    else if (this.#bases.get(note) !== base.version) {
-      this.#bases.set(note, base.version);
-      put(baseKey(note), encodeJson({ ...base, text: base.text.toString() }));
-    }
+    const late = session?.log.late ?? null;
+    this.#writeBase(baseKey(note), base, put);
+    this.#writeBase(lateKey(note), late && { version: late.baseVersion, text: late.edits.base }, put);
     const bytes = session === null ? null : encodeSession(session, stored);
     if (bytes === null) this.#sessions.delete(note);
     else this.#sessions.set(note, bytes);
@@ -196,9 +194,17 @@ export class OutboxWriter {
 
     const keys = this.#keys.get(note);
     if (keys === undefined || (stored !== null && stored.first === previous?.first)) return;
-    const needed = [stored && draftKey(note, stored.first), base && baseKey(note)];
+    const needed = [stored && draftKey(note, stored.first), base && baseKey(note), late && lateKey(note)];
     for (const key of keys) if (!needed.includes(key) && keys.delete(key)) records.push([key, null]);
     if (keys.size === 0) this.#keys.delete(note);
+  }
+
+  #writeBase(key: string, base: NoteSession['base'], put: (key: string, value: Uint8Array) => void): void {
+    if (base === null) this.#bases.delete(key);
+    else if (this.#bases.get(key) !== base.version) {
+      this.#bases.set(key, base.version);
+      put(key, encodeJson({ ...base, text: base.text.toString() }));
+    }
   }
 
   #writeDraft(

@@ -59,8 +59,8 @@ export class RebaseGuard {
     if (isRebasedLate) session.log.missed(version);
   }
 
-  /** Like `watch`, for all edits in a snapshot. */
-  watchSnapshot(session: NoteSession): void {
+  /** Like `watch`, for all edits that a snapshot or a restart has skipped. */
+  watchSkipped(session: NoteSession): void {
     if (!session.isWaiting) return;
     for (const edit of this.#parts.notes.history(session.note, session.log.version) ?? []) this.watch(session, edit);
   }

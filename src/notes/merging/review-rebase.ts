@@ -1,5 +1,5 @@
 /**
- * Reviews late edits that the log has rebased by position, without the merge rules. Each place where the rules would have given another
+ * Reviews late edits that were rebased by position, without the merge rules. Each place where the rules would have given another
  * text, a conflict or a warning gets a warning. The text stays as it is, so a review cannot disturb people who are still typing.
  */
 import type { ChangeSet, Text } from '@codemirror/state';
@@ -25,7 +25,7 @@ export interface RebasedEdits {
   readonly base: Text;
   readonly own: Edit;
   readonly theirs: ChangeSet;
-  /** Leads to the committed text. */
+  /** Leads to the present text. */
   readonly rebased: ChangeSet;
   readonly closeness: Closeness;
   readonly self: EditorId;
@@ -34,12 +34,13 @@ export interface RebasedEdits {
 }
 
 export interface AuthoredChange {
-  readonly editor: EditorId;
+  /** Null: a merge of drafts. */
+  readonly editor: EditorId | null;
   readonly changes: ChangeSet;
 }
 
 interface ReviewContext {
-  readonly committed: StampedNote;
+  readonly present: StampedNote;
   /** The warnings that the note has already. */
   readonly doubts: readonly Doubt[];
   readonly atMs: number;
@@ -50,38 +51,39 @@ const clauseEnd = /([,.!?;](?= |$)|[，、。！？；])/;
 /** Returns null if no place needs a new warning. */
 export function reviewRebase(
   edits: RebasedEdits,
-  { committed, doubts, atMs }: ReviewContext,
+  { present, doubts, atMs }: ReviewContext,
   nextStamp: () => Stamp,
 ): (Review & { readonly stamp: Stamp }) | null {
   const { base, own, theirs, rebased, closeness, self } = edits;
   if (fitByPosition(base, theirs, own, closeness)) return null;
   // The other author may have warned first, and seen only the beginning of these edits. The log replaces that warning with the new one.
   const flagged = flaggedLines(
-    committed.text,
+    present.text,
     doubts.filter(({ id }) => reasonOf(id) !== 'merged'),
   );
-  const passages = disputedPassages(edits, committed.text)
-    .filter((passage) => !lineNumbers(committed.text, mapped(passage, rebased)).some((number) => flagged.has(number)))
+  const passages = disputedPassages(edits, present.text)
+    .filter((passage) => !lineNumbers(present.text, mapped(passage, rebased)).some((number) => flagged.has(number)))
     .slice(0, doubtLimits.doubts);
   if (passages.length === 0) return null;
 
-  const [stamp, lines] = [nextStamp(), linesOf(committed)];
+  const [stamp, lines] = [nextStamp(), linesOf(present)];
   const warnings = passages.map((passage) => {
     const written = [textAfter(theirs, passage, base), textAfter(own.changes, passage, base)] as const;
     const { start, text, versions } = doubtedSentences(textAfter(rebased, passage, base), written);
     const from = mapped(passage, rebased).from + start;
-    const line = lines[committed.text.lineAt(from).number - 1]?.id ?? 0;
+    const line = lines[present.text.lineAt(from).number - 1]?.id ?? 0;
     const editors = [nearestAuthor(edits, passage), self] as const;
-    const origin = { line, stamp, edits: forBoth((side) => ({ editor: editors[side], sequence: 0, atMs })) };
+    const names = editors.map((editor) => (editor === null ? null : { editor, sequence: 0, atMs }));
+    const origin = { line, stamp, edits: forBoth((side) => names[side] ?? null) };
     return {
-      doubt: doubtOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, committed),
-      finding: { kind: 'doubt', line, editors } as const,
+      doubt: doubtOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
+      finding: { kind: 'doubt', line, editors: editors.filter((editor) => editor !== null) } as const,
     };
   });
   return { stamp, doubts: warnings.map(({ doubt }) => doubt), findings: warnings.map(({ finding }) => finding) };
 }
 
-/** Returns the changed passages of the base that now have a line which the rules would not have left without a flag. */
+/** Returns the changed passages of the base that have lost a line which both sides kept, or now have one that the rules would not have left without a flag. */
 function disputedPassages({ base, own, theirs, rebased }: RebasedEdits, present: Text): TextSpan[] {
   const { text, doubts } = mergeByRules(base, theirs, own.changes).note;
   const flagged = flaggedLines(text, doubts);
@@ -93,8 +95,14 @@ function disputedPassages({ base, own, theirs, rebased }: RebasedEdits, present:
   const copies = groupBy(meanings, (meaning) => meaning);
   const isDisputed = (meaning = ''): boolean =>
     meaning !== '' && (copies.get(meaning)?.length ?? 0) > (approved.get(meaning)?.length ?? 0);
-  return changedPassages(base, [theirs, own.changes]).filter((passage) =>
-    lineNumbers(present, mapped(passage, rebased)).some((number) => isDisputed(meanings[number - 1])),
+  const remaining = new Set(present.toJSON());
+  const keptBySides = [theirs, own.changes].map((changes) => new Set(applyChanges(changes, base).toJSON()));
+  const isLost = (line: string): boolean =>
+    !isBlank(line) && !remaining.has(line) && keptBySides.every((kept) => kept.has(line));
+  return changedPassages(base, [theirs, own.changes]).filter(
+    (passage) =>
+      lineNumbers(base, passage).some((number) => isLost(base.line(number).text)) ||
+      lineNumbers(present, mapped(passage, rebased)).some((number) => isDisputed(meanings[number - 1])),
   );
 }
 
@@ -138,8 +146,8 @@ function flaggedLines(text: Text, doubts: readonly Doubt[]): ReadonlySet<number>
   return new Set([...warned, ...conflicts.flatMap(({ first, all }) => [...first, ...all])]);
 }
 
-function nearestAuthor({ authors, self }: RebasedEdits, passage: TextSpan): EditorId {
-  let nearest = { editor: self, distance: Infinity };
+function nearestAuthor({ authors }: RebasedEdits, passage: TextSpan): EditorId | null {
+  let nearest = { editor: null as EditorId | null, distance: Infinity };
   for (const { editor, changes } of authors)
     changes.iterChangedRanges((from, to) => {
       const distance = Math.max(0, passage.from - to, from - passage.to);

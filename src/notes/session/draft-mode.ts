@@ -50,6 +50,25 @@ export class DraftMode {
     return this.#state.show(edit);
   }
 
+  /** Like `show`, for an edit that a neighbour has typed. */
+  showTyped(edit: Edit | null): DocumentChange {
+    const state = this.#state;
+    if (edit !== null) state.turns.otherTyped(edit.changes, state.document.typingAt);
+    return state.show(edit);
+  }
+
+  /** Keeps the waiting edits for a review if they are late. Call this before the draft takes a step or a merge from the stand-in. */
+  watch(nowMs: number): void {
+    const { draft, turns } = this.#state;
+    if (draft?.isLate(nowMs) === true) draft.keepForReview(turns.closenessAt(nowMs));
+  }
+
+  /** The laptop has joined its neighbours, who can now bring the draft to the log. */
+  joined(): void {
+    const { draft, late, waiting } = this.#state;
+    if (draft !== null) late?.shared(waiting);
+  }
+
   /** Gives up the positions of a private draft. Only a merge can end it now. */
   share(): void {
     const state = this.#state;

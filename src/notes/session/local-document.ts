@@ -20,7 +20,7 @@ export const scriptClientId = 'script';
 export const ownClientIds: ReadonlySet<string> = new Set([remoteClientId, scriptClientId]);
 
 /** A window that is further behind must open the document again. */
-const localWindow = { length: 2_000, weight: 2_000_000 } as const;
+export const localWindow = { length: 2_000, weight: 2_000_000 } as const;
 
 /** About 50 ms of rebasing. */
 const previewedPlaces = 100_000;

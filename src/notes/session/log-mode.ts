@@ -11,6 +11,7 @@ import { editTiming } from '../timing.ts';
 import type { AcceptedEdit, NoEffectReason } from '../types.ts';
 import type { DocumentChange } from './document-change.ts';
 import type { LateEdits } from './late-edits.ts';
+import type { LateForLog } from './late-for-log.ts';
 import type { NoteCommand } from './listed-commands.ts';
 import { lostEdits } from './saved-session.ts';
 import type { LostEdits, SessionNotes } from './saved-session.ts';
@@ -32,6 +33,10 @@ export class LogMode {
   /** The last version of the note that the session has processed. */
   get version(): number {
     return this.#state.waiting.version;
+  }
+
+  get late(): LateForLog | null {
+    return this.#state.late;
   }
 
   get deletesText(): boolean {
@@ -99,11 +104,11 @@ export class LogMode {
     this.#state.late?.missed(version);
   }
 
-  /** Returns the edits that need a review, and forgets them. */
-  takeLateEdits(): LateEdits | null {
-    const { late } = this.#state;
+  /** Returns the edits that need a review, and forgets them. They must be committed. */
+  takeLateEdits(notes: SessionNotes): LateEdits | null {
+    const { note, late, waiting } = this.#state;
     this.#state.late = null;
-    return late;
+    return late?.committed(notes.history(note, late.baseVersion) ?? [], waiting.editor) ?? null;
   }
 
   /** Returns true if guarded edits do not fit with the next accepted edit. Ask before `applied`. */

@@ -13,6 +13,7 @@ import { visitorOf } from './client-ids.ts';
 import { refusedEdit } from './document-change.ts';
 import type { LocalEditResult, PendingRanges } from './document-change.ts';
 import { DraftMode } from './draft-mode.ts';
+import { LateVisitors, type OriginalChanges } from './late-visitors.ts';
 import { LineMergeMode } from './line-merge-mode.ts';
 import type { WaitingCommandsJson } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
@@ -33,6 +34,7 @@ export interface ReviewedPush {
   readonly kept: ChangeSet | null;
   /** The name of the visitor. Null: the name of the host stands in. */
   readonly name: string | null;
+  readonly original: OriginalChanges | null;
 }
 
 /** Visitors who begin within this time share a revision. Otherwise the first letters of a class would need sixty commits in a row. */
@@ -49,6 +51,7 @@ export class NoteSession {
   readonly lineMerge: LineMergeMode;
   readonly #state: SessionState;
   #visitRevisionAtMs = -Infinity;
+  #visitors: LateVisitors | null = null;
 
   private constructor(parts: SessionParts, epoch: string) {
     this.#state = new SessionState(parts, epoch);
@@ -81,7 +84,9 @@ export class NoteSession {
   static open(state: SessionNotes, options: SavedSession & { readonly epoch: string }): OpenResult {
     const restored = restoreSession(state, options);
     if (restored.type !== 'open') return restored;
-    return { type: 'open', session: new NoteSession(restored, options.epoch), lost: restored.lost };
+    const session = new NoteSession(restored, options.epoch);
+    if (restored.lost === null) session.#state.restoreLateEdits(options.saved);
+    return { type: 'open', session, lost: restored.lost };
   }
 
   get editor(): EditorId {
@@ -213,6 +218,15 @@ export class NoteSession {
     return this.#state.document.text();
   }
 
+  /** Null: no visitor has opened the note. */
+  get visitors(): LateVisitors | null {
+    return this.#visitors;
+  }
+
+  openedByVisitor(atMs: number): void {
+    this.#visitors ??= new LateVisitors(this.#state.document.version, this.text, atMs);
+  }
+
   /** Returns the text for a window. The session can then accept late updates of this version. */
   state(): {
     epoch: string;
@@ -286,7 +300,7 @@ export class NoteSession {
     epoch: string,
     version: number,
     updates: readonly PushedUpdate[],
-    { kept, name }: ReviewedPush,
+    { kept, name, original }: ReviewedPush,
     atMs: number,
   ): LocalEditResult {
     if (epoch !== this.#state.document.epoch) return refusedEdit('stale-document');
@@ -294,6 +308,7 @@ export class NoteSession {
     const isFirst = !this.#state.received.some(({ clientId }) => visitorOf(clientId) === visitor);
     const result = this.#state.document.pushReviewed(version, updates, kept);
     if (result.type === 'refused') return refusedEdit(result.reason);
+    if (kept === null) this.#visitors?.pushed(version, updates, original, atMs);
     if (isFirst && Math.abs(atMs - this.#visitRevisionAtMs) >= sharedRevisionMs) {
       this.#visitRevisionAtMs = atMs;
       this.beginRevision(atMs, name);
@@ -350,7 +365,8 @@ export class NoteSession {
 
   /** Returns the entry of this note in the outbox. Save it even if no command waits: it has the sequence numbers. */
   toSave(): WaitingCommandsJson & { readonly received: readonly ReceivedUpdates[]; readonly draft?: object } {
-    const saved = { ...this.#state.waiting.toJSON(), received: this.#state.received };
+    const { waiting, received, late } = this.#state;
+    const saved = { ...waiting.toJSON(), received, ...(late !== null && { late }) };
     return this.draft === null ? saved : { ...saved, draft: this.draft };
   }
 
@@ -366,7 +382,7 @@ export class NoteSession {
     this.#state.turns.typed(atMs);
     for (const edit of result.edits) {
       this.#addText({ type: 'edit-note', ...edit }, atMs);
-      this.#state.late?.typed(edit);
+      this.#state.typed(edit);
     }
     for (const update of result.updates) this.#state.received = receivedAfter(this.#state.received, update);
     return { type: 'accepted', change: this.#state.change(result.updates), isTooLong: result.isTooLong };

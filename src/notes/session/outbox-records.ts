@@ -4,6 +4,7 @@
  *     NOTE          the waiting commands, as JSON. Names the records of the draft, so it is written after them
  *     NOTE/draft/N  a record of the draft (saved-draft.ts)
  *     NOTE/base     at feature level 1: the text that the waiting edits apply to, as JSON
+ *     NOTE/late     the text on which late edits were typed (late-for-log.ts), as JSON
  *
  * Two entries belong to no note:
  *
@@ -23,6 +24,10 @@ export function baseKey(note: NoteId): string {
   return `${note}/base`;
 }
 
+export function lateKey(note: NoteId): string {
+  return `${note}/late`;
+}
+
 export function draftKey(note: NoteId, number: number): string {
   return `${note}/draft/${number}`;
 }
@@ -39,11 +44,12 @@ export function savedSession(entries: OutboxEntries, note: NoteId): unknown {
   if (!isRecord(saved)) return saved;
   const { draft, records } = saved;
   const base = decodeJson(entries.get(baseKey(note)));
-  if (!isRecord(draft)) return { ...saved, base };
+  const late = 'late' in saved && { lateBase: decodeJson(entries.get(lateKey(note))) };
+  if (!isRecord(draft)) return { ...saved, ...late, base };
   const [first, count] = Array.isArray(records) ? (records as unknown[]) : [];
   if (!isCount(first) || !isCount(count) || count > entries.size) return 'damaged';
   const version = replayRecords(Array.from({ length: count }, (_, i) => entries.get(draftKey(note, first + i))));
-  return version === null ? 'damaged' : { ...saved, draft: { ...draft, version } };
+  return version === null ? 'damaged' : { ...saved, ...late, draft: { ...draft, version } };
 }
 
 export function encodeJson(value: unknown): Uint8Array {

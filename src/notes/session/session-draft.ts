@@ -4,6 +4,7 @@ import { highestSequence, type OwnWriter } from '../drafts/own-writer.ts';
 import { PendingFindings } from '../drafts/pending-findings.ts';
 import { withRecalledLines } from '../drafts/recalled-lines.ts';
 import { versionId } from '../drafts/version-id.ts';
+import type { Closeness } from '../merging/fit-by-position.ts';
 import { acrossLines } from '../stamps/across-lines.ts';
 import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/clock.ts';
 import { changeBetween } from '../stamps/difference.ts';
@@ -18,6 +19,7 @@ import { rebaseOver, type Edit } from '../text/rebase.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
+import { LateEdits } from './late-edits.ts';
 import { isCount, isRecord } from './listed-commands.ts';
 import { WaitingCommands, type TakenText } from './waiting-commands.ts';
 
@@ -67,6 +69,7 @@ export class SessionDraft {
   #lastChange: DraftChange | null;
   /** The steps since `takeUnsaved`. Null: the draft has also changed in another way. */
   #unsaved: DraftStep[] | null = null;
+  #late: LateEdits | null = null;
 
   /** `waiting` applies to the text of `version`. */
   constructor(version: StampedNote, waiting: WaitingCommands, secret: number, firstLogStep: number) {
@@ -129,6 +132,30 @@ export class SessionDraft {
   /** True while the stand-in may lack a part of this draft. Edits wait meanwhile. */
   get awaitsStandIn(): boolean {
     return this.#awaitsStandIn;
+  }
+
+  /** The edits that are late for the stand-in, if any. */
+  get late(): LateEdits | null {
+    return this.#late;
+  }
+
+  /** True if edits have waited long, or if no step has arrived for as long: the next one may have been held up on its way. */
+  isLate(nowMs: number): boolean {
+    const silentMs = Math.abs(nowMs - (this.#recent.at(-1)?.appliedAtMs ?? 0));
+    return Math.max(silentMs, this.#waiting.waitedMs(nowMs)) >= editTiming.apartMs;
+  }
+
+  /** Keeps the waiting edits, and all that follow them, for a review. */
+  keepForReview(closeness: Closeness): void {
+    const edits = this.#waiting.asOneEdit();
+    if (edits !== null) this.#late ??= new LateEdits(this.#version.text, edits, closeness);
+  }
+
+  /** Returns the edits that need a review, and forgets them. They must be steps by now. */
+  takeLateEdits(): LateEdits | null {
+    const late = this.#late;
+    this.#late = null;
+    return late;
   }
 
   /** This laptop has put changes into the draft by itself. */
@@ -307,7 +334,7 @@ export class SessionDraft {
     return this.#waiting.replaced(edit);
   }
 
-  /** Changes stamps, but no text. */
+  /** Changes stamps or warnings, but no text. */
   restamp(version: StampedNote): void {
     this.#replace(version, null);
     this.offeredToStandIn();
@@ -337,6 +364,7 @@ export class SessionDraft {
   #continueWith(version: StampedNote, change: Omit<RecentChange, 'base'>): void {
     if (this.#recent.push({ ...change, base: this.id }) > 2 * recentChanges) this.#recent.splice(0, recentChanges);
     if (this.#recentVersions.push(this.#version) > recentChanges) this.#recentVersions.shift();
+    this.#late?.ordered({ ...change, isTheirs: change.editor !== this.#waiting.editor });
     this.#version = version;
     this.holders.clear();
   }

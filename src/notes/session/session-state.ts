@@ -9,6 +9,7 @@ import { documentChange, pendingRangesOf } from './document-change.ts';
 import type { DocumentChange, PendingRanges } from './document-change.ts';
 import type { KeptPositions } from './kept-positions.ts';
 import { LateEdits } from './late-edits.ts';
+import { LateForLog } from './late-for-log.ts';
 import { LocalDocument } from './local-document.ts';
 import type { LocalUpdate } from './local-document.ts';
 import { receivedAfter, type ReceivedUpdates } from './received-updates.ts';
@@ -56,7 +57,7 @@ export class SessionState {
   /** The closeness at the start of the last break. Later turns must not change the check of its edits. */
   closeness: Closeness = 'apart';
   /** Null: no edit has been late since the last time that nothing waited. */
-  late: LateEdits | null = null;
+  late: LateForLog | null = null;
 
   constructor({ waiting, confirmed, received, draft, needsLineMerge }: SessionParts, epoch: string) {
     this.note = waiting.note;
@@ -109,9 +110,18 @@ export class SessionState {
 
   applyRemote(edit: Edit): LocalUpdate {
     const update = this.document.applyRemote(edit);
-    this.late?.received(edit);
+    this.late?.edits.received(edit.changes);
+    this.draft?.late?.received(edit.changes);
     this.received = receivedAfter(this.received, update);
     return update;
+  }
+
+  /** Adds an edit of this laptop to the late edits that it follows. */
+  typed(edit: Edit): void {
+    this.draft?.late?.typed(edit);
+    // In a shared draft, it builds on the text of neighbours, which belongs to neither side.
+    if (this.draft !== null && this.late?.isShared === true) this.late.edits.received(edit.changes);
+    else this.late?.edits.typed(edit);
   }
 
   change(updates: readonly LocalUpdate[]): DocumentChange {
@@ -126,11 +136,15 @@ export class SessionState {
   keepForReview(): void {
     const edits = this.waiting.asOneEdit();
     if (edits === null) return;
-    this.late ??= new LateEdits(
-      { version: this.waiting.version, text: this.confirmed },
-      edits,
-      this.closenessOfWaiting(),
-    );
+    this.late ??= new LateForLog(new LateEdits(this.confirmed, edits, this.closenessOfWaiting()), this.waiting.version);
+  }
+
+  /** Continues with the late edits of a saved session. */
+  restoreLateEdits(saved: unknown): void {
+    this.late = LateForLog.restore(saved, this.document.text());
+    // Opening the session has rebased them over the rest of the log.
+    this.late?.missed(this.waiting.version);
+    if (this.draft !== null) this.late?.shared(this.waiting);
   }
 
   /** Settles the commands whose numbers the log has used. */

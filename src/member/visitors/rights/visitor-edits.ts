@@ -94,7 +94,9 @@ export class VisitorEdits {
     const before = session.text;
     const { documents, notes } = visitor.parts;
     const name = notes.rules.namesVisitors ? visitor.name : null;
-    const persisted = documents.push(note, epoch, version, updates, { kept: review.kept, name });
+    // A reviewer could otherwise offer any change of the text as one side of a warning.
+    const original = visitor.link.access === 'write' ? (params.original ?? null) : null;
+    const persisted = documents.push(note, epoch, version, updates, { kept: review.kept, name, original });
     this.#rememberCut(session, before);
     const { refused } = await persisted;
     return { refused: review.refused ?? refused };

@@ -109,7 +109,7 @@ export class VisitorView implements Client {
         'not-for-visitors',
         `A visitor can have ${visitLimits.openNotes} notes open. Close one first.`,
       );
-    const state = parts.documents.open(note);
+    const state = parts.documents.open(note, { isVisitor: true });
     this.#release(note); // a client holds each note only once
     this.openNotes.add(note);
     this.#openedIn.set(note, parts);

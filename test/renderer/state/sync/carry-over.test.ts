@@ -23,6 +23,15 @@ it.each(['', 'Shop: '])(
   },
 );
 
+it('an edit in flight follows its sentence when someone else has split the paragraph', () => {
+  const synced = Text.of(['Doors open at five. Dinner is at seven. Bring tea.']);
+  const deletion = { changes: ChangeSet.of({ from: 39, to: synced.length }, synced.length), continues: false };
+  const current = Text.of(['Doors open at five.', '', 'Dinner is at seven. Bring tea.']);
+  const local = { synced, unconfirmed: [deletion], reversals: [], held: 0, endOfOwnText: null };
+  const { difference } = carryOver(local, current, 0);
+  expect(deletion.changes.map(difference).apply(current).toString()).toBe('Doors open at five.\n\nDinner is at seven.');
+});
+
 it('keystrokes that a crashed member has lost are replayed exactly, even if they undo each other', () => {
   const synced = new SyncedText(Text.of(['axe peg']), 0);
   const receive = (isOwn: boolean, from: number, to: number, insert: string): void => {

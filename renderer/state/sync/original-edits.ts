@@ -1,0 +1,48 @@
+import type { ChangeSet, EditorState, Text, Transaction } from '@codemirror/state';
+import type { Params } from '../../../src/api/contract.ts';
+import { OneSide } from '../../../src/notes/text/one-side.ts';
+import { progressOf } from '../../editor/synchronization.ts';
+import { batchSize, sizeInBatch, toChange } from './batches.ts';
+
+/** Fits into a visitor's call beside a full batch. */
+const maxSize = batchSize / 16;
+
+/** The unconfirmed edits of an editor as they were typed. The editor rebases them, but a host needs the originals to review late edits. */
+export class OriginalEdits {
+  readonly #base: Text;
+  readonly #version: number;
+  readonly #steps: { readonly changes: ChangeSet; readonly isOwn: boolean }[] = [];
+  /** The number of unconfirmed edits that are in `#steps`. */
+  #known = 0;
+
+  /** `base`: the member's text as the editor has it in `state`. */
+  constructor(base: Text, state: EditorState) {
+    this.#base = base;
+    this.#version = progressOf(state).version;
+  }
+
+  /** Call this for each transaction that comes from the member. */
+  received({ startState, changes, state }: Transaction): void {
+    this.#addTyped(startState);
+    this.#steps.push({ changes, isOwn: false });
+    this.#known = progressOf(state).unconfirmed.length;
+  }
+
+  /** Returns nothing if the edits are too large to send twice. */
+  toPush(state: EditorState): Pick<Params<'notes.push'>, 'original'> {
+    this.#addTyped(state);
+    const own = new OneSide(this.#base);
+    for (const { changes, isOwn } of this.#steps) {
+      if (isOwn) own.include(changes);
+      else own.exclude(changes);
+    }
+    if (sizeInBatch(own.changes) > maxSize) return {};
+    return { original: { version: this.#version, changes: toChange(own.changes) } };
+  }
+
+  #addTyped(state: EditorState): void {
+    const { unconfirmed } = progressOf(state);
+    for (const { changes } of unconfirmed.slice(this.#known)) this.#steps.push({ changes, isOwn: true });
+    this.#known = unconfirmed.length;
+  }
+}
