@@ -149,7 +149,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|visit/|word/|simulation/lab/|notes/(markdown|typing)/|notes/text/(word-diff|tokens|bare-text|splices|rebase|names|one-side|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|suggestions)\\.ts$)',
+          '^src/(api/|visit/|word/|simulation/lab/|notes/(markdown|typing)/|notes/text/(word-diff|tokens|bare-text|splices|rebase|names|one-side|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|removed-threads|suggestions)\\.ts$)',
           '^src/notes/stamps/across-lines\\.ts$',
           `^src/${smallCluster}`,
         ],

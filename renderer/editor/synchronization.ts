@@ -8,15 +8,21 @@ import type { AnnotationType, ChangeSet, EditorState, Extension } from '@codemir
 import { OwnText } from '../../src/notes/text/own-text.ts';
 import { rebaseAll } from '../../src/notes/text/rebase.ts';
 import type { Edit } from '../../src/notes/text/rebase.ts';
+import { deletesComments } from '../../src/notes/text/removed-threads.ts';
 import { inMovedLine } from '../../src/notes/text/selections.ts';
 import { tableOf } from '../../src/notes/typing/table-cells.ts';
 import { insertionsOfOthers } from './undo-once.ts';
+
+export interface EditorEdit extends Edit {
+  /** Present if the edit adds or removes comments. `retracted`: by Delete or undo, which do not close a thread. */
+  readonly comments?: 'changed' | 'retracted';
+}
 
 interface Progress {
   /** The version of the member's text that the editor has received. */
   readonly version: number;
   /** Changes made here on top of that version, in order. */
-  readonly unconfirmed: readonly Edit[];
+  readonly unconfirmed: readonly EditorEdit[];
 }
 
 /** Makes an editor whose text is the member's at `version`, with the changes `unconfirmed`. */
@@ -135,7 +141,14 @@ const field = StateField.define<Progress & { readonly ownText: OwnText }>({
     const next = transaction.annotation(progress);
     if (next !== undefined) return { ...next, ownText: value.ownText.afterOther(changes) };
     if (!transaction.docChanged) return value;
-    const edit: Edit = { changes, continues: value.ownText.isContinuedBy(changes) };
+    const edit = { changes, continues: value.ownText.isContinuedBy(changes), ...effectOnComments(transaction) };
     return { ...value, unconfirmed: [...value.unconfirmed, edit], ownText: value.ownText.afterOwn(changes) };
   },
 });
+
+function effectOnComments(transaction: Transaction): Pick<EditorEdit, 'comments'> {
+  const { changes, startState, newDoc } = transaction;
+  if (!deletesComments(changes, startState.doc) && !deletesComments(changes.invertedDesc, newDoc)) return {};
+  const retracts = transaction.isUserEvent('comment.delete') || transaction.isUserEvent('undo');
+  return { comments: retracts ? 'retracted' : 'changed' };
+}

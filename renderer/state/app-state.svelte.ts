@@ -77,6 +77,8 @@ export class AppState {
   readonly tags = new TagsState(this.connection, this.listFilter, this.toast, this.shares);
   help = $state<HelpPage | null>(null);
   isChoosingTemplate = $state(false);
+  /** The closed thread to show as soon as its note is open. */
+  requestedThread = $state.raw<{ readonly note: string; readonly thread: string } | null>(null);
   readonly shell: Shell;
   /** The screens above the notes. The last one is shown. */
   #screens = $state.raw<readonly Screen[]>([]);

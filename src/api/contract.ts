@@ -18,6 +18,7 @@ export type * from './notes/agenda.ts';
 export type * from './notes/inbox.ts';
 export type * from './notes/doubts.ts';
 export type * from './notes/suggestions.ts';
+export type * from './notes/threads.ts';
 export type * from './notes/history.ts';
 export type * from './notes/presence.ts';
 export type * from './notes/tags.ts';

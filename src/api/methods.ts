@@ -16,6 +16,7 @@ import { presenceMethods, type PresenceResults } from './notes/presence.ts';
 import { registerMethods, type RegisterResults } from './notes/registers.ts';
 import { suggestionMethods, type SuggestionResults } from './notes/suggestions.ts';
 import { tagMethods, type TagResults } from './notes/tags.ts';
+import { threadMethods, type ThreadResults } from './notes/threads.ts';
 import { unsentMethods, type UnsentResults } from './notes/unsent.ts';
 import { visitMethods, type VisitResults } from './visits/visits.ts';
 
@@ -38,6 +39,7 @@ export const methods = {
   ...registerMethods,
   ...suggestionMethods,
   ...tagMethods,
+  ...threadMethods,
   ...unsentMethods,
   ...visitMethods,
 } as const;
@@ -59,6 +61,7 @@ export type Results = AgendaResults &
   RegisterResults &
   SuggestionResults &
   TagResults &
+  ThreadResults &
   UnsentResults &
   VisitResults;
 

@@ -2,6 +2,7 @@ import type { Events, EventTopic } from '../api/contract.ts';
 import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
 import { backgroundDelay } from '../system/clock.ts';
+import { listClosedThreads } from './cluster/catalog/closed-thread-lines.ts';
 import { listTwoVersions } from './cluster/catalog/two-versions.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
@@ -263,6 +264,7 @@ function plainHandlers(member: Member): Handlers {
     'links.targets': ({ title }) => ({ targets: soundParts().noteLinks.targets(title) }),
     ...tagHandlers(soundParts, member.visits),
     ...suggestionHandlers(soundParts, member),
+    'threads.closed': ({ note }) => ({ threads: listClosedThreads(soundParts(), note) }),
     ...visitHandlers(soundParts, member.visits),
     'notes.insertedSince': ({ note, version }) => soundParts().presence.insertedSince(note, version),
     'presence.show': ({ selection }, client) => {
@@ -278,8 +280,8 @@ function plainHandlers(member: Member): Handlers {
     }),
     'mentions.list': ({ limit = defaultAgendaLines, withinMs = Infinity }) =>
       soundParts().agenda.mentions({ limit, withinMs }),
-    'inbox.list': ({ limit = defaultAgendaLines, withinMs = Infinity, newSinceMs = Infinity }) =>
-      soundParts().inbox.list({ limit, withinMs, newSinceMs }),
+    'inbox.list': ({ limit = defaultAgendaLines, withinMs = Infinity, newSinceMs = Infinity, groupsReviews = false }) =>
+      soundParts().inbox.list({ limit, withinMs, newSinceMs, groupsReviews }),
     'inbox.see': async () => {
       await soundParts().inbox.see();
       return {};

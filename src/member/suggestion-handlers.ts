@@ -81,7 +81,10 @@ export function suggestionHandlers(
         if (source.slice(from, to) !== passage) throw changedPassageError();
         const marked = source.slice(0, from) + splices.map((mark) => mark.insert).join(passage) + source.slice(to);
         const added = (yield* suggestionsIn(marked)).find((each) => each.thread.key === thread);
-        if (added?.changes.length !== 1 || !(yield* differsOnlyInComments(source, marked, [ownName()])))
+        if (
+          added?.changes.length !== 1 ||
+          !(yield* differsOnlyInComments(source, marked, ({ signature }) => signature?.name === ownName()))
+        )
           throw noPassageError();
         return { splices, result: { suggestion: nameOf(added) } };
       });

@@ -49,6 +49,8 @@ export interface LevelRules {
   readonly keepsTombstones: boolean;
   /** Automatic revocations are marked and `reopen-invite` exists, so a member's invites survive its repair. */
   readonly reopensInvites: boolean;
+  /** A note keeps its closed comment threads (closed-threads.ts), and `record-threads` exists. */
+  readonly keepsClosedThreads: boolean;
   /** The size and the number of the revisions of one note. The oldest revisions leave first. */
   readonly noteRevisionBytes: number;
   readonly noteRevisions: number;
@@ -77,6 +79,7 @@ const level1: LevelRules = {
   purgesById: false,
   keepsTombstones: false,
   reopensInvites: false,
+  keepsClosedThreads: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
   revisionPlaces: Infinity,
@@ -103,6 +106,7 @@ const level2: LevelRules = {
   purgesById: false,
   keepsTombstones: false,
   reopensInvites: false,
+  keepsClosedThreads: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
   noteRevisionBytes: 8 * 1024 * 1024,
   // The bytes of level 1 allow almost these numbers, so a note has at most these when the level rises.
@@ -137,6 +141,7 @@ const level6: LevelRules = {
   purgesById: true,
   keepsTombstones: true,
   reopensInvites: true,
+  keepsClosedThreads: true,
 };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

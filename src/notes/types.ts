@@ -61,6 +61,9 @@ export const limits = {
   revisionMs: 60 * 60_000,
   /** The size of the revisions of all notes including the bin. The oldest revisions leave first. */
   revisionBytes: 64 * 1024 * 1024,
+  /** The number and total length of a note's closed threads. The oldest are dropped first. */
+  closedThreads: 1_000,
+  closedThreadsLength: 500_000,
   /** The parts of merges that wait for their last part. The oldest merges leave first. */
   stagedBytes: 64 * 1024 * 1024,
   stagedMerges: 64,
@@ -94,6 +97,32 @@ interface Timed {
   readonly atMs?: number;
 }
 
+/** `removed`: the thread was deleted along with its text. */
+export const threadOutcomes = ['resolved', 'accepted', 'rejected', 'removed'] as const;
+export type ThreadOutcome = (typeof threadOutcomes)[number];
+
+/** A comment thread that has left the text of its note. */
+export interface ClosedThread {
+  readonly id: string;
+  readonly outcome: ThreadOutcome;
+  /** The name of the person who closed the thread, as in a signature. */
+  readonly by: string;
+  readonly atMs: number;
+  /** The passage, the text around it and its line number locate the thread when it is reopened. */
+  readonly passage: string;
+  readonly prefix: string;
+  readonly suffix: string;
+  readonly line: number;
+  /** The CriticMarkup source of each comment. */
+  readonly comments: readonly string[];
+}
+
+export interface ThreadChanges {
+  readonly closed: readonly ClosedThread[];
+  /** Comments of a reopened thread that their author has since edited or deleted. */
+  readonly retracted: readonly string[];
+}
+
 export type Command =
   /** `dated`, from feature level 2 on: `atMs` is the date of an imported text. The note is dated until a change has another time. */
   | ({ readonly type: 'create-note'; readonly note: NoteId; readonly title: string; readonly dated?: true } & Timed)
@@ -122,6 +151,13 @@ export type Command =
   | { readonly type: 'pin-note'; readonly note: NoteId; readonly pinned: boolean; readonly sequence: number }
   /** A person has read a doubt of the note, from feature level 4 on. Like a pin, this does not count as a change. */
   | { readonly type: 'settle-doubt'; readonly note: NoteId; readonly doubt: number; readonly sequence: number }
+  /** Follows an edit that removed comments, from feature level 6 on. Like a pin, this does not count as a change. */
+  | {
+      readonly type: 'record-threads';
+      readonly note: NoteId;
+      readonly threads: ThreadChanges;
+      readonly sequence: number;
+    }
   /** Begins a new revision for the member's next edit, which restores an earlier version. The replaced text stays a version. */
   | ({
       readonly type: 'begin-revision';
@@ -260,7 +296,13 @@ export interface ApplyContext {
 export type NotesEvent =
   | {
       readonly type:
-        'note-created' | 'note-renamed' | 'note-pinned' | 'note-deleted' | 'note-restored' | 'doubt-settled';
+        | 'note-created'
+        | 'note-renamed'
+        | 'note-pinned'
+        | 'note-deleted'
+        | 'note-restored'
+        | 'doubt-settled'
+        | 'threads-recorded';
       readonly note: NoteId;
     }
   /** The note left the bin for ever. */

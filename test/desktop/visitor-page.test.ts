@@ -220,6 +220,9 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
       await expect.poll(() => mia.text()).toMatch(/Drinks.* tea$/);
       expect(await textOf(ana, food)).not.toContain('#template');
       await checkPhone(mia, 'refused');
+      await mia.get('show-returned').tap();
+      expect(await mia.get('text-to-copy').inputValue()).toBe('#template tea');
+      await mia.get('discard-text').tap();
     });
 
     await step('a false picture and a huge paste are refused with a sentence', async () => {

@@ -206,6 +206,7 @@ async function useSuggestions(examples: ExampleRunner, ana: MemberProcess): Prom
   const other = await ana.call('suggestions.add', { note, from: 0, to: 2, insert: 'All' });
   await examples.run(ana, 'suggestions.reject', { note, suggestion: other.suggestion });
   await examples.run(ana, 'suggestions.acceptAll', { note });
+  await examples.run(ana, 'threads.closed', { note });
 }
 
 async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Promise<void> {

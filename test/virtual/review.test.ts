@@ -120,7 +120,7 @@ describe('a suggestion', () => {
   const reviewSeeds = Array.from({ length: Number(process.env['RAFTPAD_RUNS'] ?? 8) }, (_, i) => fixedSeed(1) + i);
 
   it.each(reviewSeeds)(
-    'applies once, and only if someone accepts it, among three people in changing rooms (seed %i)',
+    'applies once, and only if someone accepts it, and loses no reply, among three people in changing rooms (seed %i)',
     async (seed) => {
       const random = new Random(seed);
       let count = 0;
@@ -129,6 +129,7 @@ describe('a suggestion', () => {
       const { office, note, call, read } = await reviewOf(start, { seed });
       const written = new Set(start.match(anyWord));
       const removed = new Set<string>();
+      const replies: string[] = [];
 
       /** Reads and edits at one moment, and does not wait for the disk, so that several people can act at once. */
       async function act(laptop: Laptop): Promise<void> {
@@ -151,8 +152,10 @@ describe('a suggestion', () => {
           return;
         }
         const { suggestion, before, after, isOutdated } = random.pick(suggestions.slice(0, 2));
-        if (action === 'reply') await laptop.call('suggestions.reply', { note, suggestion, text: newWord() });
-        else if (action === 'reject' || isOutdated) await laptop.call('suggestions.reject', { note, suggestion });
+        if (action === 'reply') {
+          replies.push(newWord());
+          await laptop.call('suggestions.reply', { note, suggestion, text: replies.at(-1)! });
+        } else if (action === 'reject' || isOutdated) await laptop.call('suggestions.reject', { note, suggestion });
         else {
           for (const word of after.match(anyWord) ?? []) written.add(word);
           for (const word of before.match(anyWord) ?? []) if (!after.includes(word)) removed.add(word);
@@ -167,6 +170,13 @@ describe('a suggestion', () => {
       }
       await office.gather();
       const result = await read(office.laptops[0]!);
+      const { threads: closed } = await call(office.laptops[0]!, 'threads.closed', { note });
+      const threads = [...threadsOf(criticMarksOf(ParsedNote.of(result))).threads, ...closed];
+      const readable = threads.flatMap(({ comments }) => comments.map((comment) => comment.text));
+      expect(
+        replies.filter((reply) => !readable.includes(reply)),
+        result,
+      ).toEqual([]);
       const { text } = withWholeMarks(result);
       expect(
         text.match(anyWord)!.filter((word) => !written.has(word)),

@@ -395,6 +395,27 @@ export const command: fc.Arbitrary<LogCommand> = fc.oneof(
     sequence: wholeNumber,
     atMs: wholeNumber,
   }),
+  fc.record({
+    type: fc.constant('record-threads'),
+    note,
+    sequence: wholeNumber,
+    threads: fc.record({
+      closed: fc.array(
+        fc.record({
+          id: fc.string(),
+          outcome: fc.constantFrom('resolved', 'accepted', 'rejected', 'removed'),
+          by: fc.string(),
+          atMs: wholeNumber,
+          passage: fc.string(),
+          prefix: fc.string(),
+          suffix: fc.string(),
+          line: wholeNumber,
+          comments: fc.array(fc.string()),
+        }),
+      ),
+      retracted: fc.array(fc.string()),
+    }),
+  }),
   fc.record({ type: fc.constant('settle-doubt'), note, doubt: wholeNumber, sequence: wholeNumber }),
   fc.record({ type: fc.constant('pin-note'), note, pinned: fc.boolean(), sequence: wholeNumber }),
   fc.record({

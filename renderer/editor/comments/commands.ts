@@ -148,10 +148,8 @@ export function deleteComment(state: EditorState, key: string, comment: NoteComm
     const hasOthers = place.tail.some(({ type, source }) => type === 'comment' && source !== comment.source);
     return hasOthers ? place.tail.filter(({ source }) => source === comment.source) : marksOfPlace(place);
   });
-  return commentStep(
-    state,
-    marks.map(({ from, to }) => ({ from, to })),
-  );
+  const ranges = marks.map(({ from, to }) => ({ from, to }));
+  return { ...commentStep(state, ranges), userEvent: 'comment.delete' };
 }
 
 /** An unsent reply keeps its card. */
@@ -163,6 +161,8 @@ export function resolveThread(state: EditorState, key: string): TransactionSpec 
 
 /** A late reply opens its thread again, but without a suggestion that someone has accepted meanwhile. */
 function stillOpen(state: EditorState, draft: CommentDraft): readonly NoteComment[] {
+  // A host would refuse a reviewer's reply that restores other people's comments.
+  if (state.facet(isReviewer)) return [];
   const rewording = readRewording(draft.earlier[0]);
   return rewording === null || rewording.before === wordsAt(state, draft) ? draft.earlier : draft.earlier.slice(1);
 }
@@ -177,7 +177,7 @@ function newSuggestion(state: EditorState, draft: CommentDraft, signature: Comme
 }
 
 /** Someone may have deleted the passage while the person was writing. */
-function newThread(
+export function newThread(
   state: EditorState,
   draft: CommentDraft,
   sources: readonly string[],

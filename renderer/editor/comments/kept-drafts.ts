@@ -12,7 +12,7 @@ export interface DraftKeeper {
 }
 
 /** The number of characters that are compared on each side of an edge. */
-const contextLength = 48;
+export const contextLength = 48;
 /** A shorter match may be chance. */
 const leastMatch = 8;
 
@@ -70,7 +70,7 @@ function restored(state: EditorState, unsent: UnsentComment): CommentDraft {
   };
 }
 
-function findAmongMarks(state: EditorState, passage: UnsentComment['passage']): SourceRange {
+export function findAmongMarks(state: EditorState, passage: UnsentComment['passage']): SourceRange {
   const removal = state.changes(criticMarksIn(state.doc.toString()).map(({ from, to }) => ({ from, to })));
   const found = findPassage(removal.apply(state.doc), passage);
   const to = removal.invertedDesc.mapPos(found.to, -1);

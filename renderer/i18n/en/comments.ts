@@ -22,6 +22,23 @@ export const commentsEn = {
   inExport: 'Include comments',
   heading: 'Comments',
   undoes: (done: string, undoKey: string) => `${done} ${undoKey} takes that back.`,
+  closed: {
+    title: 'Closed comments and suggestions',
+    none: 'This note has no closed comments or suggestions.',
+    reopen: 'Reopen',
+    by: {
+      resolved: (name: string) => `Resolved by ${name}`,
+      accepted: (name: string) => `Accepted by ${name}`,
+      rejected: (name: string) => `Rejected by ${name}`,
+      removed: (name: string) => `Deleted with its text by ${name}`,
+    },
+    inHistory: {
+      resolved: (author: string | null, threads: number) => `Resolved ${whose(author, threads, 'comment')}.`,
+      accepted: (author: string | null, threads: number) => `Accepted ${whose(author, threads, 'suggestion')}.`,
+      rejected: (author: string | null, threads: number) => `Rejected ${whose(author, threads, 'suggestion')}.`,
+    },
+    logEntry: (title: string) => `Closed comments recorded in “${title}”`,
+  },
   suggestions: {
     card: 'Suggested change',
     count: (suggestions: number) => `${count(suggestions, 'suggestion', 'suggestions')}.`,
@@ -43,3 +60,8 @@ export const commentsEn = {
     needsText: 'No suggestion was started. Select text outside code blocks, formula blocks and properties.',
   },
 };
+
+function whose(author: string | null, threads: number, noun: string): string {
+  if (author === null) return count(threads, noun, `${noun}s`);
+  return threads === 1 ? `${author}’s ${noun}` : `${threads} ${noun}s from ${author}`;
+}

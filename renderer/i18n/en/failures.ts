@@ -37,7 +37,7 @@ export const failuresEn = {
   'unknown-version': 'This version is not in the history any more. Choose a later one.',
   'unknown-mention': 'Someone has just changed this line, so nothing was marked. Try again.',
   'unknown-suggestion': 'Someone has just dealt with this suggestion, so nothing was changed.',
-  'comments-only': 'This link only lets you comment and suggest, so that step was taken back.',
+  'comments-only': 'That comment could not be saved. Its passage may have changed, or it belongs to someone else.',
   'unknown-doubt': 'Someone has just dealt with this place, so nothing was changed.',
   'unknown-task': 'Someone has just changed or removed this task, so it stays as it is.',
   'unknown-member': 'This laptop is gone. It may have cancelled its request.',

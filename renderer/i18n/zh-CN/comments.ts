@@ -21,6 +21,23 @@ export const commentsZhCN: typeof commentsEn = {
   inExport: '包含评论',
   heading: '评论',
   undoes: (done, undoKey) => `${done}按 ${undoKey} 可撤销。`,
+  closed: {
+    title: '已关闭的评论和建议',
+    none: '这篇笔记没有已关闭的评论或建议。',
+    reopen: '重新打开',
+    by: {
+      resolved: (name) => `${name} 已解决`,
+      accepted: (name) => `${name} 已接受`,
+      rejected: (name) => `${name} 已拒绝`,
+      removed: (name) => `${name} 已连同原文删除`,
+    },
+    inHistory: {
+      resolved: (author, threads) => `解决了${whose(author)} ${threads} 条评论。`,
+      accepted: (author, threads) => `接受了${whose(author)} ${threads} 条建议。`,
+      rejected: (author, threads) => `拒绝了${whose(author)} ${threads} 条建议。`,
+    },
+    logEntry: (title) => `记录“${title}”中已关闭的评论`,
+  },
   suggestions: {
     card: '修改建议',
     count: (suggestions) => `${suggestions} 条建议。`,
@@ -42,3 +59,5 @@ export const commentsZhCN: typeof commentsEn = {
     needsText: '未能添加建议。请选择代码块、公式块和属性以外的文字。',
   },
 };
+
+const whose = (author: string | null): string => (author === null ? '' : ` ${author} 的`);

@@ -36,7 +36,7 @@ export const failuresZhCN: typeof failuresEn = {
   'unknown-version': '这个版本已不在历史中。请选择较新的版本。',
   'unknown-mention': '有人刚刚修改了这一行，所以没有标记。请再试一次。',
   'unknown-suggestion': '有人刚刚处理了这条建议，所以没有做任何更改。',
-  'comments-only': '此链接只能用来评论和提建议，所以这一步已撤回。',
+  'comments-only': '这条评论未能保存。它的原文可能已改动，或者它属于别人。',
   'unknown-doubt': '有人刚刚处理了此处，所以没有做任何更改。',
   'unknown-task': '有人刚刚修改或删除了这项任务，所以它保持不变。',
   'unknown-member': '这台电脑不在了，可能取消了申请。',

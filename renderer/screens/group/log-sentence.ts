@@ -25,6 +25,8 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
       return t.history.mergeEntry(what.title);
     case 'settle-doubt':
       return t.doubts.logEntry(what.title);
+    case 'record-threads':
+      return t.comments.closed.logEntry(what.title);
     case 'withhold-lines':
       return t.access.withheld.logEntry(what.title);
     case 'update-links':

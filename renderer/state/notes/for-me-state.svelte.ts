@@ -7,7 +7,7 @@ import type {
   TaskLine,
   TwoVersionsLine,
 } from '../../../src/api/contract.ts';
-import { compareMentions, compareTasks } from '../../../src/api/notes/inbox-order.ts';
+import { compareMentions, compareTasks, inboxRows } from '../../../src/api/notes/inbox-order.ts';
 import { privateFolder, type GroupFolder } from '../../../src/api/shell/groups.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import type { GroupsState, OtherMember } from '../group/groups-state.svelte.ts';
@@ -23,6 +23,9 @@ interface ForMeLines {
   readonly others: TaskLine;
   readonly done: InboxMention;
 }
+
+/** Lines of one note that are shown, and marked as done, together. */
+export type ForMeRow<Line = TaskLine | InboxMention> = readonly [InGroup<Line>, ...InGroup<Line>[]];
 
 type ForMeList = keyof ForMeLines;
 type GroupLists = { readonly [List in ForMeList]: PartialList<ForMeLines[List]> };
@@ -69,10 +72,10 @@ export class ForMeState {
 
   readonly lists: MergedLists = $derived({
     doubts: this.#merged('doubts', () => 0),
-    mentions: this.#merged('mentions', compareMentions),
+    mentions: this.#merged('mentions', compareMentions, inboxRows),
     mine: this.#merged('mine', compareTasks),
     others: this.#merged('others', compareTasks),
-    done: this.#merged('done', compareMentions),
+    done: this.#merged('done', compareMentions, inboxRows),
   });
 
   constructor(connection: MemberConnection, groups: GroupsState) {
@@ -117,13 +120,14 @@ export class ForMeState {
     this.load();
   }
 
-  /** Ticks a task in its note, or marks a mention on this laptop. */
-  async setDone(line: InGroup<TaskLine | InboxMention>, done: boolean): Promise<void> {
-    const { note, folder } = line;
+  /** Ticks tasks in their note, or marks mentions on this laptop. */
+  async setDone(row: ForMeRow, done: boolean): Promise<void> {
+    const { note, folder } = row[0];
     const member = this.#memberOf(folder);
     try {
-      if ('task' in line) await member.call('tasks.tick', { note, task: line.task, done });
-      else await member.call('inbox.setDone', { note, mention: line.mention, done });
+      for (const line of row)
+        if ('task' in line) await member.call('tasks.tick', { note, task: line.task, done });
+        else await member.call('inbox.setDone', { note, mention: line.mention, done });
     } finally {
       await this.#load(folder);
     }
@@ -150,6 +154,7 @@ export class ForMeState {
   #merged<List extends ForMeList>(
     list: List,
     compare: (a: ForMeLines[List], b: ForMeLines[List]) => number,
+    toRows = (lines: InGroup<ForMeLines[List]>[]) => lines.map((line) => [line]),
   ): PartialList<InGroup<ForMeLines[List]>> {
     const lines: InGroup<ForMeLines[List]>[] = [];
     let total = 0;
@@ -159,7 +164,7 @@ export class ForMeState {
       for (const line of part?.lines ?? []) lines.push({ ...line, folder, ...(answer === null && { isNew: false }) });
       total += part?.total ?? 0;
     }
-    return { lines: lines.sort(compare).slice(0, this.#limits[list]), total };
+    return { lines: toRows(lines.sort(compare)).slice(0, this.#limits[list]).flat(), total };
   }
 
   /** With thousands of unread texts, the first answer has only the lines of the latest ones. */
@@ -183,7 +188,7 @@ export class ForMeState {
     const limit = Math.max(...Object.values(this.#limits));
     const reading = isFirst ? { withinMs: firstReadingMs } : {};
     const [{ tasks: mine, mentions, done, isComplete }, merged, unmerged] = await Promise.all([
-      member.call('inbox.list', { limit, newSinceMs: this.#openedAtMs, ...reading }),
+      member.call('inbox.list', { limit, groupsReviews: true, newSinceMs: this.#openedAtMs, ...reading }),
       member.call('doubts.list', { mine: true, limit }),
       member.call('doubts.versions', { mine: true, limit }),
     ]);

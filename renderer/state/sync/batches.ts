@@ -1,7 +1,7 @@
 /** Packs the edits of an editor for `notes.push`. */
 import type { ChangeSet } from '@codemirror/state';
 import type { Change } from '../../../src/api/contract.ts';
-import type { Edit } from '../../../src/notes/text/rebase.ts';
+import type { EditorEdit } from '../../editor/synchronization.ts';
 
 const batchUpdates = 500;
 /** In characters of JSON. Each takes up to three bytes, and a visitor's call may have 1 MiB. */
@@ -9,12 +9,16 @@ export const batchSize = 300_000;
 /** The object of an update, its three keys and their values. */
 const valuesOfUpdate = 7;
 
-/** Returns the first edits that fit into a batch, and at least one. */
-export function nextBatch(edits: readonly Edit[]): readonly Edit[] {
+/**
+ * Returns the first edits that fit into a batch, and at least one. An edit of comments is sent alone, because the member only looks at the
+ * result of a batch: a host would refuse valid comments along with an invalid one, and a reply just before Resolve would go unrecorded.
+ */
+export function nextBatch(edits: readonly EditorEdit[]): readonly EditorEdit[] {
+  if (edits[0]?.comments !== undefined) return edits.slice(0, 1);
   let size = 0;
-  const end = edits.findIndex(({ changes }, position) => {
+  const end = edits.findIndex(({ changes, comments }, position) => {
     size += sizeInBatch(changes);
-    return position > 0 && (position >= batchUpdates || size > batchSize);
+    return position > 0 && (comments !== undefined || position >= batchUpdates || size > batchSize);
   });
   return end === -1 ? edits : edits.slice(0, end);
 }

@@ -6,12 +6,18 @@
 import { Text } from '@codemirror/state';
 import type { EditorState, Transaction } from '@codemirror/state';
 import type { DocumentState, Events, NoteSelection, Params } from '../../../src/api/contract.ts';
-import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { diffText } from '../../../src/notes/text/text-diff.ts';
 import type { TextSelection } from '../../../src/notes/text/selections.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, Member } from '../../client/rpc.ts';
-import { confirmOwn, endOfOwnText, progressOf, receiveAll, restart } from '../../editor/synchronization.ts';
+import {
+  confirmOwn,
+  endOfOwnText,
+  progressOf,
+  receiveAll,
+  restart,
+  type EditorEdit,
+} from '../../editor/synchronization.ts';
 import { undoOnce } from '../../editor/undo-once.ts';
 import { BatchInFlight } from './batch-in-flight.ts';
 import { nextBatch, toChange } from './batches.ts';
@@ -23,7 +29,7 @@ import { IncomingEvents, type QueuedEvent, type QueuedUpdates } from './incoming
 import { OriginalEdits } from './original-edits.ts';
 import type { Editor, SessionState, SessionView } from './session-view.ts';
 import { SyncedText } from './synced-text.ts';
-import { unsentEdits, type UnsentEdits } from './unsent-edits.ts';
+import { missingInsertions, unsentEdits, type UnsentEdits } from './unsent-edits.ts';
 
 export interface SessionOptions {
   readonly member: Member;
@@ -37,6 +43,8 @@ export interface SessionOptions {
    * them again.
    */
   readonly onDoubt?: ((unsent: UnsentEdits) => void) | undefined;
+  /** Receives the text that the member has refused. */
+  readonly onRefused?: ((texts: readonly string[]) => void) | undefined;
 }
 
 /**
@@ -289,17 +297,23 @@ export class DocumentSession {
 
   async #push(
     phase: OpenPhase,
-    edits: readonly Edit[],
+    edits: readonly EditorEdit[],
     base: Pick<Params<'notes.push'>, 'version' | 'original'>,
   ): Promise<void> {
     const { member, note, clientId } = this.#options;
     const { epoch, confirmed } = this.#synced;
-    const updates = edits.map(({ changes, continues }) => ({ clientId, changes: toChange(changes), continues }));
+    const updates = edits.map(({ changes, continues, comments }) => ({
+      clientId,
+      changes: toChange(changes),
+      continues,
+      ...(comments === 'retracted' && { retracts: true }),
+    }));
     const sent = phase.batch.sent(edits.length);
     this.#unanswered++;
     try {
       const answer = member.call('notes.push', { note, epoch, ...base, updates });
       const { refused } = await answer.finally(() => this.#unanswered--);
+      if (refused !== null) this.#returnMissing(edits, this.#synced.text);
       if (this.#phase !== phase) return;
       this.#synced.persisted(confirmed + edits.length);
       // If the event is lost, opening the note again shows which edits are persisted.
@@ -309,6 +323,11 @@ export class DocumentSession {
     } catch (error) {
       if (this.#phase === phase) this.#pushFailed(phase, failureCode(error));
     }
+  }
+
+  #returnMissing(edits: readonly EditorEdit[], text: Text): void {
+    const changes = edits.map((edit) => edit.changes).reduce((all, next) => all.compose(next));
+    this.#options.onRefused?.(missingInsertions(changes, text));
   }
 
   /** After a crash of the member, the batch may be persisted. After any other failure, it is not. */
@@ -334,6 +353,9 @@ export class DocumentSession {
     const editor = this.#editor;
     if (editor === null) this.#slot.fill(text, version);
     else if (doubtful === null) {
+      // The answer to these edits was lost, and it may have been a refusal.
+      const unanswered = progressOf(editor.state).unconfirmed.slice(0, Math.max(0, count - this.#synced.confirmed));
+      for (const edit of unanswered) if (edit.comments !== undefined) this.#returnMissing([edit], current);
       const transaction = restart(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
       this.#keepOriginal(transaction);
       editor.update([transaction]);

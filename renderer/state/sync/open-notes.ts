@@ -17,6 +17,8 @@ export interface OpenNotesOptions {
   readonly unkeptChanged: (notes: ReadonlySet<string>) => void;
   /** See `SessionOptions.onDoubt`. */
   readonly onDoubt?: (note: string, unsent: UnsentEdits) => void;
+  /** See `SessionOptions.onRefused`. */
+  readonly onRefused?: (note: string, texts: readonly string[]) => void;
 }
 
 /**
@@ -110,9 +112,12 @@ export class OpenNotes {
   }
 
   #newSession(note: string, view: SessionView, clientId = randomId()): DocumentSession {
-    const { connection: member, onDoubt } = this.#options;
+    const { connection: member, onDoubt, onRefused } = this.#options;
     const onSettled = (): void => this.#settled(note);
-    return new DocumentSession({ member, note, clientId, onSettled, onDoubt: onDoubt?.bind(null, note) }, view);
+    return new DocumentSession(
+      { member, note, clientId, onSettled, onDoubt: onDoubt?.bind(null, note), onRefused: onRefused?.bind(null, note) },
+      view,
+    );
   }
 
   /** Takes over the edits of an earlier page. The next connection sends those that the member lacks. */

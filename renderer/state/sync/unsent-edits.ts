@@ -1,7 +1,9 @@
 /** The edits of an editor that the member may lack. A visitor's page keeps them when its tab closes. */
 import { ChangeSet, Text } from '@codemirror/state';
 import type { Change } from '../../../src/api/contract.ts';
+import { criticMarksIn, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
+import type { EditorEdit } from '../../editor/synchronization.ts';
 import { toChange } from './batches.ts';
 import { notHeld } from './carry-over.ts';
 import type { SyncedText } from './synced-text.ts';
@@ -12,12 +14,12 @@ export interface UnsentEdits {
   readonly count: number;
   /** The text that `edits` were made on. */
   readonly text: Text;
-  readonly edits: readonly Edit[];
+  readonly edits: readonly EditorEdit[];
 }
 
 export interface UnsentJson extends Pick<UnsentEdits, 'clientId' | 'count'> {
   readonly text: string[];
-  readonly edits: readonly { readonly changes: Change; readonly continues: boolean }[];
+  readonly edits: readonly (Omit<EditorEdit, 'changes'> & { readonly changes: Change })[];
 }
 
 /** An edit that has come back counts too until it is persisted, because a crash of the member would lose it. */
@@ -33,12 +35,12 @@ export function unsentEdits(clientId: string, synced: SyncedText, unconfirmed: r
 }
 
 export function unsentToJson({ text, edits, ...editor }: UnsentEdits): UnsentJson {
-  const listed = edits.map(({ changes, continues }) => ({ changes: toChange(changes), continues }));
+  const listed = edits.map((edit) => ({ ...edit, changes: toChange(edit.changes) }));
   return { ...editor, text: text.toJSON(), edits: listed };
 }
 
 export function unsentFromJson({ text, edits, ...editor }: UnsentJson): UnsentEdits {
-  const parsed = edits.map(({ changes, continues }) => ({ changes: ChangeSet.fromJSON(changes), continues }));
+  const parsed = edits.map((edit) => ({ ...edit, changes: ChangeSet.fromJSON(edit.changes) }));
   return { ...editor, text: Text.of(text), edits: parsed };
 }
 
@@ -58,4 +60,19 @@ export function unsentLines({ text, edits }: UnsentEdits): string {
   return Array.from(numbers, (number) => written.line(number).text)
     .join('\n')
     .trim();
+}
+
+/** Returns the comments and other text that `changes` insert and that `text` lacks, without comment markup. */
+export function missingInsertions(changes: ChangeSet, text: Text): string[] {
+  const present = text.toString();
+  const withoutMarks = withoutCriticMarks(present);
+  const missing: string[] = [];
+  changes.iterChanges((_fromA, _toA, _fromB, _toB, inserted) => {
+    const source = inserted.toString();
+    const words = withoutCriticMarks(source).trim();
+    if (!withoutMarks.includes(words)) missing.push(words);
+    for (const mark of criticMarksIn(source))
+      if (mark.type === 'comment' && !present.includes(mark.source)) missing.push(readComment(mark.source).text);
+  });
+  return missing;
 }

@@ -114,7 +114,7 @@
   {#if view !== null}
     <Comments
       {view}
-      host={commentHost(visit, view)}
+      host={commentHost(visit, note, view)}
       isReadOnly={!visit.canComment}
       isOpening={phase.type === 'opening'}
     />

@@ -114,14 +114,24 @@ function stepLimit(onRefused: () => void): Extension {
   return Prec.highest(filter);
 }
 
-export function commentHost(visit: VisitState, view: EditorView): CommentHost {
+export function commentHost(visit: VisitState, note: string, view: EditorView): CommentHost {
   const { member, link, toast } = visit;
   const t = i18n.messages.visitorPage;
   const announceStep = (done: string): void =>
     toast.show(done, visit.canWrite ? { label: t.bar.undo, run: () => undoOnce(view) } : null);
   return {
-    get ownName() {
-      return i18n.messages.presence.visitor(link.welcome?.name ?? '');
+    sign(time) {
+      const signature = { name: i18n.messages.presence.visitor(link.welcome?.name ?? ''), time };
+      visit.ownComments.add(signature);
+      return signature;
+    },
+    isOwn: (signature) => visit.ownComments.has(signature),
+    closedThreads: {
+      get hash() {
+        return visit.canComment ? visit.notes.find(note)?.closedThreadsHash : undefined;
+      },
+      list: async () => (await visit.connection.call('threads.closed', { note })).threads,
+      takeRequest: () => null,
     },
     get people() {
       return member.people;

@@ -32,7 +32,7 @@ export class KeptText {
   #waiting = $state.raw<readonly UnsentOfNote[]>([]);
   /** The edits of notes that were deleted or have left the link. They are sent if their note returns. */
   #parked = $state.raw<readonly UnsentOfNote[]>([]);
-  /** The texts that may have arrived, and so are never sent again. */
+  /** The texts that were refused or may have arrived, and so are never sent again. */
   #returned = $state.raw<readonly TextToCopy[]>([]);
   #isLate = $state(false);
   #isStored = $state(true);
@@ -51,6 +51,7 @@ export class KeptText {
       titleOf: (note) => this.#titleOf(note),
       unkeptChanged: () => undefined,
       onDoubt: (note, unsent) => this.#giveBack(note, unsent),
+      onRefused: (note, texts) => this.#offer(texts.map((lines) => ({ title: this.#titleOf(note), lines }))),
     });
     connection.onConnected(() => {
       this.#isConnected = true;
@@ -168,8 +169,11 @@ export class KeptText {
   }
 
   #giveBack(note: string, unsent: UnsentEdits): void {
-    const text = this.#toCopy(note, unsent);
-    if (text.lines !== '') this.#returned = [...this.#returned, text];
+    this.#offer([this.#toCopy(note, unsent)]);
+  }
+
+  #offer(texts: readonly TextToCopy[]): void {
+    this.#returned = [...this.#returned, ...texts.filter(({ lines }) => lines !== '')];
     this.#storeWithoutSession();
   }
 

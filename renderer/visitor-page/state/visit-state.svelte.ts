@@ -11,6 +11,7 @@ import { rememberIn } from '../../ui/window-memory.ts';
 import { HostLink } from './host-link.svelte.ts';
 import { KeptText } from './kept-text.svelte.ts';
 import { LinkStorage } from './link-storage.ts';
+import { OwnComments } from './own-comments.ts';
 import { PageUpdates } from './page-updates.ts';
 import { UnsentTexts } from './unsent-texts.svelte.ts';
 import { VisitFiles } from './visit-files.svelte.ts';
@@ -30,6 +31,7 @@ export class VisitState {
   readonly link: HostLink;
   readonly text: KeptText;
   readonly unsent: UnsentTexts;
+  readonly ownComments: OwnComments;
   readonly #updates = new PageUpdates(this.connection, () => this.#hasUnsafeWork);
   /** The text in the field of the search. */
   #query = $state('');
@@ -46,6 +48,7 @@ export class VisitState {
     this.link = new HostLink(keys, storage, this.connection);
     this.text = new KeptText(this.connection, storage, (note) => this.notes.find(note)?.title);
     this.unsent = new UnsentTexts(storage, this.text, this.notes);
+    this.ownComments = new OwnComments(storage);
     this.connection.onConnected(() => this.unsent.welcomed(this.link.welcome?.hostKey));
   }
 

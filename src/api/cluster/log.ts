@@ -20,6 +20,7 @@ export interface LogLine {
           | 'begin-revision'
           | 'merge-note'
           | 'settle-doubt'
+          | 'record-threads'
           | 'withhold-lines'
           | 'update-links';
         readonly note: string;

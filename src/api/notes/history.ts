@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { NewlyShared } from '../shared/newly-shared.ts';
 import { noteId as note, offset, wait } from '../shared/parameters.ts';
+import type { ClosedThreadLine } from './threads.ts';
 
 /** `VersionLine.index`. */
 const index = z.number().int().min(0);
@@ -79,6 +80,12 @@ export interface ChangeSummary {
   readonly added: ChangedText;
   readonly removed: ChangedText;
   readonly otherPlaces: number;
+  /** The threads that the revision closes, by outcome and by who started them. Absent if there are none. */
+  readonly closed?: readonly {
+    readonly outcome: Exclude<ClosedThreadLine['outcome'], 'removed'>;
+    readonly author: string | null;
+    readonly count: number;
+  }[];
 }
 
 export interface ChangedText {

@@ -15,6 +15,20 @@ export function compareMentions(a: InboxMention, b: InboxMention): number {
   return newFirst(a, b) || (b.origin.atMs ?? 0) - (a.origin.atMs ?? 0);
 }
 
+/** Groups the comments, suggestions and replies of each note at the position of the first. An @-mention keeps its own row. */
+export function inboxRows<Line extends InboxMention & { readonly folder?: string }>(
+  lines: readonly Line[],
+): [Line, ...Line[]][] {
+  const rows = new Map<Line | string, [Line, ...Line[]]>();
+  for (const line of lines) {
+    const key = line.type === 'reply' || line.onMyText !== undefined ? `${line.folder} ${line.note}` : line;
+    const row = rows.get(key);
+    if (row === undefined) rows.set(key, [line]);
+    else row.push(line);
+  }
+  return [...rows.values()];
+}
+
 function newFirst(a: { readonly isNew?: boolean }, b: { readonly isNew?: boolean }): number {
   return Number(b.isNew === true) - Number(a.isNew === true);
 }

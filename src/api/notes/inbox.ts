@@ -2,14 +2,21 @@
 import { z } from 'zod';
 import { none, noteId, withinMs } from '../shared/parameters.ts';
 import type { MentionLine, TaskLine } from './agenda.ts';
+import type { ClosedThreadLine } from './threads.ts';
 
 export const inboxMethods = {
   /**
    * Returns the open tasks of this person, their mentions, replies and comments on their text, and those that are done.
    * `limit`: the length of each list, 1,000 by default. `newSinceMs`: a line that was seen at this time or later still counts as new.
+   * `groupsReviews`: `limit` counts all comments, suggestions and replies in one note as one line, except those with a mention.
    */
   'inbox.list': z
-    .object({ limit: z.number().int().min(0).max(100_000).optional(), newSinceMs: z.number().optional(), withinMs })
+    .object({
+      limit: z.number().int().min(0).max(100_000).optional(),
+      newSinceMs: z.number().optional(),
+      groupsReviews: z.boolean().optional(),
+      withinMs,
+    })
     .strict(),
   /** Marks all new lines as seen. */
   'inbox.see': none,
@@ -58,6 +65,11 @@ export interface AddressedLine extends MentionLine {
    * `"old" → "new"`.
    */
   readonly onMyText?: 'comment' | 'suggestion';
+  /**
+   * Only in a `reply`: `by` has closed a thread that this person took part in. `text` has the replies since their last comment, or else
+   * that comment. `place` is the start of the note.
+   */
+  readonly closed?: Pick<ClosedThreadLine, 'thread' | 'outcome'>;
 }
 
 export interface InboxMention extends AddressedLine, InboxLine {

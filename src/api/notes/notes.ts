@@ -13,6 +13,8 @@ const documentUpdate = z.object({
   changes: change,
   /** True if each insertion continues the editor's previous insertion. Scripts may omit this, the app's editors may not. */
   continues: z.boolean().default(false) as z.ZodType<boolean, boolean>,
+  /** True if the author deletes their own comment instead of resolving it, so it is not kept as a closed thread. Push such an update alone. */
+  retracts: z.boolean().exactOptional(),
 });
 
 export const noteMethods = {
@@ -154,6 +156,8 @@ export interface NoteLine extends ChangeLine {
   readonly dated?: true;
   /** A hash of each comment of other people. Absent if there is none. */
   readonly comments?: readonly number[];
+  /** Changes when `threads.closed` should be called again. Absent if no thread of the note was ever closed. */
+  readonly closedThreadsHash?: number;
   /** True if edits of this laptop, or a draft, have not reached a majority yet. */
   readonly waiting: boolean;
   /** The members that are known to have the present draft of the note on disk, this one first. Null: there is no draft. */

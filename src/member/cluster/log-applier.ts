@@ -179,6 +179,7 @@ export class LogApplier implements Replica {
       case 'note-renamed':
       case 'note-pinned':
       case 'doubt-settled':
+      case 'threads-recorded':
         return;
       default:
         event satisfies never;

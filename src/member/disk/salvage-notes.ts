@@ -219,6 +219,7 @@ class LogReplay {
       case 'rename-note':
       case 'pin-note':
       case 'settle-doubt':
+      case 'record-threads':
       case 'delete-note':
       case 'restore-note':
       case 'empty-bin':

@@ -5,7 +5,7 @@ import { restamp } from '../../notes/stamps/steps.ts';
 import { changesToJson } from '../../notes/text/change-json.ts';
 import { splitChanges } from '../../notes/text/split-changes.ts';
 import { changeBetweenTexts } from '../../notes/stamps/difference.ts';
-import { limits, type Command, type NoteId } from '../../notes/types.ts';
+import { limits, type Command, type NoteId, type ThreadChanges } from '../../notes/types.ts';
 import { asLogIndex } from '../../raft/types.ts';
 import { systemClock } from '../../system/clock.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
@@ -24,6 +24,7 @@ interface ShownNote extends LocalPast {
   /** Null, here and below: as committed. */
   readonly title: string | null;
   readonly pinned: boolean | null;
+  readonly threadChanges: readonly ThreadChanges[];
   readonly isDeleted: boolean;
   readonly atMs: number;
 }
@@ -36,8 +37,8 @@ export async function withLocalChanges(source: BackupSource, parts: LocalParts):
   const shown = documents.waitingNotes().flatMap((note): ShownNote[] => {
     const session = documents.local(note);
     if (session === null) return [];
-    const { title, pinned, isDeleted, changedAtMs } = session;
-    return [{ ...localPast(session, notes), note, title, pinned, isDeleted, atMs: changedAtMs ?? 0 }];
+    const { title, pinned, threadChanges, isDeleted, changedAtMs } = session;
+    return [{ ...localPast(session, notes), note, title, pinned, threadChanges, isDeleted, atMs: changedAtMs ?? 0 }];
   });
   const captured = shown.length === 0 ? null : source.capture();
   if (captured === null) return source;
@@ -88,6 +89,7 @@ class PrivateLog {
     if (title !== null && title !== this.notes.document(note)?.title)
       this.commit({ type: 'rename-note', ...next(), title });
     if (pinned !== null) this.commit({ type: 'pin-note', ...next(), pinned });
+    for (const threads of shown.threadChanges) this.commit({ type: 'record-threads', ...next(), threads });
     return this.notes.document(note)?.text.eq(shown.local.text) === true;
   }
 

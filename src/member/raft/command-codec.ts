@@ -8,6 +8,7 @@
 import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
 import { longestWithheld, type WithheldLines } from '../../notes/laptop/host.ts';
 import { moveMark } from '../../notes/state/bin.ts';
+import { isThreadChanges } from '../../notes/state/closed-threads.ts';
 import { validAuthors, type WithAuthors } from '../../notes/text/edit-authors.ts';
 import { limits, type ChangeJson, type Command } from '../../notes/types.ts';
 import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/checks.ts';
@@ -17,6 +18,7 @@ import { raftpad } from '../../wire/generated/raftpad.js';
 function levelOf(command: LogCommand): number {
   const { type } = command;
   if (type === 'reopen-invite' || (type === 'empty-bin' && command.only !== undefined)) return 6;
+  if (type === 'record-threads') return 6;
   if (type === 'settle-doubt') return 4;
   return type === 'merge-note' || type === 'update-links' || type === 'withhold-lines' ? 2 : 1;
 }
@@ -50,6 +52,7 @@ const digestBytes = 16;
 /** Longest texts and lists that are taken into memory: far above what the state machine accepts. */
 const shortText = 4_096;
 const countLimits = {
+  recordThreads: { closed: limits.closedThreads },
   editNote: { changes: 1_000_000, changes$: { replace: { insertedLines: 2_000_000 } }, authors: limits.editAuthors },
   introduceMember: { addresses: 1_024 },
   withholdLines: { names: 1_024 },
@@ -84,6 +87,11 @@ function commandToWire(command: LogCommand): raftpad.Command {
       return { pinNote: { note: command.note, pinned: command.pinned, sequence: command.sequence } };
     case 'settle-doubt':
       return { settleDoubt: { note: command.note, doubt: command.doubt, sequence: command.sequence } };
+    case 'record-threads': {
+      const { note, sequence, threads } = command;
+      const closed = threads.closed.map((thread) => ({ ...thread, comments: [...thread.comments] }));
+      return { recordThreads: { note, sequence, closed, retracted: [...threads.retracted] } };
+    }
     case 'begin-revision':
       return {
         beginRevision: {
@@ -188,6 +196,14 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
   if (wire.pinNote) return { type: 'pin-note', ...numbered(wire.pinNote), pinned: wire.pinNote.pinned ?? false };
   if (wire.settleDoubt)
     return { type: 'settle-doubt', ...numbered(wire.settleDoubt), doubt: wholeNumber(wire.settleDoubt.doubt, 'doubt') };
+  if (wire.recordThreads) {
+    const threads = { closed: wire.recordThreads.closed, retracted: wire.recordThreads.retracted };
+    return {
+      type: 'record-threads',
+      ...numbered(wire.recordThreads),
+      threads: required(isThreadChanges(threads) ? threads : undefined, 'threads'),
+    };
+  }
   if (wire.beginRevision)
     return {
       type: 'begin-revision',

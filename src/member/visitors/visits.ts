@@ -132,7 +132,7 @@ export class Visits {
     const sharing = this.#sharing(wanted);
     const secret = random.bytes(secretBytes).toString('base64url');
     const lifetime = new Lifetime(new Stopwatch(clock), visitDurationsMs[duration]);
-    const link = { ...sharing, lifetime, secret, access, photos: [], keys: await linkKeys(secret) };
+    const link = { ...sharing, lifetime, secret, access, photos: [], comments: [], keys: await linkKeys(secret) };
     await this.#changes.run(async () => {
       if (this.#links.size >= maxLinks)
         throw new ApiError('refused', `This laptop has ${maxLinks} links already. End one, and share again.`);

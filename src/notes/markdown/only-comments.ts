@@ -24,15 +24,15 @@ export function* commentedNote(text: string): Generator<void, CommentedNote> {
   return { parsed, marks, bare: new BareText(text, marks), threads: threadsOf(marks).threads };
 }
 
-/** Returns true if only comments that are signed with one of the `names` have come or gone, with the marks of their passages. */
+/** Returns true if only comments that pass `mayChange` have come or gone, with the marks of their passages. */
 export function* differsOnlyInComments(
   before: string,
   after: string,
-  names: readonly string[],
+  mayChange: CommentTest,
 ): Generator<void, boolean> {
   // Only the escaped form is sure to mean nothing for any other reader of the note.
   const isOwn = ({ signature, text, source }: NoteComment): boolean =>
-    signature !== null && names.includes(signature.name) && source === writeComment(signature, text);
+    signature !== null && mayChange({ signature, text, source }) && source === writeComment(signature, text);
   const [old, changed] = [yield* commentedNote(before), yield* commentedNote(after)];
   return (
     old.bare.text === changed.bare.text &&

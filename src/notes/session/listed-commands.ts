@@ -3,12 +3,13 @@ import type { ChangeSet } from '@codemirror/state';
 import { isLargeDeletion, sizeOfChange } from '../revisions/deletions.ts';
 import { isWithinPause } from '../revisions/grouping.ts';
 import { moveMark } from '../state/bin.ts';
+import { isThreadChanges } from '../state/closed-threads.ts';
 import { changesToJson, insertedLength, parseChangesOfAnyLength } from '../text/change-json.ts';
 import { authorsIn, isVisitorName, validAuthors } from '../text/edit-authors.ts';
 import { joinEdits } from '../text/own-text.ts';
 import type { Edit } from '../text/rebase.ts';
 import { limits } from '../types.ts';
-import type { ChangeJson, Command, EditorId, NoteId } from '../types.ts';
+import type { ChangeJson, Command, EditorId, NoteId, ThreadChanges } from '../types.ts';
 
 /** Edits are joined up to about this length. */
 const joinedLength = 10_000;
@@ -32,6 +33,7 @@ export type WaitingCommand =
   | { readonly type: 'begin-revision'; readonly visitor?: string }
   | { readonly type: 'pin-note'; readonly pinned: boolean }
   | { readonly type: 'settle-doubt'; readonly doubt: number }
+  | { readonly type: 'record-threads'; readonly threads: ThreadChanges }
   | WaitingEdit;
 
 /** `isRest`: the second part of an edit that was too large for one command. Both parts are rejected together. */
@@ -67,9 +69,14 @@ export function isEdit(command: Listed): command is Listed<WaitingEdit> {
   return command.type === 'edit-note';
 }
 
-/** Returns true for the commands that a draft takes over. Pins, settled doubts and deletions wait for the log. */
+/** Returns true for the commands that do not count as a change of their note. */
+export function isMetadata({ type }: Pick<NoteCommand, 'type'>): boolean {
+  return type === 'pin-note' || type === 'settle-doubt' || type === 'record-threads';
+}
+
+/** Returns true for the commands that a draft takes over. Metadata and deletions wait for the log. */
 export function isText({ type }: Pick<NoteCommand, 'type'>): boolean {
-  return type !== 'pin-note' && type !== 'settle-doubt' && type !== 'delete-note' && type !== 'restore-note';
+  return !isMetadata({ type }) && type !== 'delete-note' && type !== 'restore-note';
 }
 
 /**
@@ -130,6 +137,7 @@ export function numberedCommand(
     return { type, note, base: command.base ?? version, sequence, atMs, ...moveMark(command) };
   if (type === 'pin-note') return { type, note, pinned: command.pinned, sequence };
   if (type === 'settle-doubt') return { type, note, doubt: command.doubt, sequence };
+  if (type === 'record-threads') return { type, note, threads: command.threads, sequence };
   if (type === 'rename-note') return { type, note, title: command.title, sequence, atMs };
   if (type === 'begin-revision') return { type, note, sequence, atMs, ...visitorIn(command) };
   return { type, note, sequence, atMs };
@@ -142,6 +150,7 @@ export function commandToJson(command: Listed): WaitingCommandsJson['commands'][
   if (type === 'begin-revision') return { type, atMs, ...visitorIn(command) };
   if (type === 'pin-note') return { type, pinned: command.pinned, atMs };
   if (type === 'settle-doubt') return { type, doubt: command.doubt, atMs };
+  if (type === 'record-threads') return { type, threads: command.threads, atMs };
   if (type !== 'edit-note') return { type, title: command.title, atMs };
   const { changes, continues, isRest, sinceMs } = command;
   return { type, changes: changesToJson(changes), continues, isRest, sinceMs, atMs, ...authorsIn(command) };
@@ -163,7 +172,7 @@ export function parseWaiting(json: unknown): (Omit<WaitingCommandsJson, 'command
 
 function restoreCommand(json: unknown): Listed | null {
   if (!isRecord(json)) return null;
-  const { type, title, pinned, doubt, continues, isRest, base, sinceMs, atMs } = json;
+  const { type, title, pinned, doubt, threads, continues, isRest, base, sinceMs, atMs } = json;
   if (!isCount(atMs)) return null;
   const listed = { upTo: 0, atMs };
   if (type === 'delete-note')
@@ -172,6 +181,7 @@ function restoreCommand(json: unknown): Listed | null {
   if (type === 'begin-revision') return { type, ...listed, ...visitorIn(json) };
   if (type === 'pin-note') return typeof pinned === 'boolean' ? { type, pinned, ...listed } : null;
   if (type === 'settle-doubt') return isCount(doubt) ? { type, doubt, ...listed } : null;
+  if (type === 'record-threads') return isThreadChanges(threads) ? { type, threads, ...listed } : null;
   if (type === 'create-note' || type === 'rename-note')
     return typeof title === 'string' ? { type, title, ...listed } : null;
   const changes = parseChangesOfAnyLength(json['changes']);
@@ -184,7 +194,7 @@ function restoreCommand(json: unknown): Listed | null {
 
 function restoreInFlight(json: unknown, note: NoteId, lastSequence: number): NoteCommand | null {
   if (!isRecord(json)) return null;
-  const { type, title, pinned, doubt, base, sequence, continues, atMs = 0 } = json;
+  const { type, title, pinned, doubt, threads, base, sequence, continues, atMs = 0 } = json;
   if (!isCount(atMs)) return null;
   if (type === 'create-note' && typeof title === 'string') return { type, note, title, atMs };
   if (!isCount(sequence) || sequence > lastSequence) return null;
@@ -192,6 +202,7 @@ function restoreInFlight(json: unknown, note: NoteId, lastSequence: number): Not
   if (type === 'begin-revision') return { type, note, sequence, atMs, ...visitorIn(json) };
   if (type === 'pin-note' && typeof pinned === 'boolean') return { type, note, pinned, sequence };
   if (type === 'settle-doubt' && isCount(doubt)) return { type, note, doubt, sequence };
+  if (type === 'record-threads' && isThreadChanges(threads)) return { type, note, threads, sequence };
   if (type === 'delete-note' && isCount(base)) return { type, note, base, sequence, atMs, ...moveMark(json) };
   if (type === 'rename-note' && typeof title === 'string') return { type, note, title, sequence, atMs };
   const changes = parseChangesOfAnyLength(json['changes']);

@@ -8,7 +8,7 @@ import { byVisitor } from '../text/edit-authors.ts';
 import type { Edit } from '../text/rebase.ts';
 import { mapSelection, type TextSelection } from '../text/selections.ts';
 import { changesFromSplices, type Splice } from '../text/splices.ts';
-import type { EditorId, NoteId } from '../types.ts';
+import type { EditorId, NoteId, ThreadChanges } from '../types.ts';
 import { visitorOf } from './client-ids.ts';
 import { refusedEdit } from './document-change.ts';
 import type { LocalEditResult, PendingRanges } from './document-change.ts';
@@ -194,6 +194,11 @@ export class NoteSession {
     return this.#state.waiting.settledDoubts;
   }
 
+  /** This laptop's uncommitted changes to the closed threads. */
+  get threadChanges(): readonly ThreadChanges[] {
+    return this.#state.waiting.threadChanges;
+  }
+
   /** The time of the last uncommitted change, if any. */
   get changedAtMs(): number | null {
     return this.#state.edits.atMs ?? this.#state.waiting.atMs ?? this.draft?.lastChange?.atMs ?? null;
@@ -337,6 +342,10 @@ export class NoteSession {
 
   settleDoubt(doubt: number, atMs: number): void {
     this.#state.waiting.add({ type: 'settle-doubt', doubt }, atMs);
+  }
+
+  recordThreads(threads: ThreadChanges, atMs: number): void {
+    this.#state.waiting.add({ type: 'record-threads', threads }, atMs);
   }
 
   beginRevision(atMs: number, visitor: string | null = null): void {

@@ -7,12 +7,13 @@ import { rebaseAll } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
 import { splitChanges } from '../text/split-changes.ts';
 import { limits } from '../types.ts';
-import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../types.ts';
+import type { AcceptedEdit, EditorId, NoEffectReason, NoteId, ThreadChanges } from '../types.ts';
 import {
   appendEdit,
   commandToJson,
   composed,
   isEdit,
+  isMetadata,
   isText,
   knownUpTo,
   numberedCommand,
@@ -266,6 +267,10 @@ export class WaitingCommands {
     return this.#commands.flatMap((each) => (each.type === 'settle-doubt' ? each.doubt : []));
   }
 
+  get threadChanges(): readonly ThreadChanges[] {
+    return this.#commands.flatMap((each) => (each.type === 'record-threads' ? each.threads : []));
+  }
+
   /** The time of the last waiting change, if any. */
   get atMs(): number | null {
     return this.#lastChange?.atMs ?? null;
@@ -277,9 +282,8 @@ export class WaitingCommands {
     return last?.type === 'edit-note' ? visitorAt(last) : null;
   }
 
-  /** A pin or a settled doubt is no change. */
   get #lastChange(): Listed | undefined {
-    return this.#commands.filter(({ type }) => type !== 'pin-note' && type !== 'settle-doubt').at(-1);
+    return this.#commands.filter((command) => !isMetadata(command)).at(-1);
   }
 
   /** Returns all waiting edits as one change of the confirmed text, or null. */

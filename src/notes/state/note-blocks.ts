@@ -1,6 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
+import { encodeClosedThreads } from './closed-threads.ts';
 import type { HeldChange, NoteCapture } from './note-capture.ts';
 import { doubtBytes } from './note-doubts.ts';
 import { stampBytes } from './note-stamps.ts';
@@ -19,6 +20,7 @@ export function* noteBlocks(block: ByteWriter, note: NoteCapture): Generator<Uin
   for (let from = 0; from <= stamps.length; from += stampBlockBytes)
     yield stamps.subarray(from, from + stampBlockBytes);
   if (note.doubts.length > 0) yield doubtBytes(note.doubts);
+  if (note.closedThreads.length > 0) yield encodeClosedThreads(note.closedThreads);
 }
 
 /** Returns the size of a note in a snapshot. The largest notes take 40 ms. */
@@ -34,7 +36,14 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
   writeId(block, note.id);
   block.text(note.title);
   const hasOtherEdits = [...note.editors.values()].some(({ otherEdit }) => otherEdit !== undefined);
-  const flags = [note.pinned, note.isDated, note.doubts.length > 0, note.beforeRetag !== null, hasOtherEdits];
+  const flags = [
+    note.pinned,
+    note.isDated,
+    note.doubts.length > 0,
+    note.beforeRetag !== null,
+    hasOtherEdits,
+    note.closedThreads.length > 0,
+  ];
   block.number(flags.reduce((sum, isSet, bit) => sum + Number(isSet) * 2 ** bit, 0));
   writeChange(block, note);
   if (note.beforeRetag !== null) writeChange(block, note.beforeRetag);

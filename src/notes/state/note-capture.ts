@@ -2,7 +2,7 @@ import type { Text } from '@codemirror/state';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { Revisions } from '../revisions/revisions.ts';
 import type { Doubt } from '../text/doubts.ts';
-import type { EditorId, HeldTitle, NoteId } from '../types.ts';
+import type { ClosedThread, EditorId, HeldTitle, NoteId } from '../types.ts';
 import type { NoteStamps } from './note-stamps.ts';
 
 /** The progress of one editor in one note. */
@@ -49,4 +49,6 @@ export interface NoteCapture extends HeldChange {
   readonly titles: readonly HeldTitle[];
   /** Oldest first. Empty below feature level 4. */
   readonly doubts: readonly Doubt[];
+  /** Oldest first. Empty below feature level 6. */
+  readonly closedThreads: readonly ClosedThread[];
 }

@@ -1,5 +1,6 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
+import { encodeClosedThreads } from './closed-threads.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { doubtBytes } from './note-doubts.ts';
 import { stampBytes } from './note-stamps.ts';
@@ -27,6 +28,7 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
   if (capture.stamps !== null) hasher.bytes(stampBytes(capture.stamps, editors));
   for (const held of capture.titles) hasher.text(held.title).number(held.index);
   if (capture.doubts.length > 0) hasher.bytes(doubtBytes(capture.doubts));
+  if (capture.closedThreads.length > 0) hasher.bytes(encodeClosedThreads(capture.closedThreads));
   if (beforeRetag !== null)
     hasher.number(beforeRetag.changedIndex).text(beforeRetag.changedBy).number(beforeRetag.changedAtMs);
   // Hash lines, because the structure of CodeMirror's tree depends on earlier edits.

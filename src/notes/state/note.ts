@@ -16,6 +16,7 @@ import { isMechanical, type EditName } from '../stamps/lines.ts';
 import { newNote, stampWhole } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep, retitle } from '../stamps/steps.ts';
+import { applyThreadChanges, noClosedThreads } from './closed-threads.ts';
 import { isByPerson, linkChanges, linkStep, mechanicalMark } from './link-update.ts';
 import type { LinksCommand } from './link-update.ts';
 import type { EditorProgress, HeldChange, NoteCapture } from './note-capture.ts';
@@ -30,6 +31,7 @@ import { limits } from '../types.ts';
 import type {
   AcceptedEdit,
   ApplyContext,
+  ClosedThread,
   Command,
   EditorId,
   HeldTitle,
@@ -49,6 +51,7 @@ export type RestoreCommand = Extract<Command, { type: 'restore-note' }>;
 export type RenameCommand = Extract<Command, { type: 'rename-note' }>;
 export type PinCommand = Extract<Command, { type: 'pin-note' }>;
 export type DoubtCommand = Extract<Command, { type: 'settle-doubt' }>;
+export type ThreadsCommand = Extract<Command, { type: 'record-threads' }>;
 export type RevisionCommand = Extract<Command, { type: 'begin-revision' }>;
 export type EditResult =
   | { readonly type: 'edited'; readonly edit: AcceptedEdit }
@@ -74,6 +77,7 @@ export class Note {
   #stamps: NoteStamps | null;
   #titles: readonly HeldTitle[];
   #doubts: readonly Doubt[];
+  #closedThreads: readonly ClosedThread[];
   /**
    * Separate from the history, so that a repeated edit counts as a duplicate even after the history has dropped it. A visitor has an
    * entry under its `authorId`, which only gives the revisions a number.
@@ -99,6 +103,7 @@ export class Note {
     this.#stamps = capture.stamps;
     this.#titles = capture.titles;
     this.#doubts = capture.doubts;
+    this.#closedThreads = capture.closedThreads;
     this.#editors = capture.editors;
     const { changedIndex, changedBy, changedAtMs } = capture;
     this.#lastChange = { changedIndex, changedBy, changedAtMs };
@@ -123,6 +128,7 @@ export class Note {
       stamps: hasStamps ? newNote(title, null) : null,
       titles: hasStamps ? [{ title, index: context.index }] : [],
       doubts: [],
+      closedThreads: noClosedThreads,
     });
   }
 
@@ -136,6 +142,10 @@ export class Note {
 
   get doubts(): readonly Doubt[] {
     return this.#doubts;
+  }
+
+  get closedThreads(): readonly ClosedThread[] {
+    return this.#closedThreads;
   }
 
   get text(): Text {
@@ -213,6 +223,12 @@ export class Note {
   settleDoubt(command: DoubtCommand, context: ApplyContext): NoEffectReason | null {
     const refusal = this.count(command, context);
     if (refusal === null) this.#doubts = this.#doubts.filter(({ id }) => id !== command.doubt);
+    return refusal;
+  }
+
+  recordThreads(command: ThreadsCommand, context: ApplyContext): NoEffectReason | null {
+    const refusal = this.count(command, context);
+    if (refusal === null) this.#closedThreads = applyThreadChanges(this.#closedThreads, command.threads);
     return refusal;
   }
 
@@ -409,6 +425,7 @@ export class Note {
       stamps: this.#stamps,
       titles: this.#titles,
       doubts: this.#doubts,
+      closedThreads: this.#closedThreads,
     };
   }
 

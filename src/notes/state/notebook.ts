@@ -6,6 +6,7 @@ import { applied, noEffect } from './applied.ts';
 import type { Applied } from './applied.ts';
 import { Bin, moveMark } from './bin.ts';
 import type { BinnedCapture } from './bin.ts';
+import { isThreadChanges, noClosedThreads } from './closed-threads.ts';
 import { HistoryBudget } from './history-budget.ts';
 import type { LinksCommand } from './link-update.ts';
 import { Note, previewOf } from './note.ts';
@@ -20,6 +21,7 @@ import type {
   RenameCommand,
   RestoreCommand,
   RevisionCommand,
+  ThreadsCommand,
 } from './note.ts';
 import { judgeDraft } from './note-merge.ts';
 import type { BroughtDraft } from './note-merge.ts';
@@ -44,6 +46,7 @@ import { limits } from '../types.ts';
 import type {
   AcceptedEdit,
   ApplyContext,
+  ClosedThread,
   Command,
   DeletedNote,
   EditorId,
@@ -126,6 +129,13 @@ export class Notebook {
     const note = this.#require(command.note);
     const refusal = typeof note === 'string' ? note : note.settleDoubt(command, context);
     return refusal === null ? applied({ type: 'doubt-settled', note: command.note }) : noEffect(refusal);
+  }
+
+  recordThreads(command: ThreadsCommand, context: ApplyContext, rules: LevelRules): Applied {
+    if (!rules.keepsClosedThreads || !isThreadChanges(command.threads)) return noEffect('bad-command');
+    const note = this.#require(command.note);
+    const refusal = typeof note === 'string' ? note : note.recordThreads(command, context);
+    return refusal === null ? applied({ type: 'threads-recorded', note: command.note }) : noEffect(refusal);
   }
 
   edit(command: EditCommand, context: ApplyContext, rules: LevelRules): Applied {
@@ -287,6 +297,10 @@ export class Notebook {
 
   doubtsOf(id: NoteId): readonly Doubt[] {
     return this.#find(id)?.doubts ?? [];
+  }
+
+  closedThreadsOf(id: NoteId): readonly ClosedThread[] {
+    return this.#find(id)?.closedThreads ?? noClosedThreads;
   }
 
   /** Returns the notes in the bin, last deleted first. */

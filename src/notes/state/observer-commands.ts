@@ -9,6 +9,7 @@ export function isOpenToObservers(command: Command, { member }: ApplyContext, ru
     case 'rename-note':
     case 'pin-note':
     case 'settle-doubt':
+    case 'record-threads':
     case 'edit-note':
     case 'merge-note':
     case 'update-links':

@@ -13,13 +13,14 @@
  *                  in format 2: former titles, (former title, log index)*, log index of the title,
  *                  (editor, sequence, last accepted sequence, version, atMs, if the flags say so: other edit)*
  *       other edit = 0, or sequence and atMs
- *       flags    = the sum of 1 (pinned), in format 2: 2 (dated), in format 4: 4 (doubts) and 8 (retagged last), in format 6: 16 (other edits)
+ *       flags    = the sum of 1 (pinned), in format 2: 2 (dated), in format 4: 4 (doubts) and 8 (retagged last), in format 6: 16 (other edits) and 32 (threads)
  *       change   = changedIndex, changedBy, changedAtMs
  *       text*    = up to `cutLength` UTF-16 units of the text, as UTF-8 to the end of the block
  *       edits*   = record* (edit-record.ts): the latest edits of the note, oldest first
  *       past     = record* (revision-record.ts): the revisions of the note, oldest first
  *       stamps*  = in format 2: see stamps/encoding.ts
  *       doubts   = if the flags say so: doubt* (stamps/doubt-encoding.ts), oldest first
+ *       threads  = if the flags say so: thread* (closed-threads.ts), oldest first
  *     then for each note in the bin: index, member, time and size of its deletion, and in format 4 a 1 for a moved note; then its blocks, as above
  *     deleted* = id*, up to `deletedPerBlock` in a block; in format 6, a tombstone block for each of these IDs follows
  *       tombstone = writers, (writer, step)*, edits, (editor, sequence, atMs)*

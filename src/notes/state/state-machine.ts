@@ -28,6 +28,7 @@ import type { Tombstone } from './tombstone.ts';
 import type {
   AcceptedEdit,
   ApplyContext,
+  ClosedThread,
   Command,
   EditorId,
   HeldTitle,
@@ -109,6 +110,8 @@ export class NotesState {
         return this.#notebook.rename(command, context, this.rules);
       case 'pin-note':
         return this.#notebook.pin(command, context);
+      case 'record-threads':
+        return this.#notebook.recordThreads(command, context, this.rules);
       case 'settle-doubt':
         return this.#notebook.settleDoubt(command, context, this.rules);
       case 'edit-note':
@@ -238,6 +241,11 @@ export class NotesState {
   /** Returns the places of a note where a merge has guessed, oldest first. Empty below feature level 4. */
   doubtsOf(id: NoteId): readonly Doubt[] {
     return this.#notebook.doubtsOf(id);
+  }
+
+  /** Oldest first, including threads that have been reopened. Returns the same array until they change. */
+  closedThreadsOf(id: NoteId): readonly ClosedThread[] {
+    return this.#notebook.closedThreadsOf(id);
   }
 
   /** Returns true for a note that is in the bin or left it, unless too many left it since then. */

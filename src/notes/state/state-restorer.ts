@@ -6,6 +6,7 @@ import { rulesOf, supportedFeatureLevel, type LevelRules } from '../feature-leve
 import { maximumRecordBytes } from '../recent-edits/edit-record.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import { moveMark, type BinnedCapture } from './bin.ts';
+import { decodeClosedThreads, noClosedThreads } from './closed-threads.ts';
 import { HistoryReader } from './history-reader.ts';
 import { InviteTable, inviteKeyBytes } from './invite-table.ts';
 import type { InviteState } from './invite-table.ts';
@@ -251,6 +252,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const revisions = Revisions.decode(yield, text.length, rules);
   const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors, origin) : null;
   const doubts = hasFlag(4) ? parseDoubts(yield, text) : [];
+  const closedThreads = hasFlag(32) ? decodeClosedThreads(yield) : noClosedThreads;
   return {
     id,
     title,
@@ -265,11 +267,12 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     stamps,
     titles,
     doubts,
+    closedThreads,
   };
 }
 
 function allNoteFlags({ keepsTombstones, storesDoubts }: LevelRules): number {
-  if (keepsTombstones) return 31;
+  if (keepsTombstones) return 63;
   return storesDoubts ? 15 : 3;
 }
 

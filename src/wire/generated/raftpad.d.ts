@@ -1452,6 +1452,7 @@ export declare namespace raftpad {
         withholdLines?: raftpad.WithholdLines;
         settleDoubt?: raftpad.SettleDoubt;
         reopenInvite?: raftpad.ReopenInvite;
+        recordThreads?: raftpad.RecordThreads;
     }
     namespace Command {
         const codec: () => Codec<Command>;
@@ -1521,6 +1522,33 @@ export declare namespace raftpad {
         const codec: () => Codec<SettleDoubt>;
         function encode(obj: Partial<SettleDoubt>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<SettleDoubt>): SettleDoubt;
+    }
+    interface RecordThreads {
+        note?: string;
+        sequence?: number;
+        closed: raftpad.ClosedThread[];
+        retracted: string[];
+    }
+    namespace RecordThreads {
+        const codec: () => Codec<RecordThreads>;
+        function encode(obj: Partial<RecordThreads>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<RecordThreads>): RecordThreads;
+    }
+    interface ClosedThread {
+        id?: string;
+        outcome?: string;
+        by?: string;
+        atMs?: number;
+        passage?: string;
+        prefix?: string;
+        suffix?: string;
+        line?: number;
+        comments: string[];
+    }
+    namespace ClosedThread {
+        const codec: () => Codec<ClosedThread>;
+        function encode(obj: Partial<ClosedThread>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<ClosedThread>): ClosedThread;
     }
     interface BeginRevision {
         note?: string;

@@ -9181,6 +9181,10 @@ export var raftpad;
                         w.uint32(186);
                         raftpad.ReopenInvite.codec().encode(obj.reopenInvite, w);
                     }
+                    if (obj.recordThreads != null) {
+                        w.uint32(194);
+                        raftpad.RecordThreads.codec().encode(obj.recordThreads, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -9328,6 +9332,12 @@ export var raftpad;
                                 });
                                 break;
                             }
+                            case 24: {
+                                obj.recordThreads = raftpad.RecordThreads.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.recordThreads
+                                });
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -9335,6 +9345,8 @@ export var raftpad;
                         }
                     }
                     let found = 0;
+                    if (obj.recordThreads != null && found++ > 0)
+                        delete obj.recordThreads;
                     if (obj.reopenInvite != null && found++ > 0)
                         delete obj.reopenInvite;
                     if (obj.settleDoubt != null && found++ > 0)
@@ -9799,6 +9811,208 @@ export var raftpad;
         }
         SettleDoubt.decode = decode;
     })(SettleDoubt = raftpad.SettleDoubt || (raftpad.SettleDoubt = {}));
+    let RecordThreads;
+    (function (RecordThreads) {
+        let _codec;
+        RecordThreads.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.note != null) {
+                        w.uint32(10);
+                        w.string(obj.note);
+                    }
+                    if (obj.sequence != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.sequence);
+                    }
+                    if (obj.closed != null && obj.closed.length > 0) {
+                        for (const value of obj.closed) {
+                            w.uint32(26);
+                            raftpad.ClosedThread.codec().encode(value, w);
+                        }
+                    }
+                    if (obj.retracted != null && obj.retracted.length > 0) {
+                        for (const value of obj.retracted) {
+                            w.uint32(34);
+                            w.string(value);
+                        }
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        closed: [],
+                        retracted: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.sequence = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                if (opts.limits?.closed != null && obj.closed.length === opts.limits.closed) {
+                                    throw new MaxLengthError('Decode error - repeated field "closed" had too many elements');
+                                }
+                                obj.closed.push(raftpad.ClosedThread.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.closed$
+                                }));
+                                break;
+                            }
+                            case 4: {
+                                if (opts.limits?.retracted != null && obj.retracted.length === opts.limits.retracted) {
+                                    throw new MaxLengthError('Decode error - repeated field "retracted" had too many elements');
+                                }
+                                obj.retracted.push(reader.string());
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, RecordThreads.codec());
+        }
+        RecordThreads.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, RecordThreads.codec(), opts);
+        }
+        RecordThreads.decode = decode;
+    })(RecordThreads = raftpad.RecordThreads || (raftpad.RecordThreads = {}));
+    let ClosedThread;
+    (function (ClosedThread) {
+        let _codec;
+        ClosedThread.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.id != null) {
+                        w.uint32(10);
+                        w.string(obj.id);
+                    }
+                    if (obj.outcome != null) {
+                        w.uint32(18);
+                        w.string(obj.outcome);
+                    }
+                    if (obj.by != null) {
+                        w.uint32(26);
+                        w.string(obj.by);
+                    }
+                    if (obj.atMs != null) {
+                        w.uint32(32);
+                        w.uint64Number(obj.atMs);
+                    }
+                    if (obj.passage != null) {
+                        w.uint32(42);
+                        w.string(obj.passage);
+                    }
+                    if (obj.prefix != null) {
+                        w.uint32(50);
+                        w.string(obj.prefix);
+                    }
+                    if (obj.suffix != null) {
+                        w.uint32(58);
+                        w.string(obj.suffix);
+                    }
+                    if (obj.line != null) {
+                        w.uint32(64);
+                        w.uint64Number(obj.line);
+                    }
+                    if (obj.comments != null && obj.comments.length > 0) {
+                        for (const value of obj.comments) {
+                            w.uint32(74);
+                            w.string(value);
+                        }
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        comments: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.id = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.outcome = reader.string();
+                                break;
+                            }
+                            case 3: {
+                                obj.by = reader.string();
+                                break;
+                            }
+                            case 4: {
+                                obj.atMs = reader.uint64Number();
+                                break;
+                            }
+                            case 5: {
+                                obj.passage = reader.string();
+                                break;
+                            }
+                            case 6: {
+                                obj.prefix = reader.string();
+                                break;
+                            }
+                            case 7: {
+                                obj.suffix = reader.string();
+                                break;
+                            }
+                            case 8: {
+                                obj.line = reader.uint64Number();
+                                break;
+                            }
+                            case 9: {
+                                if (opts.limits?.comments != null && obj.comments.length === opts.limits.comments) {
+                                    throw new MaxLengthError('Decode error - repeated field "comments" had too many elements');
+                                }
+                                obj.comments.push(reader.string());
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, ClosedThread.codec());
+        }
+        ClosedThread.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, ClosedThread.codec(), opts);
+        }
+        ClosedThread.decode = decode;
+    })(ClosedThread = raftpad.ClosedThread || (raftpad.ClosedThread = {}));
     let BeginRevision;
     (function (BeginRevision) {
         let _codec;

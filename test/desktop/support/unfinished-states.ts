@@ -215,6 +215,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   'the question before leaving': dialog(onLaptops('leave-button')),
   'the question before a removal': dialog(onLaptops('remove-member')),
   'the question before emptying the bin': dialog(click('nav-bin', 'empty-bin')),
+  'the closed threads': { ...dialog(click('next-comment', 'resolve-comment', 'show-closed-threads')), text: thread },
   'the help': dialog(keys('F1')),
   'an enlarged picture': { ...dialog(({ app }) => app.get('picture').locator('img').click()), text: pictureName },
 

@@ -49,11 +49,11 @@ describe.each(transports)('over %s', (transport) => {
       'files.list',
       'files.read',
     ];
-    const ofWriters = ['notes.push', 'presence.show', 'images.addPiece'];
+    const ofWriters = ['notes.push', 'threads.closed', 'presence.show', 'images.addPiece'];
 
     it.each([
       ['read', 'note', ofEveryone],
-      ['suggest', 'note', [...ofEveryone, 'notes.push', 'presence.show']],
+      ['suggest', 'note', [...ofEveryone, 'notes.push', 'threads.closed', 'presence.show']],
       ['write', 'tag', [...ofEveryone, ...ofWriters, 'search']],
     ] as const)(
       'with the right to %s a %s, only the listed methods answer, and nothing else leaves the laptop',
@@ -73,6 +73,7 @@ describe.each(transports)('over %s', (transport) => {
         const probes: Record<string, unknown[]> = {
           'notes.list': [{}, { named: 'Zebra' }, { named: hidden }],
           'notes.open': [{ note: hidden }],
+          'threads.closed': [{ note: hidden }],
           'notes.close': [{ note: hidden }],
           'notes.push': [insertion(state, 0, 'x')],
           'presence.show': [{ selection }],

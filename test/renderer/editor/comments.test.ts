@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { reopenThread } from '../../../renderer/editor/comments/reopen-thread.ts';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
 import { partsOfComment } from '../../../src/notes/markdown/note-comments.ts';
@@ -270,4 +271,23 @@ it('a dragged passage takes its thread along', () => {
   const changes = [keys.state.selection.main, { from: keys.state.doc.length, insert: 'b' }];
   keys.dispatch({ changes, userEvent: 'move.drop' });
   expect(short(keys.state.doc.toString())).toBe('a  c⟦b⟧');
+});
+
+it.each([
+  ['returns to its passage', '‸Old chairs.\n\nWe need chairs soon. Ask Bo.', ['chairs', 'Why?'], 'need {==chairs'],
+  ['follows a reworded passage', '‸We need ten seats soon. Ask Bo.', ['ten seats', 'Why?'], 'need {==ten'],
+  ['stays visible without its passage', '‸- Tea', ['', 'Why?'], '- Tea{>>'],
+  [
+    'joins a reply that arrived late',
+    `‸We need chairs{>>Bo · ${time} · k3f9x2: Late<<} soon. Ask Bo.`,
+    ['chairs', 'Why?', 'Late'],
+    'need {==chairs',
+  ],
+])('a reopened thread %s', (_case, text, card, source) => {
+  const keys = editorWith(text);
+  const comments = [{ by: 'Ana', atMs: 0, text: 'Why?', source: tail.slice(3) }];
+  const place = { prefix: 'We need ', passage: 'chairs', suffix: ' soon. Ask Bo.', line: 1 };
+  reopenThread(keys.view, { thread: 'k3f9x2', outcome: 'resolved', by: 'Bo', atMs: 0, comments, ...place });
+  expect(cardTexts(keys)).toEqual([card]);
+  expect(keys.state.doc.toString()).toContain(source);
 });

@@ -20,7 +20,7 @@ function begin(keys: Keyboard, words?: string): string {
 }
 
 function hostTakes(before: string, after: string): boolean {
-  const steps = differsOnlyInComments(before, after, ['Ana']);
+  const steps = differsOnlyInComments(before, after, ({ signature }) => signature?.name === 'Ana');
   for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
 }
 

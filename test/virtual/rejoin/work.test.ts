@@ -22,6 +22,24 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     return { group, notes: notes as [string, string, string], leaver, stayer, reunite };
   }
 
+  it('the closed threads of both sides are kept', async () => {
+    const {
+      group,
+      notes: [note],
+      leaver,
+      stayer,
+      reunite,
+    } = await split(['{==Bus==}{>>When?<<}\n\n{==Hut==}{>>Where?<<}']);
+    await group.replace(leaver, note, '{==Bus==}{>>When?<<}', 'Bus');
+    await group.replace(stayer, note, '{==Hut==}{>>Where?<<}', 'Hut');
+    await reunite();
+    const { threads } = await group.call(stayer, 'threads.closed', { note });
+    expect(threads.map(({ by, passage }) => [by, passage])).toEqual([
+      [leaver.name, 'Bus'],
+      [stayer.name, 'Hut'],
+    ]);
+  });
+
   it('text, titles and pins of both sides are merged, and an open editor follows', async () => {
     const {
       group,

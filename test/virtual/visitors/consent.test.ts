@@ -101,7 +101,7 @@ const others = `
   readInvite recover refuse registers.compareAndSet registers.get registers.set rejoin remove removeGuests requestJoin
   revokeInvite search setName setVotes sleep status subscribe tags.list tags.notes tags.tree tasks.list testPeer
   unplug unsent.read unsent.write visits.create visits.end visits.extend visits.list visits.preview
-  visits.previewRename visits.shareNow wake doubts.versions suggestions.list`;
+  visits.previewRename visits.shareNow wake doubts.versions suggestions.list threads.closed`;
 
 it('each method of the API says whether it shares a note at once', () => {
   expect([...Object.keys(rows), ...others.trim().split(/\s+/)].sort()).toEqual(Object.keys(methods).sort());

@@ -37,12 +37,13 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
     access,
     lifetime: new Lifetime(new Stopwatch(parts.clock), Infinity),
     photos: [],
+    comments: [],
     keys: { id: visit } as LinkKeys,
   };
   const status = new VisitorStatus(() => member.status());
   const own = {
     status,
-    edits: new VisitorEdits(),
+    edits: new VisitorEdits(async () => undefined),
     photos: new VisitorPhotos(async () => undefined),
     searches: new SerialQueue(),
     changed: new Emitter<void>(),

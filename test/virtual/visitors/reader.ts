@@ -14,10 +14,12 @@ export class Reader {
   onMessage: (json: string) => void = () => undefined;
   /** Set this to false for a visitor who does only what the test says. */
   opensNotes = true;
+  /** Takes effect with the next `connect`. The device stays the same. */
+  name: string;
   socket!: PlainSocket;
   readonly #host: Laptop;
   readonly #visit: string;
-  readonly #name: string;
+  readonly #device: string;
   readonly #calls = new Map<unknown, { resolve(result: unknown): void; reject(error: Error): void }>();
   readonly #open = new Set<string>();
   #lastId = 0;
@@ -25,7 +27,8 @@ export class Reader {
   constructor(host: Laptop, visit: string, name = 'Mia') {
     this.#host = host;
     this.#visit = visit;
-    this.#name = name;
+    this.name = name;
+    this.#device = Buffer.alloc(16, name).toString('hex');
   }
 
   get titles(): string[] {
@@ -40,7 +43,7 @@ export class Reader {
   async connect(): Promise<void> {
     this.#open.clear();
     this.socket = MemoryVisitPort.of(this.#host.member).connect(this.#visit, (json) => this.#receive(json));
-    this.socket.sendToHost({ name: this.#name, device: Buffer.alloc(16, this.#name).toString('hex') });
+    this.socket.sendToHost({ name: this.name, device: this.#device });
     await this.call('subscribe', { topics: [...eventTopics] });
     await this.#list();
   }

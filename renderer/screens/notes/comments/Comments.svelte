@@ -27,6 +27,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import Bubble from './Bubble.svelte';
   import { topsInMargin } from './card-layout.ts';
+  import ClosedThreads from './ClosedThreads.svelte';
   import { provideCommentHost, type CommentHost } from './comment-host.ts';
   import Thread from './Thread.svelte';
   import ThreadBubble from './ThreadBubble.svelte';
@@ -240,6 +241,7 @@
       )}><Icon name="comment" />{i18n.number(count)}</button
   >
 {/if}
+<ClosedThreads {view} openCount={count + suggestionCount} mayReopen={!isReadOnly && host.mayDecide} />
 
 <!-- Svelte removes the elements between the first and the last one of a component, so the moved ones need a parent. -->
 <div hidden>

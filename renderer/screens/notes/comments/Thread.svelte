@@ -18,9 +18,8 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import type { IconName } from '../../../ui/icons.ts';
-  import PersonName from '../../../ui/people/PersonName.svelte';
   import { useCommentHost } from './comment-host.ts';
-  import CommentAuthor from './CommentAuthor.svelte';
+  import CommentByline from './CommentByline.svelte';
   import CommentField from './CommentField.svelte';
   import CommentText from './CommentText.svelte';
   import SuggestedWords from './SuggestedWords.svelte';
@@ -68,7 +67,7 @@
 
   function send(): void {
     const time = new Date().toISOString().replace(/\.\d+/, '');
-    if (written(sendDraft(view.state, card.key, { name: host.ownName, time }))) discard();
+    if (written(sendDraft(view.state, card.key, host.sign(time)))) discard();
   }
 
   function discard(): void {
@@ -133,20 +132,10 @@
     {@const edit = hasField && card.edit?.comment.source === comment.source ? card.edit : null}
     <div class="comment" data-testid="comment">
       <header>
-        {#if signature === null}
-          <span class="hint">{t.unsigned}</span>
-        {:else}
-          {@const atMs = Date.parse(signature.time)}
-          {@const name = host.names.presentName(signature.name)}
-          <CommentAuthor {name} />
-          <b><PersonName {name} /></b>
-          {#if atMs > 0}
-            <time class="hint one-line" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
-          {/if}
-        {/if}
+        <CommentByline {signature} />
         {#if hasButtons}
           <span class="buttons">
-            {#if signature !== null && host.names.presentName(signature.name) === host.ownName}
+            {#if signature !== null && host.isOwn(signature)}
               <span class="own">
                 {@render button('pen', t.edit, 'edit-comment', () => beginEdit(comment))}
                 {@render button('trash', t.delete, 'delete-comment', () =>
@@ -241,13 +230,6 @@
   .active .unsent {
     overflow-wrap: anywhere;
     white-space: pre-wrap;
-  }
-  b {
-    font-weight: 600;
-  }
-  /* The time gives way before the name. */
-  time {
-    flex-shrink: 100;
   }
   .buttons,
   .own {

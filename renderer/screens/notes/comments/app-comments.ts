@@ -9,9 +9,21 @@ import type { CommentHost } from './comment-host.ts';
 
 export function commentHost(app: AppState, note: string): CommentHost {
   const { member } = app;
+  const ownName = (): string => member.nameOf(member.self ?? '');
   return {
-    get ownName() {
-      return member.nameOf(member.self ?? '');
+    sign: (time) => ({ name: ownName(), time }),
+    isOwn: ({ name }) => member.names.presentName(name) === ownName(),
+    closedThreads: {
+      get hash() {
+        return app.notes.find(note)?.closedThreadsHash;
+      },
+      list: async () => (await app.connection.call('threads.closed', { note })).threads,
+      takeRequest() {
+        if (app.requestedThread?.note !== note) return null;
+        const { thread } = app.requestedThread;
+        app.requestedThread = null;
+        return thread;
+      },
     },
     get people() {
       return member.people;

@@ -1,11 +1,21 @@
 import { createContext } from 'svelte';
+import type { ClosedThreadLine } from '../../../../src/api/contract.ts';
 import type { GroupNames } from '../../../../src/notes/markdown/agenda/mentions.ts';
+import type { CommentSignature } from '../../../../src/notes/text/critic-marks.ts';
 import type { Person } from '../../../ui/people/person.ts';
 
 /** Everything that the comments need from the app, or from the page of a visitor. */
 export interface CommentHost {
-  /** The name under new comments. */
-  readonly ownName: string;
+  /** Signs a new comment. */
+  sign(time: string): Omit<CommentSignature, 'thread'>;
+  isOwn(signature: CommentSignature): boolean;
+  readonly closedThreads: {
+    /** See `NoteLine.closedThreadsHash`. */
+    readonly hash: number | undefined;
+    list(): Promise<readonly ClosedThreadLine[]>;
+    /** Returns the thread that “For me” has asked to show, once. */
+    takeRequest(): string | null;
+  };
   readonly people: readonly Pick<Person, 'name' | 'color' | 'initials'>[];
   /** The names that complete an `@`. */
   readonly mentionable: readonly string[];

@@ -12,12 +12,14 @@
     text: string;
     author: string | null;
     testId: string;
+    /** True for an item of an expanded review. */
+    isNested?: boolean;
     /** The box or the icon in front. */
     children: Snippet;
     /** A button at the end. */
     action?: Snippet;
   }
-  let { line, text, author, testId, children, action }: Props = $props();
+  let { line, text, author, testId, isNested = false, children, action }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const isNew = $derived('isNew' in line && line.isNew);
@@ -32,12 +34,15 @@
     const [from, to] = place;
     const hasCard = 'sides' in line || ('type' in line && line.type !== 'text');
     const cursor = 'task' in line ? to + 1 : hasCard ? to : from;
-    if (folder === app.groups.shown) app.openNote(note, [cursor, cursor], { isBeside: asksForBeside(event) });
+    if ('closed' in line && folder === app.groups.shown) {
+      app.requestedThread = { note, thread: line.closed.thread };
+      app.showNote(note, { isBeside: asksForBeside(event) });
+    } else if (folder === app.groups.shown) app.openNote(note, [cursor, cursor], { isBeside: asksForBeside(event) });
     else void app.closing.switchTo(folder, { type: 'note', note, place: [cursor, cursor] });
   }
 </script>
 
-<li data-testid={testId} data-new={isNew}>
+<li class:nested={isNested} data-testid={testId} data-new={isNew}>
   {@render children()}
   <button type="button" data-testid="open-line" onclick={open}>
     <span dir="auto" class:new={isNew}
@@ -65,6 +70,9 @@
     grid-template-columns: auto minmax(0, 1fr) auto;
     padding: 2px 0;
     border-top: 1px solid var(--hair);
+  }
+  .nested {
+    margin-inline-start: 32px;
   }
   button {
     display: grid;

@@ -2,23 +2,27 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { InboxMention, InboxTask, TaskLine } from '../../../../src/api/contract.ts';
+  import { inboxRows } from '../../../../src/api/notes/inbox-order.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { ForMeState, type InGroup } from '../../../state/notes/for-me-state.svelte.ts';
+  import { ForMeState, type ForMeRow, type InGroup } from '../../../state/notes/for-me-state.svelte.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import Icon from '../../../ui/Icon.svelte';
+  import type { IconName } from '../../../ui/icons.ts';
   import { aiming } from '../../../ui/input/aiming.ts';
   import { command } from '../../commands/commands.ts';
   import { authorName } from '../author-name.ts';
   import { plainPreview } from '../plain-preview.ts';
   import AgendaList from './AgendaList.svelte';
   import AgendaRow from './AgendaRow.svelte';
+  import { reviewSummary } from './review-summary.ts';
 
   type FinishableLine = InGroup<TaskLine | InboxTask | InboxMention>;
 
   const app = useApp();
   const t = $derived(i18n.messages);
   const page = new ForMeState(app.connection, app.groups);
+  const expanded = $state<Record<string, boolean>>({});
   let isAiming = $state(false);
   const lists = $derived(isAiming ? untrack(() => page.lists) : page.lists);
   const isEmpty = $derived(lists.doubts.total + lists.mentions.total + lists.mine.total === 0);
@@ -38,28 +42,38 @@
   function authorOf(line: FinishableLine): string | null {
     if (!('origin' in line) || line.origin.by === null) return null;
     const name = authorName({ name: line.origin.by, visitor: line.origin.visitor });
+    if ('closed' in line) return t.comments.closed.by[line.closed.outcome](name);
     return 'type' in line && line.type !== 'text' ? t.forMe.wrote[line.onMyText ?? line.type](name) : name;
   }
 
+  function iconOf({ type, onMyText, closed }: InboxMention): IconName {
+    if (closed !== undefined) return 'resolved';
+    return type === 'text' ? 'mention' : onMyText === 'suggestion' ? 'suggest' : 'comment';
+  }
+
+  function keyOf([{ folder, note, mention }, ...others]: ForMeRow<InboxMention>): string {
+    return `${folder} ${note} ${others.length > 0 ? 'review' : mention}`;
+  }
+
   /** The person's own change shows at once, although the pointer aims at the next row. */
-  async function setDone(line: FinishableLine, isDone: boolean): Promise<void> {
-    await page.setDone(line, isDone);
+  async function setDone(row: ForMeRow, isDone: boolean): Promise<void> {
+    await page.setDone(row, isDone);
     isAiming = false;
   }
 
-  async function finish(line: FinishableLine): Promise<void> {
-    await setDone(line, true);
-    const undo = { label: t.window.undo, run: () => reopen(line) };
-    const start = wordsOf(line).replace(/(?<=^.{60}).+/su, '…');
+  async function finish(row: ForMeRow, text: string): Promise<void> {
+    await setDone(row, true);
+    const undo = { label: t.window.undo, run: () => reopen(row) };
+    const start = text.replace(/(?<=^.{60}).+/su, '…');
     if (!app.projector.isOn) app.toast.show(t.forMe.ticked(start), undo);
   }
 
-  function reopen(line: FinishableLine): void {
-    void app.toasting(() => setDone(line, false));
+  function reopen(row: ForMeRow): void {
+    void app.toasting(() => setDone(row, false));
   }
 
   function ticked(task: FinishableLine, box: HTMLInputElement): void {
-    void app.toasting(() => finish(task).finally(() => (box.checked = false)));
+    void app.toasting(() => finish([task], wordsOf(task)).finally(() => (box.checked = false)));
   }
 </script>
 
@@ -76,27 +90,42 @@
   {/each}
 {/snippet}
 
+{#snippet doneButton(row: ForMeRow, text: string, isDone: boolean)}
+  <button
+    type="button"
+    class="button quiet"
+    data-testid="mark-done"
+    onclick={() => (isDone ? reopen(row) : void app.toasting(() => finish(row, text)))}
+    >{isDone ? t.forMe.reopen : t.forMe.markDone}</button
+  >
+{/snippet}
+
 {#snippet mentionRows(mentions: readonly InGroup<InboxMention>[], isDone: boolean)}
-  {#each mentions as line (`${line.folder} ${line.note} ${line.mention}`)}
-    <AgendaRow
-      line={isDone ? { ...line, isNew: false } : line}
-      text={wordsOf(line)}
-      author={authorOf(line)}
-      testId="mention"
-    >
-      <span
-        ><Icon name={line.type === 'text' ? 'mention' : line.onMyText === 'suggestion' ? 'suggest' : 'comment'} /></span
-      >
-      {#snippet action()}
+  {#each inboxRows(isDone ? mentions.map((line) => ({ ...line, isNew: false })) : mentions) as row (keyOf(row))}
+    {@const isReview = row.length > 1}
+    {@const key = `${isDone} ${keyOf(row)}`}
+    {@const isExpanded = expanded[key] === true}
+    {#if isReview}
+      {@const summary = reviewSummary(row)}
+      <AgendaRow {...summary} testId="review">
         <button
           type="button"
-          class="button quiet"
-          data-testid="mark-done"
-          onclick={() => (isDone ? reopen(line) : void app.toasting(() => finish(line)))}
-          >{isDone ? t.forMe.reopen : t.forMe.markDone}</button
+          class="button quiet square"
+          aria-label={t.forMe.expand}
+          title={t.forMe.expand}
+          aria-expanded={isExpanded}
+          data-testid="expand-review"
+          onclick={() => (expanded[key] = !isExpanded)}><Icon name={isExpanded ? 'down' : 'turn'} size={16} /></button
         >
-      {/snippet}
-    </AgendaRow>
+        {#snippet action()}{@render doneButton(row, summary.text, isDone)}{/snippet}
+      </AgendaRow>
+    {/if}
+    {#each isReview && !isExpanded ? [] : row as line (line.mention)}
+      <AgendaRow {line} text={wordsOf(line)} author={authorOf(line)} isNested={isReview} testId="mention">
+        <span><Icon name={iconOf(line)} /></span>
+        {#snippet action()}{@render doneButton([line], wordsOf(line), isDone)}{/snippet}
+      </AgendaRow>
+    {/each}
   {/each}
 {/snippet}
 

@@ -16,13 +16,16 @@ export function gridKeys(list: HTMLElement): () => void {
     const row = current?.closest('li');
     if (current === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     const column = controlsOf(row).indexOf(current);
+    // Only some rows have a control in front, so columns are aligned from the end.
+    const inColumn = (other: Element | null | undefined): HTMLElement | undefined =>
+      controlsOf(other).at(column - controlsOf(row).length) ?? controlsOf(other)[0];
     const targets: Readonly<Record<string, HTMLElement | undefined>> = {
       ArrowLeft: controlsOf(row)[column - 1],
       ArrowRight: controlsOf(row)[column + 1],
-      ArrowUp: controlsOf(row?.previousElementSibling)[column],
-      ArrowDown: controlsOf(row?.nextElementSibling)[column],
-      Home: controlsOf(list.firstElementChild)[column],
-      End: controlsOf(list.lastElementChild)[column],
+      ArrowUp: inColumn(row?.previousElementSibling),
+      ArrowDown: inColumn(row?.nextElementSibling),
+      Home: inColumn(list.firstElementChild),
+      End: inColumn(list.lastElementChild),
     };
     if (event.key in targets) event.preventDefault();
     targets[event.key]?.focus();

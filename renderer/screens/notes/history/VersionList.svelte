@@ -8,7 +8,7 @@
   import { plainPreview } from '../plain-preview.ts';
   import type { HistoryState } from './history-state.svelte.ts';
   import { authorName } from '../author-name.ts';
-  import { authorNames, changedWords } from './version-words.ts';
+  import { authorNames, changedWords, decisionWords, isMainlyDecision } from './version-words.ts';
 
   interface Props {
     history: HistoryState;
@@ -69,11 +69,14 @@
         <small>
           {#if marksWaiting && version.waiting}{t.history.waitingVersion}{/if}
           {#if what.type === 'changed'}
-            {#if what.heading !== ''}{t.history.below(plainPreview(what.heading))}{/if}
-            {#if what.removed.lines > 0}<del>−&nbsp;{changedWords(what.removed)}</del>{/if}
-            {#if what.added.lines > 0}<ins>+&nbsp;{changedWords(what.added)}</ins>{/if}
-            {#if what.added.lines + what.removed.lines === 0}{t.history.spacing}{/if}
-            {#if what.otherPlaces > 0}{t.history.otherPlaces(what.otherPlaces)}{/if}
+            {decisionWords(what)}
+            {#if !isMainlyDecision(what)}
+              {#if what.heading !== ''}{t.history.below(plainPreview(what.heading))}{/if}
+              {#if what.removed.lines > 0}<del>−&nbsp;{changedWords(what.removed)}</del>{/if}
+              {#if what.added.lines > 0}<ins>+&nbsp;{changedWords(what.added)}</ins>{/if}
+              {#if what.added.lines + what.removed.lines === 0}{t.history.spacing}{/if}
+              {#if what.otherPlaces > 0}{t.history.otherPlaces(what.otherPlaces)}{/if}
+            {/if}
           {:else}
             {t.history[what.type]}
           {/if}

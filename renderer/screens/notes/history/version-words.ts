@@ -1,4 +1,5 @@
-import type { AuthorLine, ChangedText, VersionLine } from '../../../../src/api/contract.ts';
+import type { AuthorLine, ChangedText, ChangeSummary, VersionLine } from '../../../../src/api/contract.ts';
+import { mayHaveCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { authorName, markedLine } from '../author-name.ts';
 import { plainExcerpt } from './plain-excerpt.ts';
@@ -22,4 +23,15 @@ export function versionName(version: VersionLine, self: string | null): string {
 /** Quotes a short text, and counts the lines of a long one. */
 export function changedWords({ start, lines }: ChangedText): string {
   return lines > 2 ? i18n.messages.history.lines(lines) : plainExcerpt(start);
+}
+
+/** For example: “Rejected Bo’s suggestion.” */
+export function decisionWords({ closed = [] }: ChangeSummary): string {
+  const words = i18n.messages.comments.closed.inHistory;
+  return closed.map(({ outcome, author, count }) => words[outcome](author, count)).join(' ');
+}
+
+/** True if an excerpt of the largest change would only show the markup of a closed thread. */
+export function isMainlyDecision({ closed, removed }: ChangeSummary): boolean {
+  return closed !== undefined && mayHaveCriticMarks(removed.start);
 }

@@ -14,14 +14,16 @@ import {
   type NoteTask,
 } from '../../../notes/markdown/agenda/note-agenda.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { numbering } from '../../../notes/text/comment-threads.ts';
-import type { NoteId } from '../../../notes/types.ts';
+import type { ClosedThread, NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ComparedLine } from './changed-lines.ts';
+import { outcomeLines } from './closed-thread-lines.ts';
 import { FirstInOrder } from './first-in-order.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { TimedNotes } from './timed-notes.ts';
@@ -29,8 +31,14 @@ import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export interface AgendaOptions extends TextSources {
   readonly clock: LaptopClock;
+  readonly notes: Pick<NotesState, 'texts' | 'closedThreadsOf'>;
   readonly documents: TextSources['documents'] & Pick<Documents, 'use' | 'edit'>;
   readonly directory: Pick<MemberDirectory, 'members' | 'formerNamesOf'>;
+}
+
+export interface InboxSource extends SearchableNote {
+  /** Default: the closed threads that the note has now. */
+  readonly closed?: readonly ClosedThread[];
 }
 
 interface ListBounds {
@@ -113,11 +121,11 @@ export class Agenda {
   }
 
   /** Returns the lines that may address this person, for each of the notes that has any. */
-  async ownLinesIn(notes: Iterable<SearchableNote>): Promise<Map<SearchableNote, OwnLine[]>> {
+  async ownLinesIn(notes: Iterable<InboxSource>): Promise<Map<SearchableNote, OwnLine[]>> {
     const reader = this.reader();
     const found = new Map<SearchableNote, OwnLine[]>();
     await this.#visit(notes, reader, (source, agenda) => {
-      const lines = ownLines(source, agenda, reader);
+      const lines = ownLines(source, agenda, this.#closedIn(source), reader);
       if (lines.length > 0) found.set(source, lines);
     });
     return found;
@@ -145,6 +153,10 @@ export class Agenda {
     return { name: people[0]?.name ?? '', group: new GroupNames(people), namesKey: JSON.stringify(people) };
   }
 
+  #closedIn({ note, closed }: InboxSource): readonly ClosedThread[] {
+    return closed ?? this.#options.notes.closedThreadsOf(note);
+  }
+
   async #visit(
     notes: Iterable<SearchableNote>,
     reader: OwnPerson,
@@ -160,7 +172,8 @@ export class Agenda {
   ): Generator<void, void> {
     for (const note of notes) {
       const agenda = this.#known(note.text, reader) ?? (yield* this.#agendaOf(note.text, reader));
-      if (agenda !== emptyAgenda && !agenda.isTemplate) visit(note, agenda);
+      const isEmpty = agenda === emptyAgenda && this.#closedIn(note).length === 0;
+      if (!isEmpty && !agenda.isTemplate) visit(note, agenda);
       yield;
     }
   }
@@ -187,12 +200,18 @@ function taskLine({ source, task: { id, at, text, due, people } }: FoundTask, ow
   return { ...placeIn(source, at, at + '[ ]'.length), task: id, text, due, people, mine };
 }
 
-function ownLines(source: SearchableNote, agenda: NoteAgenda, reader: OwnPerson): OwnLine[] {
+function ownLines(
+  source: SearchableNote,
+  agenda: NoteAgenda,
+  closed: readonly ClosedThread[],
+  reader: OwnPerson,
+): OwnLine[] {
   const tasks = agenda.tasks.filter(({ people }) => people.includes(reader.name)).slice(-mostOwnLines);
   const addressed = mentionLines(source, agenda, reader);
   const mentions = [
     ...addressed.filter(({ onMyText }) => onMyText === undefined).slice(-mostOwnLines),
     ...addressed.filter(({ onMyText }) => onMyText !== undefined).slice(-mostOwnLines),
+    ...outcomeLines(source, closed, reader),
   ];
   if (tasks.length + mentions.length === 0) return [];
 

@@ -171,6 +171,7 @@ export class InboxArrivals {
    */
   #otherOrigin(line: OwnLine['line'], note: NoteLine, lastEdits: LastEdits): (LineOrigin & { by: string }) | null {
     const { clock, self } = this.#options;
+    if ('closed' in line && line.by !== null) return { by: line.by, atMs: line.atMs };
     const edit = lastEdits(line.place[1]);
     const atMs = edit?.atMs ?? clock.dateMs();
     if (edit?.visitor !== undefined) return { by: edit.name, visitor: edit.visitor, atMs };

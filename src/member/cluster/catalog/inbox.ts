@@ -1,4 +1,4 @@
-import { compareMentions, compareTasks } from '../../../api/notes/inbox-order.ts';
+import { compareMentions, compareTasks, inboxRows } from '../../../api/notes/inbox-order.ts';
 import type { InboxMention, InboxResults, InboxTask, LineOrigin, PartialList } from '../../../api/notes/inbox.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -26,6 +26,7 @@ interface InboxRequest {
   readonly limit: number;
   readonly withinMs: number;
   readonly newSinceMs: number;
+  readonly groupsReviews: boolean;
 }
 
 interface InboxLines {
@@ -46,7 +47,7 @@ export class Inbox {
     return this.#options.marks.newCount;
   }
 
-  async list({ limit, withinMs, newSinceMs }: InboxRequest): Promise<InboxResults['inbox.list']> {
+  async list({ limit, withinMs, newSinceMs, groupsReviews }: InboxRequest): Promise<InboxResults['inbox.list']> {
     const { clock, agenda, mentionWatch } = this.#options;
     await mentionWatch.lookNow();
     const notes = new TimedNotes(clock, localTexts(this.#options), withinMs);
@@ -54,10 +55,12 @@ export class Inbox {
     const all: InboxLines = { tasks: [], mentions: [], done: [] };
     await runInSlices(clock, this.#sortInto(all, found, newSinceMs), sliceMs, {});
     const firstOf = <Line>(lines: Line[]): PartialList<Line> => ({ lines: lines.slice(0, limit), total: lines.length });
+    const firstRows = (lines: InboxMention[]): PartialList<InboxMention> =>
+      groupsReviews ? { lines: inboxRows(lines).slice(0, limit).flat(), total: lines.length } : firstOf(lines);
     return {
       tasks: firstOf(all.tasks.sort(compareTasks)),
-      mentions: firstOf(all.mentions.sort(compareMentions)),
-      done: firstOf(all.done.sort(compareMentions)),
+      mentions: firstRows(all.mentions.sort(compareMentions)),
+      done: firstRows(all.done.sort(compareMentions)),
       isComplete: notes.isComplete,
     };
   }

@@ -1,16 +1,17 @@
 import { Text } from '@codemirror/state';
 import { hasMentionSign } from '../../../notes/markdown/agenda/mentions.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { noClosedThreads } from '../../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { criticMarksIn } from '../../../notes/text/critic-marks.ts';
-import type { NoteId } from '../../../notes/types.ts';
+import type { ClosedThread, NoteId } from '../../../notes/types.ts';
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
 import { messageOf } from '../../errors.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import type { NoteListChange } from '../../shared/member-events.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
-import type { Agenda, OwnLine } from './agenda.ts';
+import type { Agenda, InboxSource, OwnLine } from './agenda.ts';
 import type { InboxArrivals } from './arrivals.ts';
 import { OriginalLines } from './copied-lines.ts';
 import type { InboxMarks } from './inbox-marks.ts';
@@ -18,15 +19,22 @@ import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
 export interface MentionWatchOptions extends TextSources {
   readonly clock: LaptopClock;
-  readonly notes: Pick<NotesState, 'texts' | 'document'>;
+  readonly notes: Pick<NotesState, 'texts' | 'document' | 'closedThreadsOf'>;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly marks: Pick<InboxMarks, 'load' | 'save'>;
   readonly arrivals: Pick<InboxArrivals, 'edited' | 'added' | 'deleted'>;
   readonly events: Pick<ClusterEvents, 'isOver'>;
 }
 
+interface SeenNote {
+  readonly text: Text;
+  readonly closed: readonly ClosedThread[];
+}
+
+const unseen: SeenNote = { text: Text.empty, closed: noClosedThreads };
+
 interface ChangedNotes {
-  readonly edited: { readonly before: SearchableNote; readonly after: SearchableNote }[];
+  readonly edited: { readonly before: InboxSource; readonly after: InboxSource }[];
   readonly deleted: Set<NoteId>;
 }
 
@@ -41,7 +49,7 @@ const longestWaitMs = 15_000;
 export class MentionWatch {
   readonly #options: MentionWatchOptions;
   readonly #looks = new SerialQueue();
-  readonly #lastTexts = new Map<NoteId, Text>();
+  readonly #lastSeen = new Map<NoteId, SeenNote>();
   /** Null stands for all notes. */
   readonly #changed = new Map<NoteId | null, { readonly sinceMs: number; readonly lastMs: number }>();
   #timer: Timer | null = null;
@@ -58,7 +66,8 @@ export class MentionWatch {
 
   /** No line of the present texts will be new. */
   takeTextsAsKnown(): void {
-    for (const { note, text } of localTexts(this.#options)) this.#lastTexts.set(note, text);
+    for (const { note, text } of localTexts(this.#options))
+      this.#lastSeen.set(note, { text, closed: this.#options.notes.closedThreadsOf(note) });
   }
 
   stop(): void {
@@ -75,7 +84,7 @@ export class MentionWatch {
     const { clock } = this.#options;
     const lastMs = clock.awakeMs();
     // The first notes of a laptop that is repaired are no news.
-    if (change.type === 'replaced' && this.#lastTexts.size === 0) return this.takeTextsAsKnown();
+    if (change.type === 'replaced' && this.#lastSeen.size === 0) return this.takeTextsAsKnown();
     for (const note of change.type === 'replaced' ? [null] : change.notes)
       this.#changed.set(note, { sinceMs: this.#changed.get(note)?.sinceMs ?? lastMs, lastMs });
     this.#plan();
@@ -110,11 +119,12 @@ export class MentionWatch {
 
   /** Returns the notes that were changed or deleted since the last look. An original comes before its copy. */
   #differingNotes(): NoteId[] {
-    const deleted = new Set(this.#lastTexts.keys());
+    const deleted = new Set(this.#lastSeen.keys());
     const changed: NoteId[] = [];
     for (const { note, text } of localTexts(this.#options)) {
       deleted.delete(note);
-      if (text !== this.#lastTexts.get(note)) changed.push(note);
+      const seen = this.#lastSeen.get(note);
+      if (text !== seen?.text || this.#options.notes.closedThreadsOf(note) !== seen.closed) changed.push(note);
     }
     return [...deleted, ...changed.reverse()];
   }
@@ -142,10 +152,17 @@ export class MentionWatch {
   }
 
   /** A note that addresses nobody is empty here, so that it needs no parser. */
-  *#textsBefore({ edited }: ChangedNotes): Generator<SearchableNote> {
+  *#textsBefore({ edited }: ChangedNotes): Generator<InboxSource> {
     const earlier = new Map(edited.map(({ before }) => [before.note, before]));
-    for (const [note, text] of this.#lastTexts)
-      yield earlier.get(note) ?? { note, title: '', text: addressingParts(text) === '' ? Text.empty : text };
+    for (const [note, { text }] of this.#lastSeen)
+      yield (
+        earlier.get(note) ?? {
+          note,
+          title: '',
+          text: addressingParts(text) === '' ? Text.empty : text,
+          closed: noClosedThreads,
+        }
+      );
   }
 
   *#announce(
@@ -168,13 +185,14 @@ export class MentionWatch {
   *#changedSigns(notes: readonly NoteId[]): Generator<void, ChangedNotes> {
     const changed: ChangedNotes = { edited: [], deleted: new Set() };
     for (const note of notes) {
-      const [before = Text.empty, text] = [this.#lastTexts.get(note), this.#textOf(note)];
+      const [before = unseen, text] = [this.#lastSeen.get(note), this.#textOf(note)];
       // A deleted note keeps its last text, because it may come back.
       if (text === undefined) changed.deleted.add(note);
-      if (text === undefined || text === before) continue;
-      this.#lastTexts.set(note, text);
-      if (addressingParts(text) !== addressingParts(before))
-        changed.edited.push({ before: { note, title: '', text: before }, after: { note, title: '', text } });
+      const closed = this.#options.notes.closedThreadsOf(note);
+      if (text === undefined || (text === before.text && closed === before.closed)) continue;
+      this.#lastSeen.set(note, { text, closed });
+      if (closed !== before.closed || addressingParts(text) !== addressingParts(before.text))
+        changed.edited.push({ before: { note, title: '', ...before }, after: { note, title: '', text, closed } });
       yield;
     }
     return changed;

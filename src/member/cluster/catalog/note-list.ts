@@ -6,9 +6,11 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { LatestChange, NoteId, NoteSummary } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { systemClock, type LaptopClock } from '../../../system/clock.ts';
+import { localClosedThreads } from '../editing/thread-records.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { ChangeTimes } from './change-times.ts';
+import { hashOfClosedThreads } from './closed-thread-lines.ts';
 import { commentHashes } from './comment-hashes.ts';
 import type { Documents, LocalNote } from '../editing/documents.ts';
 
@@ -59,9 +61,11 @@ export class NoteList {
     times.learn(shown.changedBy, shown.changedAtMs);
     const text = (local ?? notes.document(note))?.text;
     const comments = text === undefined ? [] : commentHashes(text, () => directory.nameOf(self));
+    const closed = localClosedThreads(notes, note, local);
     const line = {
       ...noteLine(shown, (member) => directory.nameOf(member), documents.isWaiting(note), times),
       ...(comments.length > 0 && { comments }),
+      ...(closed.length > 0 && { closedThreadsHash: hashOfClosedThreads(closed) }),
     };
     if (local?.hasDraft !== true) return line;
     return { ...line, preview: previewOf(local.text), draftHolders: [self, ...local.holders] };

@@ -16,6 +16,8 @@ import { noEffectError } from '../../raft/proposals.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { changesOf, firstLocalIndex, localPast, localVersions, type LocalVersion } from '../editing/local-versions.ts';
 import type { MendWatch } from '../editing/mend-watch.ts';
+import { localClosedThreads } from '../editing/thread-records.ts';
+import { decisionsIn } from './closed-thread-lines.ts';
 import type { NoteListOptions } from './note-list.ts';
 import { ownPassages, writingSteps } from './passage-authors.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
@@ -49,25 +51,34 @@ export class NoteVersions {
     const versions = this.#localVersions(note);
     const isNew = notes.past(note) === null && documents.isArriving(note);
     const committed = isNew ? [] : await this.#listCommitted(note);
-    const local = versions.map((each) => this.#localLine(each, committed.length === 0 && each === versions.at(-1)));
+    const local = versions.map((each) =>
+      this.#localLine(note, each, committed.length === 0 && each === versions.at(-1)),
+    );
     return [...local, ...committed];
   }
 
-  #localLine(version: LocalVersion, isFirst: boolean): VersionLine {
+  #localLine(note: NoteId, version: LocalVersion, isFirst: boolean): VersionLine {
     const { index, edits, before, after } = version;
     const splices: Splice[] = [];
-    changesOf(version).iterChangedRanges((fromBefore, toBefore, from, to) => {
+    const changes = changesOf(version);
+    changes.iterChangedRanges((fromBefore, toBefore, from, to) => {
       splices.push({ from, to, insert: before.sliceString(fromBefore, toBefore) });
     });
-    const authors = [...new Set(edits.map(authorId))];
+    const authors = [...new Set(edits.map(authorId))].map((id) => this.#authorLine(authorWithId(id)));
+    const { notes, documents } = this.#options;
+    const closed = localClosedThreads(notes, note, documents.local(note));
     return {
       index,
-      authors: authors.map((id) => this.#authorLine(authorWithId(id))),
+      authors,
       atMs: this.#options.times.shown(edits.at(-1)?.atMs ?? 0),
       what:
         isFirst && before.length === 0
           ? { type: 'began' }
-          : { type: 'changed', ...describeRevision({ revision: { reverse: { splices } }, after }) },
+          : {
+              type: 'changed',
+              ...describeRevision({ revision: { reverse: { splices } }, after }),
+              ...decisionsIn({ before, after, changes }, authors, closed),
+            },
       waiting: true,
     };
   }
@@ -80,22 +91,24 @@ export class NoteVersions {
   async #listCommitted(note: NoteId): Promise<VersionLine[]> {
     if (this.#options.documents.local(note)?.isNew === true) return [];
     const past = this.#pastOf(note);
-    const { times } = this.#options;
+    const { notes, times } = this.#options;
     const lines: VersionLine[] = [];
     let oldestText = past.text;
     // A change of tags and a visitor's first edit begin a revision like a restoration. Only an older version with the same text proves one.
     const restorations = new Map<number, Text>();
     const restored = new Set<number>();
     const each = (step: RevisionStep): void => {
-      const { index, authors, atMs, kind } = step.revision;
+      const { index, atMs, kind } = step.revision;
+      const authors = step.revision.authors
+        .flatMap(({ editor }) => past.editors[editor] ?? [])
+        .map((id) => this.#authorLine(authorWithId(id)));
+      const decisions = decisionsIn({ ...step, changes: step.back.invertedDesc }, authors, notes.closedThreadsOf(note));
       lines.push({
         index,
-        authors: authors
-          .flatMap(({ editor }) => past.editors[editor] ?? [])
-          .map((id) => this.#authorLine(authorWithId(id))),
+        authors,
         // A future time is wrong. The revision happened before the next one.
         atMs: times.shown(times.isAhead(atMs) ? (lines.at(-1)?.atMs ?? atMs) : atMs),
-        what: { type: 'changed', ...describeRevision(step) },
+        what: { type: 'changed', ...describeRevision(step), ...decisions },
       });
       if (kind === 'restore') restorations.set(index, step.after);
       for (const [later, text] of restorations)

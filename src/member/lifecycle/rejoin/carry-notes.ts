@@ -8,6 +8,7 @@ import { containedEdit, encodeTombstone } from '../../../notes/state/tombstone.t
 import { limits, type NoteId } from '../../../notes/types.ts';
 import type { FileLayer } from '../../../storage/files/file-layer.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { localClosedThreads } from '../../cluster/editing/thread-records.ts';
 import { AttachmentStore } from '../../cluster/images/attachment-store.ts';
 import { heldNoteId } from '../../cluster/sharing/held-notes.ts';
 import { ApiError } from '../../errors.ts';
@@ -43,7 +44,7 @@ export class NoteCarrier {
     this.#knownIndex = Math.max(abandoned.commonIndex, merged);
   }
 
-  /** Carries text, titles, attachments, pins and the bin. Returns the notes that could not be merged. */
+  /** Carries text, titles, attachments, closed threads, pins and the bin. Returns the notes that could not be merged. */
   async carryChanges(): Promise<Set<NoteId>> {
     const notes = new AbandonedNotes(this.#abandoned, this.#surviving);
     const pins = pinsToCarry(
@@ -112,6 +113,7 @@ export class NoteCarrier {
     }
     const deletes = isDeleted && this.#deletionHolds(own);
     const isMerged = drafts !== null && (await this.#bring(note, drafts));
+    await this.#carryClosedThreads(own);
     // The note was in the bin at the fork, so the abandoned side has restored it.
     const restores = !isDeleted && (notes.deletedIndex(note) ?? Infinity) <= this.#abandoned.commonIndex;
     if (!restores && !deletes && pinned === undefined) return isMerged;
@@ -123,6 +125,17 @@ export class NoteCarrier {
     if (pinned !== undefined) await documents.pin(note, pinned, commitProgress.stallLimit());
     if (deletes) await this.#delete(note, session.isMoved || this.#abandoned.notes.isMoved(note));
     return isMerged;
+  }
+
+  async #carryClosedThreads({ note, session }: AbandonedNote): Promise<void> {
+    const { notes, documents, commitProgress } = this.#surviving;
+    const known = new Set(notes.closedThreadsOf(note).flatMap(({ comments }) => comments));
+    const missing = localClosedThreads(this.#abandoned.notes, note, session).filter(({ comments }) =>
+      comments.some((source) => !known.has(source)),
+    );
+    if (missing.length === 0 || !notes.rules.keepsClosedThreads) return;
+    await this.#committed(note);
+    if (notes.document(note) !== null) await documents.addClosedThreads(note, missing, commitProgress.stallLimit());
   }
 
   /** A change that the deleter has not seen keeps the note, as after any offline period. */

@@ -24,6 +24,8 @@ const savedLink = z.object({
   isEarlier: z.literal(true).optional(),
   /** The photos that visitors have added. They count for the budget, and visitors may write their addresses. */
   photos: z.array(z.object({ name: z.string(), bytes: z.number() })).default(() => []),
+  /** Hashes that tie each comment to the visitor who wrote it, oldest first: see `VisitorComments`. */
+  comments: z.array(z.string()).default(() => []),
 });
 
 const savedVisits = z.object({

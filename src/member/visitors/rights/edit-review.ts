@@ -6,7 +6,7 @@ import { differsOnlyInComments } from '../../../notes/markdown/only-comments.ts'
 import { sparingTags } from '../../../notes/markdown/tags/guarded-tags.ts';
 import type { TagReader } from '../../../notes/markdown/tags/tag-reader.ts';
 import { allowedPart, splicesOf } from '../../../notes/text/allowed-part.ts';
-import { mayHaveCriticMarks } from '../../../notes/text/critic-marks.ts';
+import { mayHaveCriticMarks, type NoteComment } from '../../../notes/text/critic-marks.ts';
 import { limits } from '../../../notes/types.ts';
 import { suggestedOutcomes } from './suggested-outcomes.ts';
 
@@ -15,8 +15,8 @@ export interface EditRules {
   readonly tags: readonly string[];
   /** The note gains no attachment, except for those with these hashes. */
   readonly attachments: ReadonlySet<string>;
-  /** The signatures of a visitor who may only comment and suggest. Null: the visitor may write. */
-  readonly reviewer: readonly string[] | null;
+  /** Tells which comments a reviewer may add or remove. Null: the visitor may write. */
+  readonly reviewer: ((comment: NoteComment) => boolean) | null;
 }
 
 export interface EditReview {

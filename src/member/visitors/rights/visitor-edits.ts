@@ -1,21 +1,24 @@
 import type { Text } from '@codemirror/state';
 import type { NoteResults } from '../../../api/contract.ts';
-import { visitLimits, visitorMarks } from '../../../api/visits/visitor.ts';
+import { visitLimits } from '../../../api/visits/visitor.ts';
 import { templateTag } from '../../../notes/markdown/tags/tag-names.ts';
 import { refusedEdit } from '../../../notes/session/document-change.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { sliceMs } from '../../cluster/catalog/local-texts.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { refusalError, type LocalNote } from '../../cluster/editing/documents.ts';
-import { ApiError } from '../../errors.ts';
+import { localClosedThreads } from '../../cluster/editing/thread-records.ts';
+import { ApiError, messageOf } from '../../errors.ts';
 import type { Validated } from '../../server/rpc.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { VisitLink } from '../links/links-file.ts';
 import { attachmentHashes, hashInName, reviewEdit, type EditReview } from './edit-review.ts';
+import { VisitorComments } from './visitor-comments.ts';
 
 /** A visitor, as far as an edit needs one. */
 export interface EditingVisitor {
+  readonly id: string;
   readonly name: string;
   readonly link: VisitLink;
   readonly parts: ClusterParts;
@@ -36,6 +39,11 @@ export class VisitorEdits {
   readonly #queue = new SerialQueue();
   /** The hashes of the attachments that visitors have deleted from a note. They may paste these again, or undo. */
   readonly #cutAttachments = new WeakMap<LocalNote, ReadonlySet<string>>();
+  readonly #saveLinks: () => Promise<void>;
+
+  constructor(saveLinks: () => Promise<void>) {
+    this.#saveLinks = saveLinks;
+  }
 
   /** Like `Documents.push`. */
   async push(visitor: EditingVisitor, params: PushParams): Promise<PushAnswer> {
@@ -53,7 +61,7 @@ export class VisitorEdits {
     const { note, epoch, version, updates } = params;
     for (let attempt = 1; attempt <= reviewAttempts; attempt += 1) {
       await visitor.requireShared(note);
-      const { clock, documents, sharing } = visitor.parts;
+      const { clock, notes, documents, sharing } = visitor.parts;
       const session = visitor.openNotes.has(note) ? documents.local(note) : null;
       if (session === null) throw refusalError(refusedEdit('stale-document'));
       const changes = session.preview(epoch, version, updates);
@@ -65,7 +73,10 @@ export class VisitorEdits {
           ...(this.#cutAttachments.get(session) ?? []),
           ...visitor.link.photos.map(({ name }) => hashInName(name)),
         ]),
-        reviewer: visitor.link.access === 'write' ? null : visitorMarks.map((mark) => visitor.name + mark),
+        reviewer:
+          visitor.link.access === 'write'
+            ? null
+            : new VisitorComments(visitor, note).editableIn(before, localClosedThreads(notes, note, session)),
       };
       const review = await runInSlices(
         clock,
@@ -96,10 +107,17 @@ export class VisitorEdits {
     const name = notes.rules.namesVisitors ? visitor.name : null;
     // A reviewer could otherwise offer any change of the text as one side of a warning.
     const original = visitor.link.access === 'write' ? (params.original ?? null) : null;
-    const persisted = documents.push(note, epoch, version, updates, { kept: review.kept, name, original });
+    const by = new VisitorComments(visitor, note);
+    const persisted = documents.push(note, epoch, version, updates, { kept: review.kept, name, original, by });
+    const hasCommented = by.claimAdded(before, session.text, localClosedThreads(notes, note, session));
     this.#rememberCut(session, before);
-    const { refused } = await persisted;
+    const [{ refused }] = await Promise.all([persisted, hasCommented ? this.#saveOwners() : null]);
     return { refused: review.refused ?? refused };
+  }
+
+  /** The edit has been accepted, so a failure must not fail the call. The next save includes these owners. */
+  #saveOwners(): Promise<void> {
+    return this.#saveLinks().catch((error: unknown) => console.error(`raftpad: ${messageOf(error)}`));
   }
 
   #rememberCut(session: LocalNote, before: Text): void {

@@ -1,9 +1,11 @@
 /** The one table of all that a visitor may do. A method or a topic that is not named here is refused, also a future one. */
 import type { FileLine } from '../../../api/attachments/images.ts';
 import type { EventTopic, Method } from '../../../api/contract.ts';
+import { listClosedThreads } from '../../cluster/catalog/closed-thread-lines.ts';
 import { missingAttachmentError } from '../../errors.ts';
 import type { Handlers } from '../../server/rpc.ts';
 import type { VisitLink } from '../links/links-file.ts';
+import { VisitorComments } from './visitor-comments.ts';
 import type { VisitorEvents } from './visitor-events.ts';
 import type { VisitorView } from './visitor-view.ts';
 
@@ -24,6 +26,7 @@ const visitorRights = {
   'files.read': everyone,
   search: ofSeveralNotes,
   'notes.push': reviewersAndWriters,
+  'threads.closed': reviewersAndWriters,
   'presence.show': reviewersAndWriters,
   'images.addPiece': writers,
 } satisfies Partial<Record<Method, (link: VisitLink) => boolean>>;
@@ -92,6 +95,15 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
     },
     'notes.push': ({ updates, ...position }) =>
       host.edits.push(view, { ...position, updates: updates.map((update) => view.withPrefix(update)) }),
+    'threads.closed': async ({ note }) => {
+      await view.requireShared(note);
+      const own = new VisitorComments(view, note);
+      const threads = listClosedThreads(view.parts, note).filter(({ comments }) =>
+        comments.some((each) => own.owns(each)),
+      );
+      // The surrounding text may date from a time when the note was not shared.
+      return { threads: threads.map((thread) => ({ ...thread, prefix: '', suffix: '' })) };
+    },
     'presence.show': ({ selection }) => {
       view.show(selection);
       return { version: selection && (view.parts.notes.document(selection.note)?.version ?? null) };

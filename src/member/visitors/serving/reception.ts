@@ -27,7 +27,7 @@ export interface ReceptionOptions {
   readonly hostKey: string;
   /** Returns the links that are valid now. */
   readonly links: () => readonly VisitLink[];
-  /** Persists the photos of the links. Rejects with ApiError. */
+  /** Persists the links with their photos and comment owners. Rejects with ApiError. */
   readonly saveLinks: () => Promise<void>;
 }
 
@@ -64,7 +64,7 @@ export class Reception {
       hostKey: options.hostKey,
       changed: this.changed,
       status: new VisitorStatus(options.status),
-      edits: new VisitorEdits(),
+      edits: new VisitorEdits(options.saveLinks),
       photos: new VisitorPhotos(options.saveLinks),
       searches: new SerialQueue(),
       ownTurn: () => turns.next(),

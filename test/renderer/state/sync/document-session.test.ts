@@ -105,6 +105,18 @@ describe('an open note', () => {
     expect([client.text, document.text.toString()]).toEqual(['base typed', 'base typed']);
   });
 
+  test('returns a comment that the member undid, even if its answer was lost', async () => {
+    const document = new LocalDocument('base');
+    const client = await opened(document);
+    client.type(4, 4, '{>>Why?<<}');
+    await client.memberReceives();
+    document.edit(4, 14, '');
+    document.restart();
+    void client.session.open();
+    await client.settle();
+    expect([client.text, client.refused]).toEqual(['base', ['Why?']]);
+  });
+
   test('resends a batch that the member did not persist before a crash', async () => {
     const document = new LocalDocument('base ');
     const client = await opened(document);

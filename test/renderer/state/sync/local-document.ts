@@ -116,6 +116,7 @@ export class Client implements Member {
   editor: TestEditor | null = null;
   state: SessionState = { type: 'opening' };
   pending: readonly Range[] = [];
+  readonly refused: string[] = [];
   readonly #document: LocalDocument;
   #toMember: (() => void)[] = [];
   #toEditor: (() => void)[] = [];
@@ -123,7 +124,13 @@ export class Client implements Member {
 
   constructor(document: LocalDocument, clientId: string) {
     this.#document = document;
-    const options = { member: this, note, clientId, onSettled: () => undefined };
+    const options = {
+      member: this,
+      note,
+      clientId,
+      onSettled: () => undefined,
+      onRefused: (texts: readonly string[]) => void this.refused.push(...texts),
+    };
     this.session = new DocumentSession(options, this.view());
   }
 

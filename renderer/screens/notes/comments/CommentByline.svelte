@@ -1,0 +1,33 @@
+<!-- The author and time of a comment, as items of a flex row. -->
+<script lang="ts">
+  import type { CommentSignature } from '../../../../src/notes/text/critic-marks.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import PersonName from '../../../ui/people/PersonName.svelte';
+  import { useCommentHost } from './comment-host.ts';
+  import CommentAuthor from './CommentAuthor.svelte';
+
+  let { signature }: { signature: CommentSignature | null } = $props();
+  const host = useCommentHost();
+</script>
+
+{#if signature === null}
+  <span class="hint">{i18n.messages.comments.unsigned}</span>
+{:else}
+  {@const atMs = Date.parse(signature.time)}
+  {@const name = host.names.presentName(signature.name)}
+  <CommentAuthor {name} />
+  <b><PersonName {name} /></b>
+  {#if atMs > 0}
+    <time class="hint one-line" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
+  {/if}
+{/if}
+
+<style>
+  b {
+    font-weight: 600;
+  }
+  /* The time gives way before the name. */
+  time {
+    flex-shrink: 100;
+  }
+</style>

@@ -1,0 +1,85 @@
+/** Presents closed threads to clients: in a note's list, in the inbox and in the history. */
+import type { Text } from '@codemirror/state';
+import crc32 from 'crc-32';
+import type { AddressedLine, AuthorLine, ChangeSummary, ClosedThreadLine } from '../../../api/contract.ts';
+import { visitorMarks } from '../../../api/visits/visitor.ts';
+import type { AgendaReader } from '../../../notes/markdown/agenda/note-agenda.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { lengthOfThreads } from '../../../notes/state/closed-threads.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { readComment } from '../../../notes/text/critic-marks.ts';
+import { commentSources, threadRemovals, type TextChange } from '../../../notes/text/removed-threads.ts';
+import { wholePairsLength } from '../../../notes/text/unicode.ts';
+import type { ClosedThread, NoteId } from '../../../notes/types.ts';
+import type { Documents } from '../editing/documents.ts';
+import { localClosedThreads } from '../editing/thread-records.ts';
+
+const maxInboxLength = 400;
+
+/** Implements `threads.closed`. Throws ApiError. */
+export function listClosedThreads(
+  { notes, documents }: { readonly notes: NotesState; readonly documents: Pick<Documents, 'use'> },
+  note: NoteId,
+): ClosedThreadLine[] {
+  const session = documents.use(note);
+  return stillClosed(localClosedThreads(notes, note, session), session.text).reverse();
+}
+
+/** Every closing moves its thread to the end, or at least adds comments. */
+export function hashOfClosedThreads(threads: readonly ClosedThread[]): number {
+  return crc32.str(`${threads.at(-1)?.id} ${threads.at(-1)?.atMs} ${lengthOfThreads(threads)}`);
+}
+
+/** Returns an inbox line for each thread that the reader took part in and someone else closed. */
+export function outcomeLines(
+  { note, title, text }: SearchableNote,
+  threads: readonly ClosedThread[],
+  reader: AgendaReader,
+): AddressedLine[] {
+  const isReader = (name: string | null): boolean => name !== null && reader.group.presentName(name) === reader.name;
+  return stillClosed(threads, text).flatMap(({ thread, outcome, by, atMs, comments }) => {
+    const lastOwn = comments.map((comment) => isReader(comment.by)).lastIndexOf(true);
+    if (lastOwn === -1 || isReader(by)) return [];
+    const news = comments.slice(Math.min(lastOwn + 1, comments.length - 1));
+    const words = news.map((comment) => comment.text.replace(/\s+/g, ' ')).join(' · ');
+    const excerpt = words.slice(0, wholePairsLength(words, maxInboxLength));
+    return { note, title, place: [0, 0], line: 1, type: 'reply', text: excerpt, by, atMs, closed: { thread, outcome } };
+  });
+}
+
+/** Counts the decisions in a version. They are derived from its text, so versions of every release have them. */
+export function decisionsIn(
+  change: TextChange,
+  authors: readonly AuthorLine[],
+  recorded: readonly ClosedThread[],
+): Pick<ChangeSummary, 'closed'> {
+  const counts = new Map<string, NonNullable<ChangeSummary['closed']>[number]>();
+  const names = authors.flatMap(({ name, visitor }) =>
+    visitor === undefined ? name : visitorMarks.map((mark) => visitor + mark),
+  );
+  for (const { thread, outcome: derived } of threadRemovals(change).filter(({ isPartial }) => !isPartial)) {
+    const record = recorded.find(({ id }) => id === thread.key);
+    // The text no longer shows the outcome if the version went on to edit the passage.
+    const outcome = derived === 'removed' ? (record?.outcome ?? derived) : derived;
+    const author = thread.comments[0]?.signature?.name ?? null;
+    const isDeletedByAuthor = record === undefined && outcome !== 'accepted' && names.includes(author ?? '');
+    if (outcome === 'removed' || isDeletedByAuthor) continue;
+    const key = `${outcome} ${author}`;
+    counts.set(key, { outcome, author, count: (counts.get(key)?.count ?? 0) + 1 });
+  }
+  return counts.size === 0 ? {} : { closed: [...counts.values()] };
+}
+
+/** A thread is open again once all its comments are back in the text, whether by Reopen, undo, paste or a merge. */
+function stillClosed(threads: readonly ClosedThread[], text: Text): ClosedThreadLine[] {
+  if (threads.length === 0) return [];
+  const open = commentSources(text);
+  return threads
+    .filter(({ comments }) => comments.some((source) => !open.has(source)))
+    .map(({ id, comments, ...closing }) => ({ thread: id, ...closing, comments: comments.map(commentLine) }));
+}
+
+function commentLine(source: string): ClosedThreadLine['comments'][number] {
+  const { signature, text } = readComment(source);
+  return { by: signature?.name ?? null, atMs: Date.parse(signature?.time ?? '') || null, text, source };
+}

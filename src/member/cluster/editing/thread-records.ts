@@ -1,0 +1,124 @@
+/** Records the threads that an edit on this laptop closes. The records wait in the outbox with the edit, so this works offline. */
+import { ChangeSet, type Text } from '@codemirror/state';
+import { Hasher, hashToHex } from '../../../notes/encoding/hash128.ts';
+import type { DocumentChange } from '../../../notes/session/document-change.ts';
+import type { NoteSession } from '../../../notes/session/note-session.ts';
+import { pieceLength } from '../../../notes/session/waiting-commands.ts';
+import { applyThreadChanges, lengthOfThreads } from '../../../notes/state/closed-threads.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { BareText } from '../../../notes/text/bare-text.ts';
+import type { NoteComment } from '../../../notes/text/critic-marks.ts';
+import { threadRemovals, type ThreadRemoval } from '../../../notes/text/removed-threads.ts';
+import { wholePairsLength } from '../../../notes/text/unicode.ts';
+import { limits, type ClosedThread, type NoteId } from '../../../notes/types.ts';
+
+/** The person who makes an edit. */
+export interface Commenter {
+  /** The name that signs their comments. */
+  readonly name: string;
+  owns(comment: NoteComment): boolean;
+}
+
+interface ClosingEdit {
+  readonly before: Text;
+  readonly updates: DocumentChange['updates'];
+  readonly atMs: number;
+  /** Default: the person at this laptop. */
+  readonly by?: Commenter | undefined;
+  /** See the updates of `notes.push`. */
+  readonly retracts?: boolean | undefined;
+}
+
+const contextLength = 48;
+const maxPassageLength = 2_000;
+/** A record with one comment must fit into a log entry. */
+const maxCommentLength = 100_000;
+
+/** Returns the closed threads of a note, with the uncommitted changes of its session. */
+export function localClosedThreads(
+  notes: Pick<NotesState, 'closedThreadsOf'>,
+  note: NoteId,
+  session: Pick<NoteSession, 'threadChanges'> | null,
+): readonly ClosedThread[] {
+  return (session?.threadChanges ?? []).reduce(applyThreadChanges, notes.closedThreadsOf(note));
+}
+
+/** Call this right after the session has accepted the edit, so that both are saved in one write. */
+export function recordClosedThreads(notes: NotesState, session: NoteSession, edit: ClosingEdit): void {
+  const { before, updates, atMs, retracts = false } = edit;
+  if (!notes.rules.keepsClosedThreads || updates.length === 0) return;
+  const changes = updates
+    .map((update) => ChangeSet.fromJSON(update.changes).desc)
+    .reduce((all, next) => all.composeDesc(next));
+  const removals = threadRemovals({ before, after: session.text, changes });
+  if (removals.length === 0) return;
+
+  const by = edit.by ?? memberAsCommenter(notes, session.editor);
+  const isRetraction = ({ removed, isPartial }: ThreadRemoval): boolean =>
+    (isPartial || (retracts && removed.length === 1)) && removed.every((comment) => by.owns(comment));
+  const recorded = new Set(localClosedThreads(notes, session.note, session).flatMap(({ comments }) => comments));
+  for (const source of removals.filter(isRetraction).flatMap(({ removed }) => removed.map(storedSource)))
+    if (recorded.has(source)) session.recordThreads({ closed: [], retracted: [source] }, atMs);
+
+  const bare = new BareText(before.toString());
+  const closed = removals
+    .filter((removal) => !isRetraction(removal))
+    .slice(-limits.closedThreads)
+    .map((removal) => ({ ...describeThread(removal, before, bare), by: by.name, atMs }));
+  // Substrings would keep the whole note in memory.
+  queueClosedThreads(session, structuredClone(closed), atMs);
+}
+
+/** Splits the threads into commands that are small enough for a slow network. The state machine rejoins the parts of a thread. */
+export function queueClosedThreads(session: NoteSession, threads: readonly ClosedThread[], atMs: number): void {
+  const parts = threads.flatMap((thread) =>
+    lengthOfThreads([thread]) <= pieceLength
+      ? thread
+      : thread.comments.map((source) => ({ ...thread, comments: [source] })),
+  );
+  let closed: ClosedThread[] = [];
+  let length = 0;
+  for (const part of parts) {
+    closed.push(part);
+    length += lengthOfThreads([part]);
+    if (length < pieceLength && part !== parts.at(-1)) continue;
+    session.recordThreads({ closed, retracted: [] }, atMs);
+    [closed, length] = [[], 0];
+  }
+}
+
+function memberAsCommenter(notes: NotesState, member: string): Commenter {
+  const { name = '?', formerNames = [] } = notes.member(member) ?? {};
+  return { name, owns: ({ signature }) => signature !== null && [name, ...formerNames].includes(signature.name) };
+}
+
+function describeThread(
+  { thread, outcome }: ThreadRemoval,
+  text: Text,
+  bare: BareText,
+): Omit<ClosedThread, 'by' | 'atMs'> {
+  const [place] = thread.places;
+  const from = bare.positionOf(place.from);
+  const to = Math.min(bare.positionOf(place.to), from + maxPassageLength);
+  return {
+    // The key of an unsigned thread is its whole first comment.
+    id: thread.comments[0]?.signature?.thread ?? hashToHex(new Hasher().text(thread.key).finish()),
+    outcome,
+    passage: sliceWholePairs(bare.text, from, to),
+    prefix: sliceWholePairs(bare.text, Math.max(0, from - contextLength), from),
+    suffix: sliceWholePairs(bare.text, to, to + contextLength),
+    line: text.lineAt(place.from).number,
+    comments: thread.comments.map(storedSource),
+  };
+}
+
+function storedSource({ source }: NoteComment): string {
+  const ending = '…<<}';
+  return source.length <= maxCommentLength
+    ? source
+    : sliceWholePairs(source, 0, maxCommentLength - ending.length) + ending;
+}
+
+function sliceWholePairs(text: string, from: number, to: number): string {
+  return text.slice(wholePairsLength(text, from), wholePairsLength(text, to));
+}

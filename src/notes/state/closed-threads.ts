@@ -1,0 +1,104 @@
+/** The closed comment threads of a note, oldest first: how they are updated, validated and stored. */
+import { ByteReader } from '../encoding/byte-reader.ts';
+import { ByteWriter } from '../encoding/byte-writer.ts';
+import { damaged } from '../encoding/snapshot-error.ts';
+import { isWellFormed } from '../text/unicode.ts';
+import { limits, threadOutcomes, type ClosedThread, type ThreadChanges } from '../types.ts';
+
+export const noClosedThreads: readonly ClosedThread[] = [];
+
+export function applyThreadChanges(threads: readonly ClosedThread[], changes: ThreadChanges): readonly ClosedThread[] {
+  const byId = new Map(threads.map((thread) => [thread.id, thread]));
+  for (const thread of changes.closed) {
+    const earlier = byId.get(thread.id);
+    byId.delete(thread.id);
+    byId.set(thread.id, earlier === undefined ? thread : mergeClosings(earlier, thread));
+  }
+  const retracted = new Set(changes.retracted);
+  const remaining = [...byId.values()]
+    .map((thread) => ({ ...thread, comments: thread.comments.filter((source) => !retracted.has(source)) }))
+    .filter(({ comments }) => comments.length > 0);
+  return withinBudget(remaining);
+}
+
+/** Two people who close a thread concurrently may have seen different replies, so all comments are kept. */
+function mergeClosings(earlier: ClosedThread, later: ClosedThread): ClosedThread {
+  const hasOnlyReplies = !later.comments.includes(earlier.comments[0] ?? '');
+  // As in the text, an acceptance wins over someone else's rejection.
+  const isOverruled = earlier.outcome === 'accepted' && earlier.by !== later.by;
+  const [winner, other] = hasOnlyReplies || isOverruled ? [earlier, later] : [later, earlier];
+  return { ...winner, comments: [...new Set([...winner.comments, ...other.comments])] };
+}
+
+function withinBudget(threads: readonly ClosedThread[]): readonly ClosedThread[] {
+  const kept = threads.slice(-limits.closedThreads);
+  for (let length = lengthOfThreads(kept); length > limits.closedThreadsLength;)
+    length -= lengthOfThreads(kept.splice(0, 1));
+  return kept;
+}
+
+/** Counts one extra unit per string, so that empty ones are not free. */
+export function lengthOfThreads(threads: readonly ClosedThread[]): number {
+  return threads
+    .flatMap(({ id, by, passage, prefix, suffix, comments }) => [id, by, passage, prefix, suffix, ...comments])
+    .reduce((sum, { length }) => sum + length + 1, 0);
+}
+
+type Unchecked<Value> = Partial<Record<keyof Value, unknown>>;
+
+export function isThreadChanges(value: unknown): value is ThreadChanges {
+  const { closed, retracted }: Unchecked<ThreadChanges> = value ?? {};
+  const isList = Array.isArray(closed) && closed.length <= limits.closedThreads;
+  return isList && closed.every(isClosedThread) && areStrings(retracted);
+}
+
+function isClosedThread(value: unknown): value is ClosedThread {
+  const { id, outcome, by, atMs, passage, prefix, suffix, line, comments }: Unchecked<ClosedThread> = value ?? {};
+  return (
+    threadOutcomes.some((known) => known === outcome) &&
+    [atMs, line].every((number) => Number.isSafeInteger(number) && Number(number) >= 0) &&
+    areStrings([id, by, passage, prefix, suffix]) &&
+    areStrings(comments)
+  );
+}
+
+function areStrings(values: unknown): boolean {
+  return Array.isArray(values) && values.every((value) => typeof value === 'string' && isWellFormed(value));
+}
+
+/** `thread = id, outcome, by, passage, prefix, suffix, atMs, line, comments, comment*` */
+export function encodeClosedThreads(threads: readonly ClosedThread[]): Uint8Array {
+  const writer = new ByteWriter();
+  for (const { id, outcome, by, passage, prefix, suffix, atMs, line, comments } of threads) {
+    for (const text of [id, outcome, by, passage, prefix, suffix]) writer.text(text);
+    for (const number of [atMs, line, comments.length]) writer.number(number);
+    for (const source of comments) writer.text(source);
+  }
+  return writer.view();
+}
+
+/** Reads at least one thread. Throws a `SnapshotError` if the block is invalid. */
+export function decodeClosedThreads(block: Uint8Array): ClosedThread[] {
+  const reader = new ByteReader(block);
+  const threads = [readThread(reader)];
+  while (!reader.atEnd && threads.length < limits.closedThreads) threads.push(readThread(reader));
+  reader.end();
+  if (lengthOfThreads(threads) > limits.closedThreadsLength) throw damaged('the closed threads are too large');
+  return threads;
+}
+
+function readThread(reader: ByteReader): ClosedThread {
+  const thread = {
+    id: reader.text(),
+    outcome: reader.text(),
+    by: reader.text(),
+    passage: reader.text(),
+    prefix: reader.text(),
+    suffix: reader.text(),
+    atMs: reader.number(),
+    line: reader.number(),
+    comments: Array.from({ length: reader.number(limits.closedThreadsLength) }, () => reader.text()),
+  };
+  if (!isClosedThread(thread)) throw damaged('a closed thread is invalid');
+  return thread;
+}

@@ -1,0 +1,154 @@
+import { ChangeSet } from '@codemirror/state';
+import { describe, expect, it } from 'vitest';
+import type { Change, VisitAccess } from '../../src/api/contract.ts';
+import { writeComment } from '../../src/notes/text/critic-marks.ts';
+import { foldersWith } from './support/decoded-files.ts';
+import type { Laptop } from './support/laptop.ts';
+import { Reader } from './visitors/reader.ts';
+import { sharedWork } from './visitors/scene.ts';
+
+const comment = (name: string, text: string): string =>
+  writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
+const [question, answer] = [comment('Bo', 'How many?'), comment('Ana', 'Order twenty.')];
+const onChairs = (...comments: string[]): string => `{==chairs==}${comments.join('')}`;
+
+async function report(passage: string, access: VisitAccess = 'suggest') {
+  const scene = await sharedWork(access);
+  const { office, time } = scene;
+  const note = await office.createNote(`We need ${passage} soon.\n\n#work`);
+  await time.pass(3_000);
+  type Person = Pick<Laptop, 'call'>;
+  return {
+    ...scene,
+    note,
+    replace: async (person: Person, words: string, insert: string, retracts = false) => {
+      const { epoch, version, text } = await time.finish(person.call('notes.open', { note }));
+      const from = text.indexOf(words);
+      const changes = ChangeSet.of({ from, to: from + words.length, insert }, text.length).toJSON() as Change;
+      const updates = [{ clientId: 'editor', changes, continues: false, retracts }];
+      const { refused } = await time.finish(person.call('notes.push', { note, epoch, version, updates }));
+      await time.pass(3_000);
+      return refused;
+    },
+    closedFor: async (person: Person) => {
+      const { threads } = await time.finish(person.call('threads.closed', { note }));
+      return threads.map(({ outcome, by, comments }) => [`${outcome} by ${by}`, ...comments.map(({ text }) => text)]);
+    },
+  };
+}
+
+it.each([
+  ['online', 'ABC'],
+  ['offline', 'BC'],
+])('an answer that is resolved %s survives a restart and reaches the person who asked', async (_case, room) => {
+  const { office, ana, bo, chen, call, replace, closedFor, restart } = await report(onChairs(question));
+  office.arrange(room);
+  await replace(ana, question, question + answer);
+  await replace(ana, onChairs(question, answer), 'chairs');
+  await restart(ana);
+  const closed = [['resolved by Ana', 'How many?', 'Order twenty.']];
+  if (room === 'BC') expect(await closedFor(ana)).toEqual(closed);
+  await office.gather();
+  expect([await closedFor(ana), await closedFor(bo)]).toEqual([closed, closed]);
+  expect((await call(bo, 'inbox.list', {})).mentions.lines).toMatchObject([
+    { text: 'Order twenty.', isNew: true, origin: { by: 'Ana' }, closed: { outcome: 'resolved' } },
+  ]);
+  for (const laptop of [ana, chen]) expect((await call(laptop, 'inbox.list', {})).mentions.total).toBe(0);
+});
+
+it('a thread that is deleted with its text stays readable until its note is permanently deleted', async () => {
+  const { office, time, ana, bo, note, call, replace, closedFor } = await report(onChairs(question));
+  await replace(ana, `We need ${onChairs(question)} soon.`, '');
+  expect(await closedFor(bo)).toEqual([['removed by Ana', 'How many?']]);
+  await call(ana, 'notes.delete', { note });
+  expect(await foldersWith('How many', ana.disk)).not.toEqual([]);
+  await call(ana, 'bin.empty', {});
+  await time.pass(10_000);
+  for (const { disk } of office.laptops) expect(await foldersWith('How many', disk)).toEqual([]);
+});
+
+it('a reopened thread leaves the list, and comments that their authors then delete do not return to it', async () => {
+  const { ana, bo, replace, closedFor } = await report(onChairs(question, answer));
+  await replace(ana, onChairs(question, answer), 'chairs');
+  await replace(bo, 'chairs', onChairs(question, answer));
+  expect(await closedFor(ana)).toEqual([]);
+  await replace(ana, answer, '');
+  await replace(bo, onChairs(question), 'chairs');
+  expect(await closedFor(ana)).toEqual([['resolved by Bo', 'How many?']]);
+  await replace(bo, 'chairs', onChairs(question));
+  await replace(bo, onChairs(question), 'chairs', true);
+  expect(await closedFor(ana)).toEqual([]);
+});
+
+it('the history does not call a deleted comment resolved', async () => {
+  const { bo, note, call, replace } = await report(onChairs(question));
+  await replace(bo, onChairs(question), 'chairs', true);
+  const { what } = (await call(bo, 'history.list', { note })).versions[0]!;
+  expect([what.type, 'closed' in what]).toEqual(['changed', false]);
+});
+
+it('a thread that is larger than a log entry is kept whole', async () => {
+  const texts = ['一', '二', '三'].map((letter) => letter.repeat(60_000));
+  const thread = onChairs(...texts.map((text) => comment('Bo', text)));
+  const { ana, bo, replace, closedFor } = await report(thread);
+  await replace(ana, thread, 'chairs');
+  expect(await closedFor(bo)).toEqual([['resolved by Ana', ...texts]]);
+});
+
+it.each([
+  ['rejected', 'chairs', 'chairs', 'old chairs'],
+  ['accepted', 'chairs', 'chairs', 'old chairs'],
+  ['accepted', '**red** chairs', '**red** chairs', '[seats](https://example.org)'],
+  ['accepted', 'these:\n\n- chairs\n- desks', 'chairs', ''],
+  ['accepted', 'these:\n\n| a | b |\n| - | - |\n| chairs | desks |\n\n', 'chairs | desks', '椅子'],
+] as const)('the list and the history name a suggestion as %s in %j', async (outcome, text, words, insert) => {
+  const { time, ana, bo, note, call, closedFor } = await report(text);
+  const from = `We need ${text}`.indexOf(words);
+  const { suggestion } = await call(bo, 'suggestions.add', { note, from, to: from + words.length, insert });
+  await time.pass(500);
+  await call(ana, outcome === 'accepted' ? 'suggestions.accept' : 'suggestions.reject', { note, suggestion });
+  await time.pass(500);
+  expect(await closedFor(bo)).toEqual([[`${outcome} by Ana`, `"${words}" → "${insert}"`]]);
+  const { versions } = await call(bo, 'history.list', { note });
+  expect(versions[0]!.what).toMatchObject({ closed: [{ outcome, author: 'Bo', count: 1 }] });
+});
+
+it('the limit of the inbox counts a review as one line only on request', async () => {
+  const { bo, call } = await report(onChairs(question, answer, comment('Chen', 'Thirty.')));
+  const count = async (groupsReviews: boolean) =>
+    (await call(bo, 'inbox.list', { limit: 1, groupsReviews })).mentions.lines.length;
+  expect([await count(false), await count(true)]).toEqual([1, 2]);
+});
+
+describe('a visitor who takes the name of another', () => {
+  const byMia = comment('Mia (visitor)', 'Which ones?');
+
+  async function withNamesake(access: VisitAccess) {
+    const scene = await report('chairs', access);
+    const { time, ana, mia, visit, replace, restart } = scene;
+    await replace(mia, 'chairs', onChairs(byMia));
+    mia.name = 'Mia Wu';
+    await restart(ana);
+    await time.pass(15_000);
+    const tom = new Reader(ana, visit, 'Tom');
+    tom.name = 'Mia';
+    await time.finish(tom.connect());
+    return { ...scene, tom };
+  }
+
+  it('cannot delete, edit or copy her comment, while she still can after a rename and a restart', async () => {
+    const { mia, tom, replace } = await withNamesake('suggest');
+    const edited = comment('Mia (visitor)', 'Fine.');
+    for (const insert of ['chairs', onChairs(edited), onChairs(byMia, byMia)])
+      expect(await replace(tom, onChairs(byMia), insert)).toBe('comments-only');
+    expect([await replace(mia, byMia, edited), await replace(mia, onChairs(edited), 'chairs')]).toEqual([null, null]);
+  });
+
+  it('can neither erase her comment nor read her closed thread, even with the right to write', async () => {
+    const { mia, tom, replace, closedFor } = await withNamesake('write');
+    await replace(tom, onChairs(byMia), 'chairs', true);
+    await replace(tom, 'chairs', onChairs(byMia));
+    await replace(tom, onChairs(byMia), 'chairs', true);
+    expect([await closedFor(mia), await closedFor(tom)]).toEqual([[['resolved by Mia (visitor)', 'Which ones?']], []]);
+  });
+});
