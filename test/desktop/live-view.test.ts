@@ -192,7 +192,7 @@ describe('the live view', { tags: 'linux' }, () => {
       expect(await shown(dee)).toEqual(atElection);
       await checkScreen(dee, 'recording');
       await dee.get('lab-slider').press('Home');
-      await dee.page.getByText('Logs are recorded only while somebody watches.').waitFor();
+      await dee.page.getByText('Logs are recorded only while someone is watching.').waitFor();
     });
 
     await step('rejects a damaged recording', async () => {

@@ -123,7 +123,7 @@ describe('the practice lab', () => {
     await leaders().waitFor();
     await press('.');
     await stepBackTo('not-elected');
-    expect(await app.get('lab-sentence').innerText()).toContain('asked at once');
+    expect(await app.get('lab-sentence').innerText()).toContain('asked at the same time');
     await checkScreen(app, 'practice-split-vote');
     await app.get('lab-slider').fill('150');
     await member(0, '[data-role=leader]').waitFor();
@@ -253,7 +253,7 @@ describe('the practice lab', () => {
       await student.get('toast').filter({ hasText: 'Copied' }).waitFor();
       const link = await student.electron.evaluate(({ clipboard }) => clipboard.readText());
       await open(link.slice(0, -20));
-      await app.get('toast').filter({ hasText: 'no complete run' }).waitFor();
+      await app.get('toast').filter({ hasText: 'run is incomplete' }).waitFor();
       await open(link);
       await app.get('run-damage').waitFor();
       await app.get('run-close').click();

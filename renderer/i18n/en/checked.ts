@@ -9,7 +9,7 @@ import {
 import { count, fullList, verb } from './grammar.ts';
 
 const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
-/** The sentences of the checker have these names in every language. */
+/** The checker's sentences use these names in every language. */
 export const serverName = (server: number): string => names[server] ?? String(server);
 
 const damage = (kind: DamageKind, text: string): { title: string; text: string } => ({
@@ -18,9 +18,9 @@ const damage = (kind: DamageKind, text: string): { title: string; text: string }
 });
 
 const theLines = (lines: readonly string[]): string =>
-  lines.length === 1 ? `The line ${lines.join()} is` : `The lines ${fullList(lines)} are`;
+  lines.length === 1 ? `The link ${lines.join()} is` : `The links ${fullList(lines)} are`;
 
-/** A run that `raftpad check` found. Its readers write a Raft, so both vocabularies use the terms of the paper. */
+/** A run that `raftpad check` found. Its readers are implementing Raft, so both vocabularies use the paper's terms. */
 export const checkedEn = {
   title: 'A run of your Raft',
   close: 'Back to the lessons',
@@ -41,45 +41,45 @@ export const checkedEn = {
   damage: (guarantee: string): string => `Damage: ${guarantee}`,
   started: 'All servers have started.',
   hint: 'Click a server or a dot to see what your program reported',
-  sentIn: (step: number): string => `The message left in step ${step}.`,
-  calm: (servers: readonly string[]): string => `From here on, no message between ${fullList(servers)} gets lost.`,
+  sentIn: (step: number): string => `The message was sent in step ${step}.`,
+  calm: (servers: readonly string[]): string => `From here on, no messages between ${fullList(servers)} are lost.`,
   omitted: (steps: number): string =>
-    `The record leaves out ${count(steps, 'more step', 'more steps')}. A finding above may belong to one of them.`,
+    `The recording omits ${count(steps, 'more step', 'more steps')}. A finding above may belong to one of them.`,
   sentences: (first: string, second: string): string => `${first} ${second}`.trim(),
   heartbeat: 'a heartbeat',
   entries: (from: number, to: number): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`),
   cause: {
     firstStart: (name: string): string => `${name} starts.`,
-    start: (name: string): string => `${name} crashes, and restarts.`,
+    start: (name: string): string => `${name} crashes and restarts.`,
     restart: (name: string): string => `${name} restarts.`,
-    electionTimeout: (name: string): string => `The election timer of ${name} ends.`,
-    heartbeatTimeout: (name: string): string => `The heartbeat timer of ${name} ends.`,
-    command: (name: string, command: string): string => `${name} gets the command “${command}”.`,
+    electionTimeout: (name: string): string => `${name}’s election timer fires.`,
+    heartbeatTimeout: (name: string): string => `${name}’s heartbeat timer fires.`,
+    command: (name: string, command: string): string => `${name} receives the command “${command}”.`,
     compact: (name: string, index: number): string => `${name} is asked for a snapshot up to entry ${index}.`,
     request: (name: string, client: number, number: number, call: string): string =>
-      `${name} gets call ${number} of client ${client}: ${call}.`,
+      `${name} receives call ${number} of client ${client}: ${call}.`,
     install: (name: string, from: string, term: number, index: number): string =>
-      `${name} gets a snapshot up to entry ${index} from ${from}, sent in term ${term}.`,
+      `${name} receives a snapshot up to entry ${index} from ${from}, sent in term ${term}.`,
     installReply: (name: string, from: string, term: number): string =>
-      `${name} gets ${from}’s reply to an InstallSnapshot of term ${term}.`,
+      `${name} receives ${from}’s reply to an InstallSnapshot from term ${term}.`,
     voteRequest: (name: string, from: string, term: number): string =>
-      `${name} gets ${from}’s RequestVote of term ${term}.`,
+      `${name} receives ${from}’s RequestVote for term ${term}.`,
     voteReply: (name: string, from: string, term: number, isGranted: boolean): string =>
-      `${name} gets ${from}’s ${isGranted ? 'vote' : 'refusal to vote'} for term ${term}.`,
+      `${name} receives ${from}’s ${isGranted ? 'vote' : 'refusal to vote'} for term ${term}.`,
     append: (name: string, from: string, term: number, content: string): string =>
-      `${name} gets ${content} from ${from}, sent in term ${term}.`,
+      `${name} receives ${content} from ${from}, sent in term ${term}.`,
     appendReply: (name: string, from: string, term: number, isSuccess: boolean): string =>
-      `${name} hears that ${from} ${isSuccess ? 'accepted' : 'refused'} an AppendEntries of term ${term}.`,
+      `${name} hears that ${from} ${isSuccess ? 'accepted' : 'refused'} an AppendEntries from term ${term}.`,
   },
   fault: {
     drop: (messages: readonly string[]): string => `${count(messages.length, 'message is', 'messages are')} dropped.`,
     cut: (lines: readonly string[]): string => `${theLines(lines)} cut.`,
-    heal: (lines: readonly string[]): string => `${theLines(lines)} mended.`,
+    heal: (lines: readonly string[]): string => `${theLines(lines)} restored.`,
     crash: (names: readonly string[]): string => `${verb(names, 'crashes', 'crash')}.`,
   },
   effect: {
     sentence: (name: string, parts: readonly string[]): string => `${name} ${fullList(parts)}.`,
-    noAnswer: 'The program gives no valid answer.',
+    noAnswer: 'The program did not give a valid answer.',
     role: {
       follower: (term: number): string => `becomes a follower in term ${term}`,
       candidate: (term: number): string => `campaigns in term ${term}`,
@@ -100,7 +100,7 @@ export const checkedEn = {
       indexes.length === 1 ? `applies entry ${indexes.join()}` : `applies ${indexes.length} entries`,
   },
   calls: {
-    title: 'The calls of the clients',
+    title: 'Client calls',
     client: 'Client',
     call: 'Call',
     response: 'Response',
@@ -115,9 +115,12 @@ export const checkedEn = {
   damages: {
     'election-safety': damage('election-safety', 'A term has at most one leader.'),
     'leader-append-only': damage('leader-append-only', 'A leader never overwrites or deletes its own entries.'),
-    'log-matching': damage('log-matching', 'Two logs with the same index and term are the same up to there.'),
-    'leader-completeness': damage('leader-completeness', 'A committed entry is in the log of each later leader.'),
-    'state-machine-safety': damage('state-machine-safety', 'No two servers apply different entries at one index.'),
+    'log-matching': damage(
+      'log-matching',
+      'If two logs have an entry with the same index and term, they are identical up to that entry.',
+    ),
+    'leader-completeness': damage('leader-completeness', 'A committed entry is in the log of every later leader.'),
+    'state-machine-safety': damage('state-machine-safety', 'No two servers apply different entries at the same index.'),
     linearizability: damage('linearizability', 'Each call takes effect once, between its request and its response.'),
     progress: damage(
       'progress',
@@ -127,7 +130,7 @@ export const checkedEn = {
   } satisfies Demands<DamageKind>,
   copy: 'Copy a link to this run',
   copied: 'Copied. Paste the link into “Open a moment…” on any laptop.',
-  file: 'Or open a file of raftpad check',
+  file: 'Or open a file saved by raftpad check',
   invalid:
-    'This is no complete run of raftpad check, or a newer Raftpad wrote it. Copy the whole link, or open the .raftrun file.',
+    'This run is incomplete or was saved by a newer version of Raftpad. Copy the whole link, or open the .raftrun file.',
 };

@@ -1,6 +1,6 @@
 import { number, verb } from './grammar.ts';
 
-/** The terms of Raft use all parameters. */
+/** Some parameters are only used by the Raft vocabulary. */
 interface StandingWords {
   readonly leads: (name: string, term: number) => string;
   readonly noLeader: (term: number) => string;
@@ -9,12 +9,12 @@ interface StandingWords {
 }
 const standing: StandingWords = {
   leads: (name) => `${name} leads.`,
-  noLeader: () => 'No leader is known.',
-  lostLeader: (name, leader) => `${name} has lost the leader ${leader}, and asks if the others would vote for it.`,
-  knowsNoLeader: (name) => `${name} knows no leader, and asks if the others would vote for it.`,
+  noLeader: () => 'There is no known leader.',
+  lostLeader: (name, leader) => `${name} has lost the leader, ${leader}, and asks if the others would vote for it.`,
+  knowsNoLeader: (name) => `${name} has no leader and asks if the others would vote for it.`,
 };
 
-/** A sentence has no room for the names of a class. */
+/** Gives a count when there are too many names to list. */
 const few = (names: readonly string[], one: string, other: string): string =>
   names.length > 4 ? `${number(names.length)} laptops ${other}` : verb(names, one, other);
 
@@ -22,31 +22,32 @@ const few = (names: readonly string[], one: string, other: string): string =>
 export const liveEn = {
   ...standing,
   sentences: (first: string, second: string): string => `${first} ${second}`,
-  lags: 'This view lags behind, because the group is busy. The notes come first.',
+  lags: 'This view is lagging because the group is busy. Syncing notes takes priority.',
   upToDate: 'Everyone is up to date.',
-  alone: 'No other laptop is in the group.',
-  away: (names: readonly string[]): string => few(names, 'is out of reach.', 'are out of reach.'),
-  behind: (names: readonly string[]): string => few(names, 'catches up.', 'catch up.'),
+  alone: 'There are no other laptops in the group.',
+  away: (names: readonly string[]): string => few(names, 'is unreachable.', 'are unreachable.'),
+  behind: (names: readonly string[]): string => few(names, 'is catching up.', 'are catching up.'),
   back: (name: string): string => `${name} is back.`,
-  outOfReach: 'out of reach',
+  outOfReach: 'unreachable',
   /** A recording does not tell whether a learner will get a vote. */
   learner: 'has no vote',
   formerLaptop: 'Former laptop',
 
-  silent: 'No events arrive. Your notes are not affected. Close other programs that watch this laptop.',
+  silent:
+    'No events are arriving. Your notes are not affected. Close any other programs that are monitoring this laptop.',
   hint: 'The dots are real messages, in slow motion',
-  sampleHint: 'The dots are real messages, in slow motion: those of elections and of every tenth change',
+  sampleHint: 'The dots are real messages in slow motion, shown for elections and every tenth change',
   stillHint: 'Pause to see the messages',
-  entries: 'The latest changes',
-  noLogs: 'Logs are recorded only while somebody watches.',
-  noTexts: 'A recording contains no text of any note.',
-  textsHidden: 'Titles and texts of notes are hidden for the projector.',
-  present: 'Hide the notes, for a projector',
+  entries: 'Latest changes',
+  noLogs: 'Logs are recorded only while someone is watching.',
+  noTexts: 'Recordings contain no note text.',
+  textsHidden: 'Note titles and text are hidden while you present.',
+  present: 'Hide notes for presenting',
   hidden: {
-    title: 'The notes are hidden for the projector',
-    text: 'No title appears, from any of your groups. Messages about notes wait until you show the notes again.',
-    toLaptops: 'Back to the laptops',
-    toPractice: 'Back to the practice',
+    title: 'Notes are hidden while you present',
+    text: 'Note titles are hidden in all your groups. Notifications about notes are held until you show the notes again.',
+    toLaptops: 'Back to Laptops',
+    toPractice: 'Back to Practice',
     show: 'Show the notes',
   },
   hiddenNote: (number: number): string => `Hidden title ${number}`,
@@ -73,20 +74,20 @@ export const liveEn = {
     majority: 'Time to a majority',
     commands: 'Changes per second',
     elections: 'Elections',
-    disk: 'Time to save on disk',
+    disk: 'Time to save to disk',
     ms: (ms: string): string => `${ms} ms`,
     mean: 'on average',
-    peak: 'at most',
-    total: 'in this time',
-    empty: 'No change in this time',
+    peak: 'at peak',
+    total: 'in this period',
+    empty: 'No changes in this period',
   },
 
   file: {
     save: 'Save a recording…',
-    saved: 'Saved. The recording contains the names of the laptops, but no notes.',
+    saved: 'Saved. The recording includes laptop names, but no notes.',
     notSaved: 'The recording could not be saved. Choose another folder, or free some disk space.',
     invalid: 'This file cannot be opened',
-    invalidText: 'It is damaged, or is no recording. Nothing was changed.',
-    newerText: 'A newer Raftpad saved it. Update Raftpad on this laptop.',
+    invalidText: 'It is damaged or is not a recording. Nothing was changed.',
+    newerText: 'It was saved by a newer version of Raftpad. Update Raftpad on this laptop.',
   },
 };

@@ -1,15 +1,15 @@
 import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
 import { count, number } from './grammar.ts';
 
-/** The pictures of the practice and of the live view. */
+/** The visualisations shared by the practice lab and the live view. */
 export const stageEn = {
-  picture: 'Picture',
+  picture: 'Diagram',
   ring: 'Ring',
   diagram: 'Over time',
   diagramHint: 'Click an arrow to read its message',
   diagramKeys: 'Messages. Choose one with ↑ and ↓, and open it with Enter.',
-  zoomIn: 'Show a shorter time',
-  zoomOut: 'Show a longer time',
+  zoomIn: 'Zoom in',
+  zoomOut: 'Zoom out',
   timeRuns: 'time →',
   ms: (ms: string): string => `${ms} ms`,
   steps: (steps: number): string => count(steps, 'step', 'steps'),
@@ -34,33 +34,33 @@ export const stageEn = {
     beat: '“I am here”',
   },
 
-  /** Up to two lines of twelve letters. */
+  /** Up to two lines of twelve characters. */
   dial: {
     votes: (name: string | null): string => (name === null ? 'votes' : `votes for\n${name}`),
     'pre-votes': (name: string | null): string => `would elect\n${name ?? ''}`,
     stored: (index: string): string => `have no. ${index}`,
-    committed: (index: string): string => `have no. ${index}\nit counts`,
+    committed: (index: string): string => `have no. ${index}\nnow final`,
     old: 'old',
     new: 'new',
   },
 
   logs: {
     title: 'Logs',
-    hint: 'Colour and number: the term of the leader',
+    hint: 'Colour and number show the leader’s term',
     earlier: '‹ Earlier',
     latest: 'Latest ›',
     index: 'No.',
     value: 'Result',
     store: 'store',
     lastCommand: 'last applied',
-    commit: 'counts',
-    open: 'does not count here yet',
+    commit: 'final',
+    open: 'not final here yet',
     'no-op': 'new leader',
     configuration: 'group',
     snapshotName: 'all notes',
     match: 'confirmed',
-    next: 'sent next',
-    contradicted: 'counts, but differs',
+    next: 'next to send',
+    contradicted: 'final, but differs',
     joint: 'both',
     members: (voters: number, learners: number): string => (learners > 0 ? `${voters}+${learners}` : `×${voters}`),
     others: (laptops: number): string => `and ${laptops} more`,
@@ -69,7 +69,7 @@ export const stageEn = {
       term === null ? `to ${index}` : `to ${index} · term ${term}`,
     entry: (index: number, term: number, content: string): string => `${index} · term ${term} · ${content}`,
     summary: (names: string, last: number, committed: number): string =>
-      `${names}: the log ends at ${last}, and counts up to ${committed}.`,
+      `${names}: the log ends at ${last} and is final up to ${committed}.`,
   },
 
   facts: {
@@ -78,9 +78,9 @@ export const stageEn = {
     stateMachine: 'Result',
     appliedCommands: 'Applied commands',
     store: 'Store',
-    clients: 'Table of clients',
+    clients: 'Client table',
     configuration: 'Group',
-    snapshotMembers: 'Group in its notes',
+    snapshotMembers: 'Group in snapshot',
     empty: 'empty',
     names: (names: readonly string[]): string =>
       names.length > smallClusterSize ? `${names.length} laptops` : names.join(', ') || 'none',
@@ -88,11 +88,11 @@ export const stageEn = {
     withLearners: (voters: string, learners: string): string => `${voters}; without a vote: ${learners}`,
     request: (rpc: string): string => `${rpc}, request`,
     response: (rpc: string): string => `${rpc}, response`,
-    because: (name: string): string => `Why ${name} answers so:`,
+    because: (name: string): string => `Why ${name} replied this way:`,
     at: (name: string): string => `At ${name}:`,
-    underWay: (name: string): string => `Still on its way. When it arrives, you see the rule that ${name} applies.`,
-    tracedMember: 'Real laptops do not report lastApplied, nextIndex and matchIndex.',
+    underWay: (name: string): string => `Still in transit. Once it arrives, you’ll see which rule ${name} applies.`,
+    tracedMember: 'Real laptops do not report lastApplied, nextIndex or matchIndex.',
     lastKnown: 'This is the last state that the laptop reported.',
-    tracedMessage: 'Real laptops report only these fields, and not the rule that they apply.',
+    tracedMessage: 'Real laptops report only these fields, not which rule they applied.',
   },
 };

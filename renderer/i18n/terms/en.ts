@@ -5,16 +5,16 @@ import { labTermsEn } from './lab/en.ts';
 
 export const termsEn: Terms<Messages> = {
   welcome: {
-    nearby: { cannotFind: 'Can’t find your cluster?', none: 'No cluster here yet' },
-    create: { title: 'Start a cluster', term: '(this laptop becomes its first voter)', name: 'Name of the cluster' },
-    kept: 'Notes of clusters that you left',
+    nearby: { cannotFind: 'Can’t find your cluster?', none: 'No clusters found yet' },
+    create: { title: 'Start a cluster', term: '(this laptop becomes its first voter)', name: 'Cluster name' },
+    kept: 'Notes from clusters you left',
   },
   invite: {
-    text: 'The first laptop that opens the link becomes a member, without an approval. Give it only to the person it is for.',
+    text: 'The first laptop to open the link joins without approval, so share it only with the person you’re inviting.',
     reason: {
       'no-majority': () =>
-        'A majority of the cluster is out of reach, so nobody can join. The invite still works later.',
-      'cluster-full': () => 'The cluster has as many members as it can have. One has to leave first.',
+        'A majority of the cluster is unreachable, so nobody can join right now. The invite will still work later.',
+      'cluster-full': () => 'The cluster is full. A member has to leave first.',
     },
   },
   window: {
@@ -22,7 +22,7 @@ export const termsEn: Terms<Messages> = {
     savedOnAll: (members) => `On all ${members} members`,
     savedOn: (holders, members) => `On ${holders} of ${members} members`,
     draftOn: (holders, members) => `Draft on ${holders} of ${members} members, not committed`,
-    waitingHint: 'Connected members share a draft. Any of them brings it to the log when there is a majority.',
+    waitingHint: 'Connected members share a draft. Any of them can commit it once there is a majority.',
     safeHint: 'This text is committed.',
     sending: 'Not committed yet',
     waiting: 'Not committed: no majority',
@@ -31,14 +31,14 @@ export const termsEn: Terms<Messages> = {
   live: {
     leads: (name, term) => `${name} leads term ${term}.`,
     upToDate: 'All members have the committed entries.',
-    noLeader: (term) => `No leader is known in term ${term}.`,
+    noLeader: (term) => `Term ${term} has no known leader.`,
     lostLeader: (name, leader, term) =>
-      `${name} has lost the leader ${leader}, and asks for pre-votes for term ${term}.`,
-    knowsNoLeader: (name, term) => `${name} knows no leader, and asks for pre-votes for term ${term}.`,
-    alone: 'The cluster has no other member.',
+      `${name} has lost the leader, ${leader}, and asks for pre-votes for term ${term}.`,
+    knowsNoLeader: (name, term) => `${name} has no leader and asks for pre-votes for term ${term}.`,
+    alone: 'The cluster has no other members.',
     outOfReach: 'unreachable',
     learner: 'learner',
-    entries: 'The latest entries',
+    entries: 'Latest entries',
     entry: 'An entry',
     charts: { majority: 'Commit latency', commands: 'Commands per second', disk: 'Disk latency' },
   },
@@ -47,8 +47,8 @@ export const termsEn: Terms<Messages> = {
     leave: 'Leave the cluster',
     noVote: 'learner',
     match: (matched, last) => `entry ${number(matched)} of ${number(last)}`,
-    sendingSnapshot: (percent) => `sending it a snapshot: ${percent} %`,
-    receivingSnapshot: (percent) => `receiving a snapshot: ${percent} %`,
+    sendingSnapshot: (percent) => `sending a snapshot: ${percent}%`,
+    receivingSnapshot: (percent) => `receiving a snapshot: ${percent}%`,
   },
   log: {
     jointBegins: (what) => `Joint configuration: ${what}`,
@@ -58,21 +58,24 @@ export const termsEn: Terms<Messages> = {
     what: {
       log: 'The log on this laptop was damaged.',
       snapshot: 'The snapshot on this laptop was damaged.',
-      notes: 'The state machine of this laptop differed from the others.',
+      notes: 'This laptop’s state machine had diverged from the others.',
     },
-    meanwhile: 'It does not vote until the others have sent the log again. Uncommitted changes follow afterwards.',
+    meanwhile: 'It won’t vote until it has received the log again. Its uncommitted changes will be sent after that.',
   },
   progress: {
     noMajority: (by) =>
-      `${by} answers, but there is no majority. Open Raftpad on the other voters, and it goes on by itself.`,
+      `${by} is responding, but there is no majority. Open Raftpad on the other voters to continue automatically.`,
   },
-  condition: { otherDisksFullText: 'No majority can store new log entries. Your changes are kept here until then.' },
+  condition: {
+    otherDisksFullText:
+      'Too few members have disk space for new log entries. Your changes are kept here until space is freed.',
+  },
   recovery: {
     lost: (missing) =>
       missing.length === 0 ? 'No majority' : `No majority: ${verb(missing, 'is missing', 'are missing')}`,
     lostText: 'Nothing can be committed. Your changes are kept here until there is a majority.',
     lostTogether: 'Nothing can be committed. Connected members share drafts until there is a majority.',
-    goneText: 'This laptop can start a new epoch of the cluster as its only voter, with the log that it has.',
+    goneText: 'This laptop can use its own log to start a new epoch as the cluster’s only voter.',
     complete: 'There is a majority again',
     completeText: 'Your changes are being committed.',
   },
@@ -81,9 +84,9 @@ export const termsEn: Terms<Messages> = {
     hasWaiting: 'uncommitted',
   },
   failures: {
-    'no-majority': 'There is no majority, so nothing was committed. Try again when more voters are here.',
+    'no-majority': 'There is no majority, so nothing was committed. Try again when more voters are online.',
     'not-a-voter': 'That laptop has no vote yet, so it cannot lead. Its log has to catch up first.',
-    'successor-behind': 'The log of that laptop is still behind. Try again in a moment.',
+    'successor-behind': 'That laptop’s log is still behind. Try again in a moment.',
     'not-elected': 'That laptop did not win the election in time. Try again, or choose another one.',
   },
 };

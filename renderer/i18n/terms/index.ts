@@ -1,4 +1,4 @@
-/** The messages that contain other words if the window shows the terms of Raft. */
+/** The messages that are worded differently when the app uses Raft terms. */
 import type { Language } from '../../../src/api/shell/languages.ts';
 import type { Messages } from '../en/index.ts';
 import type { Terms } from '../vocabulary.ts';

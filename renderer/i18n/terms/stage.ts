@@ -1,4 +1,4 @@
-/** The pictures of the lab in the terms of Raft. */
+/** Labels for the lab's visualisations, in Raft terms. */
 import type { Language } from '../../../src/api/shell/languages.ts';
 import type { Messages } from '../en/index.ts';
 import type { Terms } from '../vocabulary.ts';
@@ -17,7 +17,7 @@ export const stageTerms: { readonly [L in Language]: Terms<Messages['stage']> } 
     },
     logs: {
       ...indexes,
-      hint: 'Colour and number: the term',
+      hint: 'Colour and number show the term',
       index: 'index',
       value: 'state',
       open: 'uncommitted here',

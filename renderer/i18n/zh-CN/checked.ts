@@ -3,7 +3,7 @@ import { damagesZhCN, limitTitleZhCN, rulesZhCN } from '../../../src/api/checked
 import { serverName, type checkedEn } from '../en/checked.ts';
 
 export const checkedZhCN: typeof checkedEn = {
-  title: '你的 Raft 的一次运行',
+  title: '你的 Raft 运行记录',
   close: '回到课程',
   name: serverName,
   stages: { elections: '选举', replication: '复制', persistence: '持久化', snapshots: '快照', clients: '客户端' },
@@ -26,8 +26,8 @@ export const checkedZhCN: typeof checkedEn = {
     firstStart: (name) => `${name} 启动。`,
     start: (name) => `${name} 崩溃后重启。`,
     restart: (name) => `${name} 重启。`,
-    electionTimeout: (name) => `${name} 的选举计时器走完。`,
-    heartbeatTimeout: (name) => `${name} 的心跳计时器走完。`,
+    electionTimeout: (name) => `${name} 的选举计时器超时。`,
+    heartbeatTimeout: (name) => `${name} 的心跳计时器超时。`,
     command: (name, command) => `${name} 收到命令“${command}”。`,
     compact: (name, index) => `${name} 被要求生成到条目 ${index} 为止的快照。`,
     request: (name, client, number, call) => `${name} 收到客户端 ${client} 的第 ${number} 次调用：${call}。`,
@@ -73,7 +73,7 @@ export const checkedZhCN: typeof checkedEn = {
     call: '调用',
     response: '答复',
     steps: '步骤',
-    waits: '还没有',
+    waits: '暂无',
     values: (values) => values.map((value) => `“${value}”`).join('、'),
   },
   finding: findingInChinese,
@@ -83,5 +83,5 @@ export const checkedZhCN: typeof checkedEn = {
   copy: '复制这次运行的链接',
   copied: '已复制。在任何电脑上把链接粘贴到“打开一个时刻…”即可。',
   file: '或者打开 raftpad check 写出的文件',
-  invalid: '这不是 raftpad check 的完整运行，或者它出自更新的 Raftpad。请复制整个链接，或打开 .raftrun 文件。',
+  invalid: '运行记录不完整，或由更新版本的 Raftpad 生成。请复制完整的链接，或打开 .raftrun 文件。',
 };

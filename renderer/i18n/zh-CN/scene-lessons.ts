@@ -155,7 +155,7 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
   'a read with one follower of four': {
     situation: '五个服务器中的三个有了新领导者和新的写入。Ana 收到一次读取，接下来只有 Bo 会反复响应她。',
     question: 'Ana 可以答复吗？',
-    why: '只有多数才能排除更新的领导者。一个跟随者不管响应多少次，都只算一个（博士论文 §6.4）。',
+    why: '只有得到多数派确认，才能排除已有新领导者的可能。一个跟随者不管响应多少次，都只算一个（博士论文 §6.4）。',
   },
   'a read that meets a newer term': {
     situation: '已被取代的 Ana 收到读取，另外两个服务器都用更大的任期响应她的心跳。',
@@ -175,7 +175,7 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
   'a read after half a round': {
     situation: '五个服务器中，Chen 确认了 Ana 的第一次读取，随后取代了她，而 Bo 确认了第二次读取。',
     question: '对第二次读取，Ana、Bo 和 Chen 算多数吗？',
-    why: 'Chen 是在那次读取到达之前响应的。每次读取都需要在它之后得到完整的多数（博士论文 §6.4）。',
+    why: 'Chen 是在那次读取到达之前响应的。每次读取都需要在它之后得到多数派的确认（博士论文 §6.4）。',
   },
   'a read behind a write': {
     situation: '已被取代的 Ana 收到读取，随后一个延迟的响应让她提交了较早的写入。',

@@ -155,7 +155,7 @@ async function showCrashOfLeader({ ana, bo, chen }: Team): Promise<void> {
   await write('Please sign for them');
   await bo.end('SIGKILL');
   await write('before the next trip.');
-  await ana.get('lab-member').filter({ hasText: 'out of reach' }).waitFor();
+  await ana.get('lab-member').filter({ hasText: 'unreachable' }).waitFor();
   await desktop.members.restart(bo);
   await ana.untilHere(3, 3);
   await ana.get('lab-sentence').filter({ hasText: 'Everyone is up to date.' }).waitFor();

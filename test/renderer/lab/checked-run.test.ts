@@ -18,12 +18,12 @@ const withSteps = (...steps: CheckedRun['steps']): RunReplay => new RunReplay({ 
 describe('a run of a student’s program', () => {
   it('has a sentence for each step, with its cause and its changes', () => {
     expect(sentencesOf(replay).slice(1)).toEqual([
-      'The election timer of Chen ends. Chen campaigns in term 1.',
-      'Bo gets Ana’s RequestVote of term 1. Bo moves to term 1 and votes for Ana.',
-      'Ana gets Bo’s vote for term 1. Ana leads term 1.',
-      'Bo crashes, and restarts. Bo forgets its vote.',
-      'Bo gets Chen’s RequestVote of term 1. Bo votes for Chen.',
-      'Chen gets Bo’s vote for term 1. Chen leads term 1.',
+      'Chen’s election timer fires. Chen campaigns in term 1.',
+      'Bo receives Ana’s RequestVote for term 1. Bo moves to term 1 and votes for Ana.',
+      'Ana receives Bo’s vote for term 1. Ana leads term 1.',
+      'Bo crashes and restarts. Bo forgets its vote.',
+      'Bo receives Chen’s RequestVote for term 1. Bo votes for Chen.',
+      'Chen receives Bo’s vote for term 1. Chen leads term 1.',
     ]);
   });
 
@@ -61,8 +61,8 @@ describe('a run of a student’s program', () => {
       { ...start!, event, state: null },
     );
     expect(sentencesOf(run).slice(1)).toEqual([
-      'Ana crashes, and restarts. Ana deletes entries 2 to 3 and appends entry 2.',
-      'The heartbeat timer of Ana ends. The program gives no valid answer.',
+      'Ana crashes and restarts. Ana deletes entries 2 to 3 and appends entry 2.',
+      'Ana’s heartbeat timer fires. The program did not give a valid answer.',
     ]);
     expect([1, 3].map((step) => run.view(shownMsOf(step)).members[0])).toMatchObject([
       { applied: ['tea'], lastIndex: 3 },
@@ -92,7 +92,7 @@ describe('a run that a person has played', () => {
     expect(pictureOf(played(2), 2)).toEqual(['off', 4, ['0>2', '2>0']]);
     expect(faultsAfter(played(1).steps.at(-1)!, checkedEn)).toEqual([
       'Bo crashes.',
-      'The lines Ana–Bo and Bo–Chen are cut.',
+      'The links Ana–Bo and Bo–Chen are cut.',
     ]);
   });
 
@@ -124,7 +124,7 @@ describe('a run of the later stages', () => {
     const run = withSteps({ ...start, state: { ...state, snapshot }, applied });
     expect(run.view(shownMsOf(1)).members[0]).toMatchObject({ snapshotIndex: 1, applied: [log[0]!.command] });
     expect(sentencesOf(run)).toEqual([
-      'Ana crashes, and restarts. Ana has a snapshot up to entry 1 and restores its state machine up to entry 1.',
+      'Ana crashes and restarts. Ana has a snapshot up to entry 1 and restores its state machine up to entry 1.',
     ]);
   });
 
@@ -139,7 +139,7 @@ describe('a run of the later stages', () => {
     expect(factsAfter({ ...retried, store: { values: [['x', 'Tea']], clients: [['1', '[1]']] } })).toEqual([
       commands,
       ['Store', 'x=Tea'],
-      ['Table of clients', '1: [1]'],
+      ['Client table', '1: [1]'],
     ]);
   });
 

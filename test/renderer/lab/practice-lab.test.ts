@@ -90,10 +90,10 @@ describe('the practice lab of a window', () => {
     const lab = new Lab(core, decodeMoment('5;2;300;time-out,0@0;cut,0,3@300')!);
     while (lab.view().event?.type !== 'pre-vote-failed') lab.advance(lab.nowMs + 1);
     const { event } = lab.view();
-    expect(sentenceFor(lab.view(), labEn)).toBe('Dee starts no election, and waits again.');
+    expect(sentenceFor(lab.view(), labEn)).toBe('Dee goes back to waiting without starting an election.');
     lab.act({ type: 'heal-all' });
     lab.advance(lab.nowMs + 200);
-    expect(sentenceFor({ ...lab.view(), event }, labEn)).toBe('Dee hears Ana, and follows.');
+    expect(sentenceFor({ ...lab.view(), event }, labEn)).toBe('Dee hears from Ana and follows.');
   });
 
   it('brings back the run that an action at an earlier moment discarded', () => {

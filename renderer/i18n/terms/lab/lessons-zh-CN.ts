@@ -7,11 +7,11 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     tasks: {
       'watch-timeouts': {
         text: 'Raft 是一种一致性算法（也叫共识算法），从领导者选举开始。五个跟随者（Follower）从任期 1 开始。每份日志的条目 1 是最初的集群配置。每个跟随者的选举超时都是随机的：细环表示剩余的时间（§5.2）。',
-        solve: '结束博雅的选举超时',
+        solve: '触发博雅的选举超时',
         statements: {
-          'follower-asks': '一个选举超时结束：这个跟随者增加任期，投票给自己，成为候选者（Candidate）',
+          'follower-asks': '一个跟随者选举超时，于是增加任期，投票给自己，成为候选者（Candidate）',
           'majority-elects':
-            '一个候选者数到了五票中的三票，成为领导者（Leader），并追加一个空操作条目（★），颜色代表任期',
+            '一个候选者获得了五票中的三票，成为领导者（Leader），并追加一个空操作条目（★），颜色代表任期',
           'heartbeats-reset-timeouts': '领导者的每条 AppendEntries 都会重置接收方的计时器',
         },
       },
@@ -25,8 +25,8 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         waiting: '安娜崩溃了。现在在日志下方选择“对齐选举超时”。',
         solve: '让安娜崩溃，对齐选举超时',
         statements: {
-          'votes-are-split': '几个候选者都投给自己，谁也得不到法定多数',
-          'next-try-succeeds': '候选者的计时器带着新的随机超时继续走，其中一个赢得了之后的任期',
+          'votes-are-split': '几个候选者都投给自己，谁也得不到多数派',
+          'next-try-succeeds': '候选者重新随机选择超时时间，其中一个赢得了之后的任期',
         },
       },
       'spread-timeouts': {
@@ -47,7 +47,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         solve: '向安娜发送命令',
         statements: {
           'leader-appends': '安娜追加日志条目，发出 AppendEntries',
-          'majority-commits': '安娜得知法定多数已存好，提高自己的提交索引',
+          'majority-commits': '安娜得知多数派已存好，提高自己的提交索引',
           'client-answered': '安娜把它应用到状态机，客户端得到答复',
           'followers-apply': '跟随者从之后的 AppendEntries 的 leaderCommit 得知提交，也应用了它',
         },
@@ -57,7 +57,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         question: '没有迪娜，安娜会提交它吗？',
         solve: '让迪娜崩溃，再发送命令',
         statements: {
-          'commits-without-one': '它被提交了，因为法定多数就够了',
+          'commits-without-one': '它被提交了，因为多数派就够了',
         },
       },
       'restart-follower': {
@@ -98,7 +98,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         solve: '让安娜崩溃',
         statements: {
           'heartbeats-missing': '没有了心跳，一个跟随者选举超时，成为候选者',
-          'majority-elects': '法定多数选出了新任期的领导者',
+          'majority-elects': '多数派选出了新任期的领导者',
           'committed-entries-kept': '新领导者提交了自己的空操作条目，已提交的条目都还在（§5.4）',
         },
       },
@@ -145,7 +145,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         },
       },
       'heal-links': {
-        text: '两边在索引 6 的日志条目不同。在日志下方选择“全部修好”。',
+        text: '两边在索引 6 的日志条目不同。在日志下方选择“全部修复”。',
         question: '“汤”最终会被提交吗？',
         solve: '修复分区',
         statements: {
@@ -160,16 +160,16 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '图 7：不同的日志',
     tasks: {
       'long-log-asks': {
-        text: '这是论文图 7 的日志：安娜对应最上面一份，博雅到高远对应 (a) 到 (f)。高远有 11 个日志条目。点击他，结束他的选举超时。',
-        solve: '结束高远的选举超时',
+        text: '这是论文图 7 的日志：安娜对应最上面一份，博雅到高远对应 (a) 到 (f)。高远有 11 个日志条目。点击他，触发他的选举超时。',
+        solve: '触发高远的选举超时',
         statements: {
           'all-refuse':
             '全部拒绝：他的 lastLogTerm 是 3，比其他成员的小，长度就不再重要。这条选举限制保证了安全性（§5.4.1）',
         },
       },
       'top-log-asks': {
-        text: '还是图 7。迪娜和伊莱的日志比安娜的新。结束安娜的选举超时。',
-        solve: '结束安娜的选举超时',
+        text: '还是图 7。迪娜和伊莱的日志比安娜的新。触发安娜的选举超时。',
+        solve: '触发安娜的选举超时',
         statements: {
           'majority-is-enough': '迪娜和伊莱拒绝了，但七票中的四票足以赢得任期 8',
           'leader-steps-back': '高远的一致性检查失败，安娜降低他的 nextIndex。他的响应让她能一次跳过多个条目',
@@ -182,8 +182,8 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '图 8：较早的任期',
     tasks: {
       'replace-entry': {
-        text: '图 8 (c)，安娜到伊莱对应 S1 到 S5：任期 2 的“绳子”在三块磁盘上。安娜领导过任期 4，没有提交它，现已崩溃。伊莱有任期 3 的“地图”。点击他，结束他的选举超时。',
-        solve: '结束伊莱的选举超时',
+        text: '图 8 (c)，安娜到伊莱对应 S1 到 S5：任期 2 的“绳子”在三块磁盘上。安娜领导过任期 4，没有提交它，现已崩溃。伊莱有任期 3 的“地图”。点击他，触发他的选举超时。',
+        solve: '触发伊莱的选举超时',
         statements: {
           'newer-log-wins': '伊莱当选：他的 lastLogTerm 是 3，比投票给他的成员大',
           'majority-entry-replaced':
@@ -193,12 +193,12 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
       'watch-own-term': {
         text: '回到崩溃之前的 (c)。这一次让安娜继续，留意她在任期 4 的空操作条目。',
         statements: {
-          'commits-in-own-term': '(e)：她本任期的条目到达法定多数。她提交这个条目，“绳子”也随之提交（§5.4.2）',
+          'commits-in-own-term': '(e)：她本任期的条目到达多数派。她提交这个条目，“绳子”也随之提交（§5.4.2）',
         },
       },
       'fail-to-replace': {
-        text: '这一次安娜到现在才崩溃，伊莱回来了。没有任何磁盘记下她的提交索引。再次结束伊莱的选举超时。',
-        solve: '结束伊莱的选举超时',
+        text: '这一次安娜到现在才崩溃，伊莱回来了。没有任何磁盘记下她的提交索引。再次触发伊莱的选举超时。',
+        solve: '触发伊莱的选举超时',
         statements: {
           'no-majority': '博雅和晨光拒绝了，因为他们的日志止于任期 4。今后的领导者都不可能缺少“绳子”',
         },
@@ -240,7 +240,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         text: '还是同一时刻，但使用 ReadIndex：领导者答复之前，先确认自己仍是领导者（§8）。再向安娜发起一次读。',
         solve: '向安娜发起读',
         statements: {
-          'no-old-answer': '她的心跳得不到法定多数的响应，所以客户端得不到答复',
+          'no-old-answer': '她的心跳得不到多数派的响应，所以客户端得不到答复',
         },
       },
       'ask-new-leader': {
@@ -248,7 +248,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         solve: '向博雅发起读',
         statements: {
           'sends-round': '博雅记下自己的提交索引，发出一批新的心跳',
-          'latest-answer': '法定多数确认了他，于是他答复“汤”，不需要新的日志条目',
+          'latest-answer': '多数派确认了他，于是他答复“汤”，不需要新的日志条目',
         },
       },
     },
@@ -257,7 +257,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: 'PreVote：预投票',
     tasks: {
       'cut-off-without': {
-        text: 'Raftpad 有四项扩展，每一课都先演示没有扩展的情形。点击伊莱，切断他的所有线。',
+        text: 'Raftpad 有四项扩展，每一课都先演示没有扩展的情形。点击伊莱，切断他的所有线路。',
         statements: {
           'term-grows': '伊莱一再参选，每次都增加任期',
         },
@@ -268,7 +268,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         },
       },
       'cut-off-follower': {
-        text: '现在启用 PreVote 再来一次（博士论文 §9.6）。再次切断伊莱的所有线。',
+        text: '现在启用 PreVote 再来一次（博士论文 §9.6）。再次切断伊莱的所有线路。',
         statements: {
           'asks-first': '伊莱成为预候选者，只请求预投票',
         },
@@ -276,7 +276,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     },
   },
   'check-quorum': {
-    title: 'CheckQuorum：检查法定多数',
+    title: 'CheckQuorum：检查多数派',
     tasks: {
       'cut-off-without': {
         question: '安娜会自行退位吗？',
@@ -285,9 +285,9 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         },
       },
       'cut-off-with': {
-        text: '现在启用 CheckQuorum 再来一次：领导者会清点谁还在响应（博士论文 §6.2）。再次切断安娜的所有线。',
+        text: '现在启用 CheckQuorum 再来一次：领导者会清点谁还在响应（博士论文 §6.2）。再次切断安娜的所有线路。',
         statements: {
-          'leader-steps-down': '一个选举超时之内没有法定多数响应，安娜自行退位',
+          'leader-steps-down': '一个选举超时之内没有多数派响应，安娜自行退位',
         },
       },
     },
@@ -315,14 +315,14 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
     title: '重发命令',
     tasks: {
       'lose-without': {
-        text: '客户端把“汤”发给了博雅，博雅正把它转发给领导者安娜。点击途中的这个提案，丢掉它。',
+        text: '客户端把“汤”发给了博雅，博雅正把它转发给领导者安娜。点击途中的这个提案，丢弃它。',
         question: '“汤”还会被提交吗？',
         statements: {
           'client-gives-up': '“汤”没有进入任何日志，Raft 对它一无所知。客户端放弃了',
         },
       },
       'lose-with': {
-        text: '在 Raftpad 里，成员会保留每条命令，直到它被应用。这是客户端的职责，不是 Raft 的规则。再次丢掉这个提案。',
+        text: '在 Raftpad 里，成员会保留每条命令，直到它被应用。这是客户端的职责，不是 Raft 的规则。再次丢弃这个提案。',
         statements: {
           'sent-again': '等了一阵没有答复，博雅用同一个序号重发“汤”',
           'applied-once': '客户端得到了答复。有了序号，命令不会被应用两次（§8）',
@@ -337,8 +337,8 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         text: '安娜、博雅和晨光是投票者，学习者迪娜和伊莱已经追上。可是博雅和晨光的磁盘满了，什么都无法提交。让博雅的磁盘恢复正常（§6）。',
         statements: {
           'both-majorities': '两个投票者同时加入，安娜追加 C_old,new。它需要原来三个中的两个，以及现在五个中的三个',
-          'joint-committed': '两个多数都已存好，安娜提交它，再追加 C_new',
-          'new-majority': 'C_new 已提交。五个里的三个就是法定多数',
+          'joint-committed': '两个多数派都已存好，安娜提交它，再追加 C_new',
+          'new-majority': 'C_new 已提交。五个里的三个就是多数派',
         },
       },
       'add-another': {
@@ -357,7 +357,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
       'remove-leader': {
         text: '安娜是领导者。点击她，把她移出集群（§6）。',
         statements: {
-          'leads-without-vote': '新的集群配置提交之前，安娜继续领导，但不把自己计入法定多数',
+          'leads-without-vote': '新的集群配置提交之前，安娜继续领导，但不把自己计入多数派',
           'successor-leads-at-once': '随后她退位并指定继任者，继任者不等选举超时就当选了',
         },
       },
