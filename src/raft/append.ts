@@ -64,7 +64,8 @@ export function followLeader(core: Core, leader: MemberId, nextMs: number): stri
   const { heartbeatMs, idleHeartbeatMs } = core.timing;
   core.role.extraPauseMs = Math.max(0, Math.min(nextMs, idleHeartbeatMs) - heartbeatMs);
   const { awaitedLeader: awaited, term, nowMs } = core;
-  if (awaited?.member === leader && awaited.term === term) core.patience.met('others', nowMs - awaited.sinceMs, nowMs);
+  if (awaited?.member === leader && awaited.term === term)
+    core.electionTimeout.recordDelay('others', nowMs - awaited.sinceMs, nowMs);
   core.awaitedLeader = { member: leader, term, sinceMs: nowMs + core.role.extraPauseMs };
   core.role.electionDeadlineMs = newElectionDeadlineMs(core) + core.role.extraPauseMs;
   return null;

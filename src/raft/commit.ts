@@ -43,7 +43,7 @@ export function commitTo(core: Core, index: LogIndex): void {
   if (index <= core.commitIndex) return;
   invariant(index <= core.log.lastIndex, `commit index ${index} is within a log up to ${core.log.lastIndex}`);
   core.commitIndex = index;
-  core.patience.endBackOff();
+  core.electionTimeout.resetBackOff();
   core.effects.trace({ type: 'commit', index });
 }
 

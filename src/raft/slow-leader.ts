@@ -15,16 +15,16 @@ const stallsWithinMs = 30_000;
 /** Call this at the start of a step. A step long after its time shows that the processor was busy with other things. */
 export function noticePause(core: Core, wakeAtMs: number | null): void {
   const pauseMs = core.nowMs - (wakeAtMs ?? core.nowMs);
-  if (!core.patience.matters(pauseMs)) return;
+  if (!core.electionTimeout.isSignificant(pauseMs)) return;
   core.resumedAtMs = core.nowMs;
-  core.patience.met('own', pauseMs, core.nowMs);
+  core.electionTimeout.recordDelay('own', pauseMs, core.nowMs);
   countStall(core, pauseMs);
 }
 
 /** Call this before a write counts as durable. */
 export function noticeSync(core: Core): void {
   const syncMs = core.nowMs - Math.max(core.effects.syncPendingSinceMs ?? core.nowMs, core.resumedAtMs);
-  core.patience.metSync(syncMs, core.nowMs);
+  core.electionTimeout.recordSync(syncMs, core.nowMs);
   countStall(core, syncMs);
 }
 
@@ -46,9 +46,9 @@ function areFollowersSlow({ log, self, timing, nowMs, resumedAtMs }: Core, leade
   return nowMs - Math.max(leader.timedEntry.sinceMs, resumedAtMs) > 2 * timing.heartbeatMs;
 }
 
-function countStall({ role, patience, timing, nowMs }: Core, delayMs: number): void {
-  if (!patience.matters(delayMs)) return;
-  const usualMs = Math.max(timing.heartbeatMs, patience.delayMs('others', nowMs));
+function countStall({ role, electionTimeout, timing, nowMs }: Core, delayMs: number): void {
+  if (!electionTimeout.isSignificant(delayMs)) return;
+  const usualMs = Math.max(timing.heartbeatMs, electionTimeout.delayMs('others', nowMs));
   if (role.type !== 'leader' || delayMs < muchSlower * usualMs) return;
   const earlier = role.stalledAtMs.filter((atMs) => nowMs - atMs < stallsWithinMs);
   role.stalledAtMs = [...earlier, nowMs];

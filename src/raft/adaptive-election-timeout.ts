@@ -4,7 +4,7 @@ import type { Timing } from './types.ts';
 const timeoutPerDelay = 3;
 const halfLifeMs = 5_000;
 const quorumTimeouts = 3;
-const mostDoublings = 3;
+const maxDoublings = 3;
 
 /** `own`: a sync or a pause of this member. `others`: the silence of its leader, or of a quorum of its followers. */
 type DelaySource = 'own' | 'others';
@@ -15,7 +15,7 @@ type DelaySource = 'own' | 'others';
  *
  * For example, while syncs take 800 ms, the timeout is 2.4 s. Five seconds after the last one it is 1.2 s, and after ten the usual 600 ms.
  */
-export class Patience {
+export class AdaptiveElectionTimeout {
   readonly #shortestMs: number;
   readonly #longestMs: number;
   readonly #delays = { own: { ms: 0, atMs: 0 }, others: { ms: 0, atMs: 0 } };
@@ -49,13 +49,13 @@ export class Patience {
   }
 
   /** Returns false for a usual delay, and for a break, which says nothing about the speed. */
-  matters(delayMs: number): boolean {
+  isSignificant(delayMs: number): boolean {
     return !this.isFixed && timeoutPerDelay * delayMs > this.#shortestMs && delayMs <= this.#longestMs;
   }
 
   /** One stall at most doubles the timeout. It may have been a short cut, and the next leader that fails must not be missed for long. */
-  met(source: DelaySource, delayMs: number, nowMs: number): void {
-    if (!this.matters(delayMs)) return;
+  recordDelay(source: DelaySource, delayMs: number, nowMs: number): void {
+    if (!this.isSignificant(delayMs)) return;
     const isSameStall = nowMs - this.#stalledAtMs < delayMs / 2;
     const ms = Math.min(delayMs, ((isSameStall ? 1 : 2) * this.timeoutMs(nowMs)) / timeoutPerDelay);
     if (ms <= this.delayMs(source, nowMs)) return;
@@ -64,17 +64,17 @@ export class Patience {
   }
 
   /** A slow sync is never a cut, so it counts in full. */
-  metSync(ms: number, nowMs: number): void {
-    if (this.matters(ms) && ms > this.delayMs('own', nowMs)) this.#delays.own = { ms, atMs: nowMs };
+  recordSync(ms: number, nowMs: number): void {
+    if (this.isSignificant(ms) && ms > this.delayMs('own', nowMs)) this.#delays.own = { ms, atMs: nowMs };
   }
 
   /** A campaign or a term has run out of time. */
   backOff(): void {
-    this.#doublings = Math.min(mostDoublings, this.#doublings + 1);
+    this.#doublings = Math.min(maxDoublings, this.#doublings + 1);
   }
 
   /** The group commits again, or a new connection explains the failures. */
-  endBackOff(): void {
+  resetBackOff(): void {
     this.#doublings = 0;
   }
 }
