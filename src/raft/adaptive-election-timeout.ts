@@ -1,19 +1,20 @@
 import type { Timing } from './types.ts';
 
-/** A vote needs two syncs and a round trip. */
+/** A vote takes two disk syncs and a round trip. */
 const timeoutPerDelay = 3;
 const halfLifeMs = 5_000;
 const quorumTimeouts = 3;
 const maxDoublings = 3;
 
-/** `own`: a sync or a pause of this member. `others`: the silence of its leader, or of a quorum of its followers. */
+/** `own`: a local disk sync or process stall. `others`: silence from the leader, or from a quorum of followers. */
 type DelaySource = 'own' | 'others';
 
 /**
- * The election timeout follows the delays that a member meets. With a fixed one, a slow group would depose each leader, and its
- * elections would make it slower still. No safety rule depends on timeouts.
+ * An election timeout that adapts to observed delays. With a fixed timeout, a slow cluster would keep deposing its leaders,
+ * and the elections would slow it down further. Safety never depends on timeouts.
  *
- * For example, while syncs take 800 ms, the timeout is 2.4 s. Five seconds after the last one it is 1.2 s, and after ten the usual 600 ms.
+ * For example, while disk syncs take 800 ms, the timeout is 2.4 s. It decays to 1.2 s five seconds after the last slow sync,
+ * and to the usual 600 ms after ten.
  */
 export class AdaptiveElectionTimeout {
   readonly #shortestMs: number;
@@ -27,7 +28,7 @@ export class AdaptiveElectionTimeout {
     this.#longestMs = longestElectionTimeoutMs;
   }
 
-  /** True in the lab, whose links must replay alike in every release. */
+  /** True in the simulated lab, where shared runs must replay identically in every release. */
   get isFixed(): boolean {
     return this.#longestMs === this.#shortestMs;
   }
@@ -37,23 +38,29 @@ export class AdaptiveElectionTimeout {
     return Math.min(this.#longestMs, Math.max(this.#shortestMs * 2 ** this.#doublings, timeoutPerDelay * delayMs));
   }
 
-  /** A leader waits longer than its followers. An answer needs a round trip and a sync, and a leader that is cut off holds up nobody. */
+  /**
+   * The CheckQuorum timeout. It is longer because a response takes a round trip and a sync, and an isolated leader blocks
+   * nobody.
+   */
   quorumTimeoutMs(nowMs: number): number {
     return Math.min(this.#longestMs, quorumTimeouts * this.timeoutMs(nowMs));
   }
 
-  /** Returns the longest recent delay. */
+  /** Returns the longest recent delay, decayed exponentially. */
   delayMs(source: DelaySource, nowMs: number): number {
     const { ms, atMs } = this.#delays[source];
     return ms === 0 ? 0 : ms * 2 ** ((atMs - nowMs) / halfLifeMs);
   }
 
-  /** Returns false for a usual delay, and for a break, which says nothing about the speed. */
+  /** False for normal delays, and for outages, which say nothing about how fast the cluster is. */
   isSignificant(delayMs: number): boolean {
     return !this.isFixed && timeoutPerDelay * delayMs > this.#shortestMs && delayMs <= this.#longestMs;
   }
 
-  /** One stall at most doubles the timeout. It may have been a short cut, and the next leader that fails must not be missed for long. */
+  /**
+   * One stall can at most double the timeout: it may have been a brief outage, and the next leader failure must still be
+   * detected quickly.
+   */
   recordDelay(source: DelaySource, delayMs: number, nowMs: number): void {
     if (!this.isSignificant(delayMs)) return;
     const isSameStall = nowMs - this.#stalledAtMs < delayMs / 2;
@@ -63,17 +70,17 @@ export class AdaptiveElectionTimeout {
     if (!isSameStall) this.#stalledAtMs = nowMs;
   }
 
-  /** A slow sync is never a cut, so it counts in full. */
+  /** A slow disk sync cannot be a network outage, so it counts in full. */
   recordSync(ms: number, nowMs: number): void {
     if (this.isSignificant(ms) && ms > this.delayMs('own', nowMs)) this.#delays.own = { ms, atMs: nowMs };
   }
 
-  /** A campaign or a term has run out of time. */
+  /** Doubles the timeout after a campaign times out or a leader loses its quorum. */
   backOff(): void {
     this.#doublings = Math.min(maxDoublings, this.#doublings + 1);
   }
 
-  /** The group commits again, or a new connection explains the failures. */
+  /** Called when the cluster commits again, or when a new connection suggests that an outage caused the failures. */
   resetBackOff(): void {
     this.#doublings = 0;
   }

@@ -9,7 +9,7 @@ import type { LogEntry, LogIndex, MemberId, MessageBody, MessageOf } from './typ
 
 /** Handles AppendEntries on a follower (§5.3, figure 2). */
 
-/** @returns the reason why no correct leader sends this request, or null */
+/** @returns how this request violates the protocol, or null if it is valid */
 export function receiveAppendRequest(core: Core, from: MemberId, message: MessageOf<'append-request'>): string | null {
   const uncompacted = withoutCompacted(core, message);
   const request = withoutCommandsIfDiskFull(core, uncompacted);
@@ -32,7 +32,7 @@ export function receiveAppendRequest(core: Core, from: MemberId, message: Messag
   return null;
 }
 
-/** Rejects a request of an older term, so that its sender learns the newer term and steps down (§5.1). */
+/** Rejects a request from an older term, so that its sender learns the newer term and steps down (§5.1). */
 export function rejectOldTerm(core: Core, from: MemberId, rejectedIndex: LogIndex): void {
   core.effects.send(from, {
     type: 'append-rejected',
@@ -40,16 +40,16 @@ export function rejectOldTerm(core: Core, from: MemberId, rejectedIndex: LogInde
     rejectedIndex,
     conflictIndex: asLogIndex(0),
     conflictTerm: asTerm(0),
-    // Round 0, because the receiver may lead the new term by now, in which the round of its old request means nothing.
+    // Use round 0: the receiver may be leading the new term by now, where its old round number is meaningless.
     round: 0,
   });
 }
 
 /**
- * Recognizes the leader of this term. The configuration of this member may be outdated and not contain the leader.
+ * Recognises this term's leader, even if this member's configuration is outdated and does not include it.
  *
- * @param nextMs the announced pause until the leader's next heartbeat; 0: the normal interval
- * @returns the reason why `leader` cannot lead this term, or null
+ * @param nextMs the announced delay until the leader's next heartbeat, or 0 for the normal interval
+ * @returns why `leader` cannot lead this term, or null
  */
 export function followLeader(core: Core, leader: MemberId, nextMs: number): string | null {
   if (core.role.type === 'leader') return 'a second leader in this term';
@@ -82,8 +82,8 @@ function withoutCompacted(core: Core, message: MessageOf<'append-request'>): Mes
 }
 
 /**
- * On a full disk, drops the first new command and all entries after it. Disk space is reserved for the other entries,
- * which are few and small: a new leader and membership changes need them.
+ * When the disk is full, drops the first new command and everything after it. Space is reserved for no-op and configuration
+ * entries, which are few and small, so that elections and membership changes still work.
  */
 function withoutCommandsIfDiskFull(core: Core, message: MessageOf<'append-request'>): MessageOf<'append-request'> {
   if (core.diskSpace.entries) return message;
@@ -102,12 +102,12 @@ function accept(core: Core, leader: MemberId, message: MessageOf<'append-request
   );
   const matchedIndex = asLogIndex(message.previousIndex + message.entries.length);
   acknowledge(core, leader, message, matchedIndex);
-  // Entries after the last match may still be those of another leader.
+  // Entries after the last match may be left over from another leader.
   commitTo(core, asLogIndex(Math.min(message.leaderCommit, matchedIndex)));
   if (hasLeaderLeft(core, leader, message.leaderCommit)) leaderLost(core);
 }
 
-/** True if the leader has committed its own removal and will be silent. False if this member replays an old removal. */
+/** True if the leader has committed its own removal and is about to go silent. False when replaying an old removal. */
 function hasLeaderLeft(core: Core, leader: MemberId, leaderCommit: LogIndex): boolean {
   const { configurationIndex, configuration } = core.log;
   if (configurationIndex === 0 || configurationIndex > core.commitIndex || core.commitIndex < leaderCommit)
@@ -138,7 +138,7 @@ function acknowledge(core: Core, leader: MemberId, message: MessageOf<'append-re
   }
 }
 
-/** Creates the acknowledgement, with the state of this member that matters to the leader. */
+/** Builds a successful AppendEntries response, including the status flags that the leader needs. */
 export function appendAccepted(
   { term, diskSpace, isResting }: Core,
   { matchIndex, round }: Acknowledgement,
@@ -151,9 +151,9 @@ export function appendAccepted(
 }
 
 /**
- * True if the leader already knows this answer, because its request was only a commit notice. Skipping the answer saves
- * a quarter of all messages. A request that needs an answer (a heartbeat, a read, a new `Progress`) starts a new round.
- * The answer to the next heartbeat replaces a lost one.
+ * True if the request was only a commit notice and the response would tell the leader nothing new. Skipping it saves a quarter
+ * of all messages. Any request that needs a response (a heartbeat, a read, a new `Progress`) starts a new round, and a lost
+ * response is covered by the next heartbeat's.
  */
 function isRepeatedAnswer(core: Core, role: Follower, answer: Acknowledgement): boolean {
   // The promised answer was sent when its entries became durable.
@@ -177,7 +177,7 @@ function reject(core: Core, leader: MemberId, message: MessageOf<'append-request
   });
 }
 
-/** Returns the index of the first entry that conflicts with an entry of another term in the log. */
+/** Returns the index of the first entry whose term conflicts with the local log. */
 function firstConflict(core: Core, entries: readonly LogEntry[]): LogIndex | null {
   const conflict = entries.find((entry) => {
     const term = core.log.termAt(entry.index);

@@ -1,6 +1,6 @@
 /**
- * Cumulative sizes of log entries, in bytes. The sums of restored entries, often very many, have their own array,
- * because an array that grows beyond a million numbers is copied as a whole.
+ * Prefix sums of log entry sizes, in bytes. There are often very many restored entries, so their sums get a separate array:
+ * growing an array of over a million numbers would copy all of it.
  */
 export class ByteSums {
   private restored = new Float64Array(0);
@@ -16,7 +16,7 @@ export class ByteSums {
     return (last < length ? this.restored[last] : this.recent[last - length]) ?? 0;
   }
 
-  /** Replaces all sums by `length` new ones, which the caller then sets. */
+  /** Replaces all sums with `length` empty slots for the caller to fill. */
   restore(length: number): void {
     this.restored = new Float64Array(length);
     this.recent = [];

@@ -11,8 +11,8 @@ import type { CommittedEntry, LogEntry, LogIndex } from './types.ts';
 /**
  * Commits all entries that are on the disks of a quorum. The leader's own disk counts like any other.
  *
- * Only an entry of the current term is committed by counting (§5.4.2). An older entry may be on a majority of disks and
- * still be overwritten (figure 8). Such an entry is committed with the next entry of the current term.
+ * Only an entry from the current term is committed by counting (§5.4.2). An older entry may be on a majority of disks and
+ * still be overwritten (figure 8). Such an entry is committed with the next entry from the current term.
  */
 export function advanceCommitIndex(core: Core): void {
   const { role } = core;
@@ -29,8 +29,9 @@ export function advanceCommitIndex(core: Core): void {
 }
 
 /**
- * While commits follow each other closely, the next append probably brings the news. A commit after a quiet time, such as that of a
- * typed letter, is announced at once. Without batches for spare followers, as in the lab, no time counts as quiet.
+ * Schedules a commit notice: an empty AppendEntries that carries the new commit index. Under load it is delayed, because the
+ * next append will probably carry the index anyway. A commit after an idle period, such as a single keystroke, is announced
+ * immediately. If `spareBatchMs` is 0, as in the lab, the notice is always delayed.
  */
 function scheduleCommitNotice({ nowMs, timing }: Core, leader: Leader): void {
   const wasQuiet = timing.spareBatchMs > 0 && nowMs - leader.committedAtMs > timing.spareBatchMs;

@@ -36,30 +36,30 @@ export function isObserver({ observers = [] }: Configuration, member: MemberId):
   return observers.includes(member);
 }
 
-/** Returns the learners that the leader may promote by itself. */
+/** Returns the learners that the leader may promote automatically. */
 export function promotableLearners({ learners, demoted, observers = [] }: Configuration): readonly MemberId[] {
   return learners.filter((learner) => !demoted.includes(learner) && !observers.includes(learner));
 }
 
-/** Returns all current voters, each once. */
+/** Returns all current voters, without duplicates. */
 export function votersOf({ voters, votersOutgoing }: Configuration): readonly MemberId[] {
   return votersOutgoing.length === 0 ? voters : [...new Set([...voters, ...votersOutgoing])];
 }
 
-/** Returns all voters and learners, each once. */
+/** Returns all voters and learners, without duplicates. */
 export function membersOf(configuration: Configuration): readonly MemberId[] {
   return [...new Set([...votersOf(configuration), ...configuration.learners])];
 }
 
-/** Returns the members that have a vote or can get one. */
+/** Returns the members that are voters or may become voters. */
 export function fullMembersOf(configuration: Configuration): readonly MemberId[] {
   return membersOf(configuration).filter((member) => !isObserver(configuration, member));
 }
 
 /**
- * Returns how many voters the rule `keep` can do without; negative: how many it lacks. Every majority of the members
- * contains a majority of the voters if all of an odd number vote, or all but one of an even number. Observers, and members
- * that a person demoted, do not count.
+ * Returns how many voters the `keep` rule can spare, or a negative number if it needs more. Every majority of the members must
+ * contain a majority of the voters, which holds if all members vote, or all but one when their number is even. Observers and
+ * manually demoted members do not count.
  */
 export function spareVotes(configuration: Configuration): number {
   const { voters } = configuration;
@@ -90,9 +90,9 @@ export function hasEffect(configuration: Configuration, change: ConfigurationCha
 }
 
 /**
- * Returns the configuration to append for these changes, which the caller has validated. If at most one vote changes,
- * any two majorities before and after share a member (dissertation §4.1), and the result is the new configuration.
- * Otherwise, the result is a joint configuration, which ends with `withoutOldVoters`.
+ * Returns the configuration to append for these changes, which the caller has validated. If at most one voter changes, the old
+ * and new majorities always overlap (dissertation §4.1), so the result is the new configuration. Otherwise it is a joint
+ * configuration, which `withoutOldVoters` later ends.
  */
 export function applyChanges(configuration: Configuration, changes: readonly ConfigurationChange[]): Configuration {
   invariant(!isJoint(configuration), 'a joint configuration ends before the next change');
@@ -110,7 +110,7 @@ export function withoutOldVoters(configuration: Configuration): Configuration {
 }
 
 /**
- * Returns the changes of votes that happen when a joint configuration ends.
+ * Returns the voter changes that take effect when a joint configuration ends.
  *
  * @param begun the changes that started the joint configuration
  */

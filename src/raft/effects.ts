@@ -46,7 +46,7 @@ export class EffectBuffer {
   private traces: Effect[] = [];
 
   private lastEventId = 0;
-  /** The first event of this step, which is the cause of the other ones. */
+  /** The first event of this step, which is recorded as the cause of the rest. */
   private cause: EventId | null = null;
 
   /** The hard state in the last persist effect. */
@@ -65,7 +65,7 @@ export class EffectBuffer {
 
   private readonly tracesSteps: boolean;
 
-  /** @param tracesSteps also traces the start of each step and each message, which are most of all events */
+  /** @param tracesSteps also trace every step and message, which account for most events */
   constructor(restored: HardState, tracesSteps: boolean) {
     this.tracesSteps = tracesSteps;
     this.written = restored;
@@ -82,7 +82,7 @@ export class EffectBuffer {
     this.sends.push({ to, message, onceDurable: true });
   }
 
-  /** Records the event that causes all others of this step. */
+  /** Records the step's first event, which is the cause of all its other events. */
   beginStep(input: Input): void {
     this.cause = null;
     const event: TraceEvent =
@@ -139,7 +139,7 @@ export class EffectBuffer {
     this.pendingSyncs = this.pendingSyncs.filter((pending) => pending.persistId > persistId);
   }
 
-  /** When the disk began with the oldest synced write that is not durable yet; null: there is none. */
+  /** When the disk started the oldest pending synced write, or null if there is none. */
   get syncPendingSinceMs(): number | null {
     const [oldest] = this.pendingSyncs;
     return oldest === undefined ? null : Math.max(oldest.sinceMs, this.durableAtMs);
@@ -150,12 +150,12 @@ export class EffectBuffer {
     return !this.termOrVoteDiffers(state) && this.termPersistId <= this.durableId;
   }
 
-  /** Makes the commit index durable with the write of this step. */
+  /** Makes this step's write persist the commit index. */
   persistCommitIndex(): void {
     this.hintMustSync = true;
   }
 
-  /** When the commit index must be written if no other write includes it; null: it is written. */
+  /** The deadline for writing the commit index if no other write includes it, or null if it is already written. */
   get wakeAtMs(): number | null {
     return this.hintDueMs;
   }

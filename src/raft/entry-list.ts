@@ -1,8 +1,8 @@
 import { pack } from './packed-entries.ts';
 import type { EntryRun, LogEntry } from './types.ts';
 
-/** Packing waits for this many entries. */
-const fewestToPack = 128;
+/** The minimum number of entries worth packing. */
+const minEntriesToPack = 128;
 
 /** A run, and the position of its first entry in the list. */
 interface PlacedRun {
@@ -11,8 +11,8 @@ interface PlacedRun {
 }
 
 /**
- * The entries of a log. Restored and packed entries are in runs, which may create the objects only on access. New
- * entries are in an array after them.
+ * Stores a log's entries. Restored and packed entries are held in runs, which may create entry objects lazily. Newer entries
+ * follow in a plain array.
  */
 export class EntryList {
   private runs: PlacedRun[] = [];
@@ -53,10 +53,10 @@ export class EntryList {
     for (const entry of entries) this.recent.push(entry);
   }
 
-  /** Lets the entries before `position` take less memory. `at` then returns equal entries, but not the same objects. */
+  /** Packs the entries before `position` to save memory. `at` then returns equal entries rather than the same objects. */
   packBefore(position: number): void {
     const count = position - this.recentFrom;
-    if (count >= fewestToPack) this.addRun(pack(this.recent.splice(0, count)));
+    if (count >= minEntriesToPack) this.addRun(pack(this.recent.splice(0, count)));
   }
 
   truncate(length: number): void {

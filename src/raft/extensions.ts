@@ -1,6 +1,6 @@
 /**
- * The additions to figure 2 of the Raft paper that change elections and the way of a command. Real members use all of them. The
- * lab and the simulation also run the core without them.
+ * Extensions to figure 2 of the Raft paper that affect elections and command delivery. Production members use all of them, but
+ * the lab and the simulation can turn them off.
  */
 export interface Extensions {
   /** A member asks whether it could win before it starts a new term (dissertation §9.6). */
@@ -10,7 +10,7 @@ export interface Extensions {
    * is live (§4.2.3): otherwise, a leader without a quorum would prevent every election.
    */
   readonly checkQuorum: boolean;
-  /** A member gives up a lost election, and campaigns before its timeout ends if it knows that the leader is gone. */
+  /** A member abandons an election it cannot win, and campaigns before its timeout if it knows that the leader is gone. */
   readonly earlyRetries: boolean;
   /**
    * A member sends its commands again until they are applied. Without this, a lost command leaves a gap in its session, so the

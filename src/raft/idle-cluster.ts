@@ -7,14 +7,14 @@ import type { Core, Leader } from './core.ts';
 import type { Input, MessageBody } from './types.ts';
 
 /**
- * Saves battery in an idle cluster. The leader sends rare heartbeats, and each one announces the time of the next one.
- * The followers extend their election timeouts by that time. No safety rule depends on timeouts.
+ * Saves battery in an idle cluster. The leader sends infrequent heartbeats, each announcing when the next is due, and
+ * followers extend their election timeouts to match. Safety never depends on timeouts.
  *
- * Any work restores normal timing. A follower with work also sends pre-vote requests to all voters. They wake the
- * leader. If the leader is gone, the voters have noticed this by the time this follower campaigns.
+ * Any activity restores normal timing. A follower with work to do also sends pre-vote requests to all voters. These wake the
+ * leader or, if it is gone, ensure that the voters have noticed by the time the follower campaigns.
  */
 
-/** Returns a long pause if nothing has happened for a while and all present members have the whole log. */
+/** Returns the heartbeat interval, which is long if the cluster is idle and every reachable member has the whole log. */
 export function heartbeatPauseMs(core: Core, leader: Leader): number {
   const { timing, log, nowMs } = core;
   if (leader.active.lastIndex !== log.lastIndex) leader.active = { atMs: nowMs, lastIndex: log.lastIndex };
@@ -33,7 +33,7 @@ export function heartbeatPauseMs(core: Core, leader: Leader): number {
   return isIdle ? timing.idleHeartbeatMs : timing.heartbeatMs;
 }
 
-/** Announces a long pause in a heartbeat. */
+/** Returns the heartbeat field that announces a longer interval. */
 export function announcedPause({ timing }: Core, { pauseMs }: Leader): { readonly nextMs?: number } {
   return pauseMs > timing.heartbeatMs ? { nextMs: pauseMs } : {};
 }
@@ -53,7 +53,7 @@ export function wakeUp(core: Core): void {
   }
 }
 
-/** True if this input means work or changes a connection. Messages are checked by `isRequest`, after their epoch. */
+/** True if this input brings work or a connection change. Messages go through `isRequest` instead, after the epoch check. */
 export function isWork(input: Input): boolean {
   switch (input.type) {
     case 'propose':

@@ -34,25 +34,25 @@ export const emptyRestored: Restored = {
   entries: [],
 };
 
-/** The changes that `recoverFromLostMajority` makes to a member's disk. Write them as one before the next start. */
+/** The changes that `recoverFromLostMajority` makes to a member's disk. Write them atomically before the next startup. */
 export interface Recovery {
   readonly hardState: HardState;
-  /** If not null, the log on the disk does not fit the snapshot. Delete that log and continue after this position. */
+  /** If set, the log on disk does not match the snapshot: delete it and continue after this position. */
   readonly resetTo: LogPosition | null;
   readonly entry: ConfigurationEntry;
 }
 
 /**
- * Continues with this member alone after a majority was lost for good. A person must confirm this decision.
+ * Restarts the cluster with only this member after a majority is permanently lost. A user must confirm this.
  *
- * All entries in this member's log count as committed from now on, even if they were not committed before. Entries that
- * only the lost members had are gone.
+ * Every entry in this member's log is treated as committed, whether or not it was. Entries that only the lost members had are
+ * gone.
  *
- * The new epoch keeps members of the old epoch out. They have to join again with an empty log. The epoch is random,
- * because two members that recover separately must not meet in the same epoch.
+ * A new epoch fences off the old members, which must rejoin with an empty log. It is random so that two members that recover
+ * independently do not end up in the same epoch.
  *
- * The driver must also begin a new session. A command of this member may have been applied before its entry was on this
- * disk. If only the lost members had that entry, all later commands of the old session would be rejected.
+ * The driver must also start a new client session. One of this member's commands may have been applied before its entry
+ * reached the local disk. If only the lost members had that entry, every later command in the old session would be rejected.
  *
  * @param random uniform in [0, 1)
  */
@@ -79,7 +79,5 @@ export function recoverFromLostMajority(
   };
 }
 
-/**
- * Large enough that two random epochs hardly ever collide, and within the limit of a new member (`limits.numberLead`).
- */
-const epochSpread = limits.numberLead / 2;
+/** Large enough that random epochs rarely collide, yet within the jump that a new member accepts (`limits.termOrEpochJump`). */
+const epochSpread = limits.termOrEpochJump / 2;

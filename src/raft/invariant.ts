@@ -4,9 +4,9 @@ export class InvariantError extends Error {
 }
 
 /**
- * Checks a condition, in production too.
+ * Asserts a condition, even in production.
  *
- * @param claim a function if the check runs for each entry, because formatting numbers takes longer than appending
+ * @param claim pass a function for per-entry checks, where formatting the message would cost more than the append
  */
 export function invariant(condition: boolean, claim: string | (() => string)): asserts condition {
   if (!condition) throw new InvariantError(`Raft invariant broken: ${typeof claim === 'string' ? claim : claim()}`);

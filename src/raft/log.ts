@@ -14,7 +14,7 @@ import type {
   Term,
 } from './types.ts';
 
-/** Changes to the log that are not handed to the disk yet. */
+/** Log changes that have not been handed to the disk yet. */
 export interface UnwrittenLog {
   readonly resetTo: LogPosition | null;
   readonly truncateFrom: LogIndex | null;
@@ -37,7 +37,7 @@ export class Log {
   private baseTerm = asTerm(0);
   /** Entry `index` is at position `index - base - 1`. */
   private readonly list = new EntryList();
-  /** The cumulative sizes of the entries, by the same position. */
+  /** Cumulative entry sizes, indexed like `list`. */
   private readonly bytes = new ByteSums();
   /** The configuration at `base`, if there is one, and all later ones. */
   private configurations: PlacedConfiguration[] = [];
@@ -106,7 +106,7 @@ export class Log {
     return index === this.base ? this.baseTerm : (this.list.at(index - this.base - 1)?.term ?? null);
   }
 
-  /** Returns the existing entries from `from` to `to`, both included. */
+  /** Returns the existing entries from `from` to `to` inclusive. */
   slice(from: LogIndex, to: LogIndex): readonly LogEntry[] {
     return this.list.slice(Math.max(from - this.base - 1, 0), Math.max(to - this.base, 0));
   }
@@ -124,7 +124,7 @@ export class Log {
     return this.slice(from, to);
   }
 
-  /** Returns the size of the entries from `from` to `to`, both included. */
+  /** Returns the size of the entries from `from` to `to` inclusive. */
   bytesBetween(from: LogIndex, to: LogIndex): number {
     const { length } = this.list;
     const upTo = (index: LogIndex): number => this.bytes.upTo(Math.min(index - this.base, length));
@@ -164,7 +164,7 @@ export class Log {
     return this.configurations[this.configurations.length - 2]?.configuration ?? emptyConfiguration;
   }
 
-  /** The index of the latest configuration; 0: the log has none. */
+  /** The index of the latest configuration, or 0 if the log has none. */
   get configurationIndex(): LogIndex {
     return this.configurations[this.configurations.length - 1]?.index ?? asLogIndex(0);
   }
@@ -211,7 +211,7 @@ export class Log {
     this.baseTerm = term;
   }
 
-  /** Lets the entries up to and including `through` take less memory, once they are handed to the disk. */
+  /** Packs the entries up to and including `through` to save memory, once they have been handed to the disk. */
   pack(through: LogIndex): void {
     this.list.packBefore(Math.min(through, this.writtenIndex) - this.base);
   }

@@ -32,18 +32,18 @@ import type {
 } from './types.ts';
 
 /**
- * Membership changes through the log (§6; dissertation chapter 4). One change may concern several members, but only one
- * change is in progress at a time.
+ * Membership changes (§6; dissertation chapter 4). A change may involve several members, but only one can be in progress at a
+ * time.
  *
- * Any two majorities before and after a change share a member. If at most one vote changes, this is always true.
- * Otherwise, a joint configuration comes first, in which both sides need a majority. A configuration applies as soon as
- * it is appended, and until it is truncated (`Log.configuration`).
+ * The majorities before and after a change must overlap. They always do if at most one voter changes. Larger changes go
+ * through a joint configuration, which needs both majorities. A configuration takes effect as soon as it is appended, and is
+ * reverted if its entry is truncated (`Log.configuration`).
  */
 
-/** The leader informs a removed member of its removal for this number of election timeouts. */
+/** The number of election timeouts the leader spends trying to tell a member that it was removed. */
 const removalNoticeElectionTimeouts = 4;
 
-/** Handles a change that this member's driver requests. */
+/** Handles a change requested by the local driver. */
 export function requestChange(core: Core, request: RequestId, changes: readonly ConfigurationChange[]): void {
   invariant(changes.every(mayBeRequested), 'a driver requests no change that only the leader or a new cluster makes');
   const leader = leaderOf(core);
@@ -60,8 +60,8 @@ export function requestChange(core: Core, request: RequestId, changes: readonly 
 }
 
 /**
- * True if drivers and peers may request this change. Clusters are created and recovered outside of the log, and only
- * the leader demotes members because they rest or are silent.
+ * True if drivers and peers may request this change. Clusters are created and recovered outside the log, and only the leader
+ * may demote members for going offline or being unresponsive.
  */
 export function mayBeRequested(change: ConfigurationChange): boolean {
   if (change.type === 'demote') return change.because === undefined;
@@ -86,7 +86,7 @@ export function receiveChangeResponse(core: Core, from: MemberId, message: Messa
   core.effects.changeSettled(forwarded.request, message.outcome);
 }
 
-/** The requester no longer waits. The change may still happen. */
+/** The requester has stopped waiting. The change may still happen. */
 export function forgetChange(core: Core, request: RequestId): void {
   for (const [wireRequest, forwarded] of core.forwardedChanges) {
     if (forwarded.request === request) core.forwardedChanges.delete(wireRequest);
@@ -107,7 +107,7 @@ export function failForwardedChanges(core: Core): void {
   }
 }
 
-/** After the loss of leadership, the requesters must check the outcome with the next leader. */
+/** After losing leadership, the requesters must check the outcome with the next leader. */
 export function failLedChanges(core: Core, leader: Leader): void {
   for (const waiting of leader.changes.values()) settle(core, waiting, { type: 'refused', reason: 'leadership-lost' });
   leader.changes.clear();
@@ -129,10 +129,7 @@ export function settleCommittedChanges(core: Core): void {
   }
 }
 
-/**
- * Appends C_new after both majorities have committed C_old,new (§6). This leader may be another one than the leader
- * that started the change.
- */
+/** Appends C_new once both majorities have committed C_old,new (§6), even if an earlier leader started the change. */
 export function leaveJointConfiguration(core: Core): void {
   const { role, log } = core;
   if (role.type !== 'leader' || !isJoint(log.configuration)) return;
@@ -185,7 +182,7 @@ export function stepDownIfRemoved(core: Core): void {
   becomeFollower(core, core.term, null);
 }
 
-/** @returns the outcome if the change ends immediately; null if it is in the log and ends with its last commit */
+/** @returns the outcome if it is known immediately, or null if the change was appended and awaits its final commit */
 function proposeChanges(
   core: Core,
   leader: Leader,
@@ -201,21 +198,22 @@ function proposeChanges(
   effective.push(...demotionsAfterRemoval(core, leader, effective));
   const after = applyChanges(configuration, effective);
   if (after.voters.length === 0) return { type: 'refused', reason: 'last-voter' };
-  const most = Math.max(core.mostMembers(), membersOf(configuration).length);
+  const most = Math.max(core.memberLimit(), membersOf(configuration).length);
   if (membersOf(after).length > most) return { type: 'refused', reason: 'too-many-members' };
   appendConfiguration(core, leader, after, effective, requester.from);
   leader.changes.set(core.log.configurationIndex, requester);
   return null;
 }
 
-/** An observer may only leave. */
+/** The only change an observer may request is its own removal. */
 function mayRequest(configuration: Configuration, from: MemberId, changes: readonly ConfigurationChange[]): boolean {
   return !isObserver(configuration, from) || changes.every(({ type, member }) => type === 'remove' && member === from);
 }
 
 /**
- * Under the rule `keep`, absent members have votes. If one of three present members leaves a cluster of five, the other two
- * are no majority of the four voters, and could not even commit the removal. The rule needs only three of these four votes.
+ * Under the `keep` rule, offline members remain voters. If three of five members are online and one leaves, the other two are
+ * not a majority of the remaining four and could not even commit the removal. The rule needs only three of those four to vote,
+ * so one can be demoted.
  */
 function demotionsAfterRemoval(
   core: Core,
@@ -233,9 +231,9 @@ function demotionsAfterRemoval(
 }
 
 /**
- * Returns the reason why no change can start now, or null. Two changes at once, or a change after an uncommitted one of
- * an earlier leader, could lead to majorities without a common member. So only one change is in progress, and none
- * starts before an entry of this term is committed (dissertation §4.1 and its erratum of 2015).
+ * Returns why a change cannot start now, or null. Concurrent changes, including an uncommitted one from an earlier leader,
+ * could produce disjoint majorities. So changes run one at a time, and only after an entry from this term is committed
+ * (dissertation §4.1 and its 2015 erratum).
  */
 export function changeBlockedBy(
   core: Core,
@@ -246,7 +244,7 @@ export function changeBlockedBy(
   return leader.transfer === null ? null : 'transfer-in-progress';
 }
 
-/** Returns the reason why the request itself is invalid, or null. */
+/** Returns why the request itself is invalid, or null. */
 function invalidRequest(
   core: Core,
   leader: Leader,
@@ -267,9 +265,7 @@ function invalidRequest(
   return null;
 }
 
-/**
- * True if this member's vote would delay commits: it lacks more entries than one message contains, or does not answer.
- */
+/** True if making this member a voter would delay commits: it is more than one message behind, or unresponsive. */
 function isBehind(core: Core, leader: Leader, member: MemberId): boolean {
   const progress = leader.peers.get(member);
   if (progress === undefined || progress.heardAtMs === null) return true;

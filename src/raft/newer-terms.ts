@@ -8,25 +8,24 @@ import type { Core } from './core.ts';
 import type { MemberId, MessageBody, Term } from './types.ts';
 
 /**
- * Limits for newer terms. A newer term replaces the current one (§5.1) and ends the leadership of the older term. A
- * malicious or broken member could use this to disable a cluster. Ignoring a message is always safe.
+ * Limits when a higher term is accepted. A higher term normally replaces the current one and deposes its leader (§5.1), which
+ * a faulty or malicious member could exploit to halt the cluster. Ignoring a message is always safe.
  */
 
 /**
- * True if a term is close enough to the last term with a known leader. The current term is no base for this limit,
- * because many small steps could carry one member out of reach of the others.
+ * True if `term` is close enough to the last term with a known leader. The limit is not relative to the current term, because
+ * many small increments could then push one member out of the others' range.
  *
- * The limit grows while there is no leader. One member can bring another member to the limit, and the others must still
- * believe the next term, in which that member campaigns. `raiseTermForFollower` helps a member beyond the limit of the
- * others.
+ * The limit grows while there is no leader: a member may be pushed right up to it, and the others must still accept the next
+ * term when that member campaigns. `raiseTermForFollower` handles a member that is already out of range.
  *
- * A member that was away for a long time may really be far behind. It asks the voters, and believes a majority of them.
+ * A member that has been offline for a long time may really be far behind, so it polls the voters and trusts a majority.
  */
 export function isCredible(core: Core, from: MemberId, term: Term): boolean {
   const lastLedTerm = Math.max(core.log.lastTerm, core.joinedAt?.term ?? 0);
   const ledAtMs = core.role.type === 'leader' ? core.nowMs : core.newerTerms.ledAtMs;
   const electionTimeouts = (core.nowMs - ledAtMs) / core.timing.electionTimeoutMs;
-  if (term <= lastLedTerm + limits.numberLead + termsPerTimeout * electionTimeouts) return true;
+  if (term <= lastLedTerm + limits.termOrEpochJump + termsPerTimeout * electionTimeouts) return true;
   const { configuration } = core.log;
   const { implausibleTerms } = core.newerTerms;
   if (!isVoter(configuration, from)) return false;
@@ -40,23 +39,20 @@ export function isCredible(core: Core, from: MemberId, term: Term): boolean {
   return term <= core.term;
 }
 
-/** More than correct members need, but too few to carry a member far in a night without a leader. */
+/** More than correct members need, but too few to push a member's term far during a night without a leader. */
 const termsPerTimeout = 1_000;
 
-/**
- * A follower that is too far ahead cannot return to a lower term, so the leader raises its own term, with limited
- * speed.
- */
+/** A follower whose term is too far ahead cannot lower it, so the leader raises its own term at a limited rate. */
 export function raiseTermForFollower(core: Core, from: MemberId, message: MessageBody): void {
   if (core.role.type !== 'leader' || message.type !== 'append-rejected' || !isVoter(core.log.configuration, from))
     return;
-  if (allowInterruption(core, from)) adoptTerm(core, asTerm(core.term + limits.numberLead / 2));
+  if (allowInterruption(core, from)) adoptTerm(core, asTerm(core.term + limits.termOrEpochJump / 2));
 }
 
 /**
- * True if this message may end a leadership or a campaign. Correct members need only these messages to agree on a term:
- * from a newer leader or candidate, or the rejection by a member that cannot return to an older term. While a leader is
- * live, a candidate needs the leader's request (dissertation §4.2.3).
+ * True if this message may depose a leader or end a campaign. To converge on a term, correct members need only requests from a
+ * newer leader or candidate, and rejections from a member with a higher term. While a leader is live, a candidate must be its
+ * chosen successor (dissertation §4.2.3).
  */
 export function mayInterrupt(core: Core, from: MemberId, message: MessageBody): boolean {
   const { role } = core;
@@ -114,8 +110,8 @@ function isSuccessor({ role }: Core, member: MemberId): boolean {
 }
 
 /**
- * Adopts a newer term. A deposed leader campaigns immediately, because its followers may still be connected and wait
- * for nobody else. During a transfer it does not campaign, because it would compete with its successor.
+ * Adopts a higher term. A deposed leader campaigns immediately, because its followers may still be connected and waiting for
+ * it. The exception is a leadership transfer, where it would compete with its successor.
  */
 export function adoptTerm(core: Core, term: Term): void {
   const isDeposed = core.role.type === 'leader' && core.role.transfer === null;

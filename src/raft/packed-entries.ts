@@ -4,11 +4,11 @@ import type { CommandEntry, EntryRun, LogEntry, MemberId, Term } from './types.t
 /** A payload of this size is worth a buffer of its own. */
 const largePayloadBytes = 16_384;
 
-/** The fields of consecutive entries, each in one array. */
+/** Consecutive entries in columnar form, with one array per field. */
 interface Columns {
   readonly firstIndex: number;
   readonly terms: readonly Term[];
-  /** The author of a small command, or any other entry as it is. */
+  /** For a small command, its proposer. Any other entry is stored here unpacked. */
   readonly authors: readonly (MemberId | LogEntry)[];
   readonly sequences: readonly number[];
   /** The end of each payload in `payloads`. The next one begins there. */
@@ -17,10 +17,10 @@ interface Columns {
 }
 
 /**
- * Copies consecutive entries into a few arrays. Example: the payloads `ab` and `c` become `abc`, with the ends 2 and 3.
+ * Copies consecutive entries into a few arrays. For example, payloads `ab` and `c` become `abc` with end offsets 2 and 3.
  *
- * A new payload is a view into a received message, or into a pool of buffers, and keeps
- * all of that in memory. When people type, that can be 64 kB for each letter.
+ * An unpacked payload is a view into a received message or a buffer pool, and keeps the whole buffer alive. That can cost 64
+ * KiB per keystroke.
  */
 export function pack(entries: readonly LogEntry[]): EntryRun {
   const smallBytes = entries.filter(isSmall).reduce((sum, { payload }) => sum + payload.length, 0);
@@ -49,7 +49,7 @@ function isSmall(entry: LogEntry): entry is CommandEntry {
   return entry.kind === 'command' && entry.payload.length < largePayloadBytes;
 }
 
-/** A part of the columns. An object for a small command is only created on access. */
+/** A slice of the columns. Entry objects for small commands are created on access. */
 class PackedEntries implements EntryRun {
   readonly length: number;
   private readonly columns: Columns;

@@ -8,11 +8,11 @@ interface InFlightAppend {
   readonly bytes: number;
 }
 
-/** The way in which the leader sends entries to one follower. */
+/** The replication mode for one follower. */
 type Sending =
   /** The leader does not know yet where the two logs match. It sends one append at a time until one is accepted. */
   | { readonly type: 'probing'; readonly awaitingAnswer: boolean }
-  /** The logs match up to `matchIndex`. The leader sends appends without waiting for the answers, within limits. */
+  /** The logs match up to `matchIndex`. The leader pipelines appends, up to the in-flight limits. */
   | { readonly type: 'replicating'; readonly inFlight: InFlightAppend[] }
   /** The follower needs compacted entries. The leader offers and sends a snapshot, and no entries meanwhile. */
   | { readonly type: 'snapshotting'; readonly attempt: SnapshotAttempt };
@@ -24,11 +24,11 @@ export interface SnapshotAttempt {
   readonly isAccepted: boolean;
 }
 
-/** The progress of informing a removed member of its own removal. */
+/** Tracks the leader's attempt to tell a member that it was removed. */
 export interface PendingRemoval {
   /** The index of the entry that removes the member. */
   readonly removedAt: LogIndex;
-  /** When the leader stops informing the member; null: the removal is not committed yet. */
+  /** When the leader gives up, or null until the removal is committed. */
   readonly untilMs: number | null;
 }
 
@@ -55,13 +55,13 @@ export class Progress {
   readonly firstRound: number;
   /** The latest round that this member answered. */
   ackedRound = 0;
-  /** The start of the first round after a long pause in which this member owed no answer. The pause was no silence. */
+  /** When the first round after an idle interval began. The member owed no response before then, so it was not silent. */
   askedAtMs: number;
-  /** When this member last answered; null: not yet. */
+  /** When this member last answered, or null if it has not. */
   heardAtMs: number | null = null;
   /** The highest commit index that this member received and has the entries for. */
   sentCommitIndex = asLogIndex(0);
-  /** The latest entry with a command of this member. */
+  /** The index of the latest command proposed by this member. */
   ownCommandIndex = asLogIndex(0);
   /** True if the last commit did not need this member; see `spare-followers.ts`. */
   isSpare = false;
@@ -69,7 +69,7 @@ export class Progress {
   removal: PendingRemoval | null = null;
   /** True if this member last reported a full disk. */
   isFull = false;
-  /** True if this member last reported that it gives up its vote. */
+  /** True if this member last reported that it is giving up its vote to go offline. */
   isResting = false;
   /**
    * True after a snapshot, until the entries written meanwhile have arrived. Compacting them would require a new
@@ -138,7 +138,7 @@ export class Progress {
       this.next = asLogIndex(this.match + 1);
       this.sending = { type: 'replicating', inFlight: [] };
     } else if (isFull) {
-      // A member with a full disk drops the entries in flight. They are sent again when it has disk space.
+      // A member with a full disk drops the entries in flight. They are resent when it has disk space.
       this.next = asLogIndex(this.match + 1);
       this.sending = { type: 'replicating', inFlight: [] };
     } else {
@@ -201,9 +201,9 @@ export class Progress {
   }
 
   /**
-   * The connection closed or opened, so messages in flight may be lost. `matchIndex` starts again at 0, because one of
-   * two voters may return with an older copy of its data directory. It would reject every append after the old
-   * `matchIndex`.
+   * Called when the connection closes or opens, since in-flight messages may be lost. `matchIndex` is reset to 0 because, in a
+   * two-voter cluster, the peer may return with an older copy of its data directory and would reject every append after the
+   * old `matchIndex`.
    */
   restartProbing(): void {
     if (this.sending.type !== 'probing') this.next = asLogIndex(this.match + 1);

@@ -2,11 +2,11 @@ import type { MemberId } from './types.ts';
 
 export type VoteOutcome = 'won' | 'lost' | 'pending';
 
-/** Decides for which sets of members a decision is valid. Any two such sets share a member. */
+/** Defines which sets of members can make a decision. Any two such sets overlap. */
 export interface Quorum {
   /**
-   * Returns the largest number that a quorum has reached, from the number that each member has reached. The number is a
-   * log index for commits, a round for reads, or a time for CheckQuorum.
+   * Given each member's value, returns the highest value that a quorum has reached. The value is a log index for commits, a
+   * round for reads, or a time for CheckQuorum.
    */
   agreed(reachedBy: (member: MemberId) => number): number;
   /** Returns the result of an election so far. The vote of a member that has not answered is undefined. */
@@ -22,7 +22,7 @@ export function majority(members: readonly MemberId[]): Quorum {
   return {
     agreed(reachedBy) {
       if (members.length === 0) return Infinity;
-      // A leader needs this result several times in each step. For few members, `sort` with a comparison takes longer.
+      // This runs several times per step on the leader, and insertion sort beats `sort` with a comparator for small clusters.
       const descending: number[] = [];
       for (const member of members) {
         const reached = reachedBy(member);

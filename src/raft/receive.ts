@@ -47,15 +47,15 @@ export function receive(core: Core, from: MemberId, message: Message): void {
 }
 
 /**
- * Ignores members of another epoch, because their log may contradict the log of this epoch.
+ * Ignores members from another epoch (see `HardState`), whose logs may contradict this one.
  *
- * A new member has no log that could contradict, so it adopts a newer epoch. It believes only a leader: in a wrong epoch,
- * it would ignore its own leader. It does not adopt an epoch during a snapshot transfer, which brings a log.
+ * A new member's log is empty, so it can adopt a newer epoch, but only from a leader: in the wrong epoch, it would ignore its
+ * real leader. It never does so during a snapshot transfer, which is about to give it a log.
  */
 function hasSameEpoch(core: Core, from: MemberId, { epoch, type }: Message): boolean {
   if (epoch === core.epoch) return true;
   const isFromLeader = type === 'append-request' || type === 'snapshot-offer';
-  const isNewer = epoch > core.epoch && epoch <= core.epoch + limits.numberLead;
+  const isNewer = epoch > core.epoch && epoch <= core.epoch + limits.termOrEpochJump;
   if (isNewer && isFromLeader && core.log.lastIndex === 0 && core.receiving === null) {
     core.epoch = epoch;
     becomeFollower(core, core.term, null); // the leader of this term in the old epoch does not lead in the new one
@@ -73,7 +73,7 @@ function receiveOldTerm(core: Core, from: MemberId, message: MessageBody): void 
   else if (message.type === 'vote-request') election.receiveVoteRequest(core, from, message);
 }
 
-/** @returns the reason why no correct member sends this message now, or null. */
+/** @returns how this message violates the protocol, or null if it is valid */
 function dispatch(
   core: Core,
   from: MemberId,

@@ -7,7 +7,7 @@ import { asLogIndex } from './types.ts';
 import type { Core, Follower } from './core.ts';
 import type { MemberId, Term } from './types.ts';
 
-/** Changes of the role (figure 4) and of the term. */
+/** Role and term transitions (figure 4). */
 
 /** Follows `leader`, or waits for a leader if null. Only a newer term resets the vote. */
 export function becomeFollower(core: Core, term: Term, leader: MemberId | null): void {
@@ -23,7 +23,7 @@ export function becomeFollower(core: Core, term: Term, leader: MemberId | null):
   traceRole(core);
 }
 
-/** Creates the state of a follower without any contact to `leader`. */
+/** Creates the state of a follower that has not yet heard from `leader`. */
 export function newFollower(leader: MemberId | null, electionDeadlineMs: number): Follower {
   return {
     type: 'follower',
@@ -59,12 +59,12 @@ export function becomeCandidate(core: Core, isTransfer: boolean): void {
   invariant(hasAsked || !core.extensions.preVote, 'a pre-vote comes before a campaign');
   core.term = nextTerm(core.term);
   core.votedFor = core.self;
-  // The own vote counts once it is durable. Otherwise, a single voter could lead in a term that it forgets in a crash.
+  // The candidate's own vote counts only once durable. Otherwise a sole voter could lead a term and forget it in a crash.
   core.role = { type: 'candidate', votes: new Map(), electionDeadlineMs: newElectionDeadlineMs(core) };
   traceRole(core);
 }
 
-/** Starts the term with a no-op, so that entries of earlier terms can be committed (§5.4.2, §8). */
+/** Starts the term with a no-op, so that entries from earlier terms can be committed (§5.4.2, §8). */
 export function becomeLeader(core: Core): void {
   invariant(core.role.type === 'candidate', 'only a candidate becomes leader');
   const firstIndex = asLogIndex(core.log.lastIndex + 1);

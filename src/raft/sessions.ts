@@ -1,12 +1,12 @@
 import { commandsPerSession } from './types.ts';
 import type { Disposition, MemberId, Sequence, SessionSnapshot } from './types.ts';
 
-/** Returns the session of a command. Each start of a member's process begins a new session. */
+/** Returns a command's session. A member starts a new session on every startup. */
 export function sessionOf(sequence: Sequence): number {
   return Math.floor(sequence / commandsPerSession);
 }
 
-/** Returns the number of a command within its session, starting with 1. */
+/** Returns the number of a command within its session, starting at 1. */
 export function numberInSession(sequence: Sequence): number {
   return sequence % commandsPerSession;
 }

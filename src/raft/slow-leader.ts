@@ -3,16 +3,16 @@ import { beginTransfer } from './transfer.ts';
 import type { Core, Leader } from './core.ts';
 
 /**
- * A leader that is much slower than its followers hands over. Their timeouts have grown with its delays, so nobody else would
- * replace it. If all members are slow, the leader stays.
+ * Transfers leadership away from a leader that is much slower than its followers. Their timeouts adapt to its delays, so they
+ * would never replace it themselves. If every member is slow, the leader keeps its role.
  */
 
-const muchSlower = 4;
-/** One large import must not cost an election. */
+const stallFactor = 4;
+/** A one-off stall, such as a large import, should not trigger an election. */
 const stallsToHandOver = 3;
 const stallsWithinMs = 30_000;
 
-/** Call this at the start of a step. A step long after its time shows that the processor was busy with other things. */
+/** Call this at the start of a step. If the step runs long after it was due, the CPU was busy with something else. */
 export function noticePause(core: Core, wakeAtMs: number | null): void {
   const pauseMs = core.nowMs - (wakeAtMs ?? core.nowMs);
   if (!core.electionTimeout.isSignificant(pauseMs)) return;
@@ -21,7 +21,7 @@ export function noticePause(core: Core, wakeAtMs: number | null): void {
   countStall(core, pauseMs);
 }
 
-/** Call this before a write counts as durable. */
+/** Call this before marking a write as durable. */
 export function noticeSync(core: Core): void {
   const syncMs = core.nowMs - Math.max(core.effects.syncPendingSinceMs ?? core.nowMs, core.resumedAtMs);
   core.electionTimeout.recordSync(syncMs, core.nowMs);
@@ -37,7 +37,7 @@ export function handOverIfSlow(core: Core): void {
   beginTransfer(core, role, null, null);
 }
 
-/** Follows one entry at a time to the disks of a quorum. Answers to heartbeats would not show a slow disk. */
+/** Times how long one sampled entry takes to reach a quorum's disks. Heartbeat responses would not reveal a slow disk. */
 function areFollowersSlow({ log, self, timing, nowMs, resumedAtMs }: Core, leader: Leader): boolean {
   const storedIndex = quorumOf(log.configuration).agreed((voter) =>
     voter === self ? Infinity : (leader.peers.get(voter)?.matchIndex ?? 0),
@@ -49,7 +49,7 @@ function areFollowersSlow({ log, self, timing, nowMs, resumedAtMs }: Core, leade
 function countStall({ role, electionTimeout, timing, nowMs }: Core, delayMs: number): void {
   if (!electionTimeout.isSignificant(delayMs)) return;
   const usualMs = Math.max(timing.heartbeatMs, electionTimeout.delayMs('others', nowMs));
-  if (role.type !== 'leader' || delayMs < muchSlower * usualMs) return;
+  if (role.type !== 'leader' || delayMs < stallFactor * usualMs) return;
   const earlier = role.stalledAtMs.filter((atMs) => nowMs - atMs < stallsWithinMs);
   role.stalledAtMs = [...earlier, nowMs];
 }

@@ -1,5 +1,5 @@
 /**
- * The largest number of members of a small cluster. A larger one saves work: its leader collects entries, its links rest earlier,
- * its trace is a sample, and its drawings leave out details. All modules may import this file.
+ * The maximum size of a small cluster. Larger clusters reduce their overhead: the leader batches entries, connections go idle
+ * sooner, traces are sampled and diagrams omit details. Any module may import this file.
  */
 export const smallClusterSize = 9;

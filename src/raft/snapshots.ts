@@ -13,7 +13,7 @@ import type { LogIndex, MemberId, MessageOf, SnapshotMetadata, SnapshotSession, 
 /**
  * Snapshots (§7; dissertation chapter 5). Each member takes its own snapshots, whenever its driver decides. The leader
  * sends its latest snapshot to a follower that needs compacted entries. The core handles only the metadata. The drivers
- * transfer the data of the state machine.
+ * transfer the state machine's data.
  */
 
 /**
@@ -66,7 +66,7 @@ export function compactLog(core: Core): void {
   compactThrough(core, through);
 }
 
-/** See the input `compact`. */
+/** See the `compact` input. */
 export function compactBefore(core: Core, index: LogIndex): void {
   invariant(index <= snapshotIndex(core), 'a snapshot covers the compacted entries');
   compactThrough(core, index - 1);
@@ -81,7 +81,7 @@ function compactThrough(core: Core, through: number): void {
   core.effects.compact(cut);
 }
 
-/** Returns how far the log may be compacted without harm for this follower, at most `wanted`. */
+/** Returns how far the log can be compacted, up to `wanted`, without dropping entries that this follower needs. */
 function compactionLimit(core: Core, leader: Leader, peer: MemberId, wanted: number): number {
   const progress = leader.peers.get(peer);
   if (progress === undefined) return wanted;
@@ -121,7 +121,7 @@ export function offerSnapshotIfDue(core: Core, leader: Leader, peer: MemberId, p
 /**
  * Accepts the offer, or tells the leader that this member already has the entries.
  *
- * @returns the reason why no correct leader sends this offer, or null
+ * @returns how this offer violates the protocol, or null if it is valid
  */
 export function receiveSnapshotOffer(core: Core, from: MemberId, message: MessageOf<'snapshot-offer'>): string | null {
   const { snapshot, session, round } = message;
@@ -146,7 +146,7 @@ export function receiveSnapshotOffer(core: Core, from: MemberId, message: Messag
   return null;
 }
 
-/** @returns the reason why no correct follower sends this response, or null */
+/** @returns how this response violates the protocol, or null if it is valid */
 export function receiveSnapshotAccepted(
   core: Core,
   from: MemberId,
@@ -183,7 +183,7 @@ export function snapshotReceived(core: Core, source: SnapshotSession, snapshot: 
   const isExpected = isReceiving(core, source);
   if (isExpected) core.receiving = null;
   if (snapshot.index <= core.commitIndex) return;
-  // A possible leader keeps its log. Its followers get that log, and the leader finds out what is committed.
+  // A leader or candidate keeps its log: a leader replicates that log and works out for itself what is committed.
   if (core.role.type === 'leader' || core.role.type === 'candidate') return;
   if (core.log.termAt(snapshot.index) === snapshot.term) {
     // The log has everything in the snapshot. The entries after it are kept, because they may already count for a commit.

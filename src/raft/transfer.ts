@@ -11,7 +11,7 @@ import type { MemberId, MessageOf, RequestId, TransferOutcome } from './types.ts
  * and continues.
  */
 
-/** Handles a transfer that this member's driver requests. */
+/** Handles a transfer requested by the local driver. */
 export function requestTransfer(core: Core, request: RequestId, to: MemberId | null): void {
   const leader = leaderOf(core);
   if (core.role.type === 'leader') {
@@ -49,7 +49,7 @@ export function receiveTransferResponse(core: Core, from: MemberId, message: Mes
   core.effects.transferSettled(forwarded.request, message.outcome);
 }
 
-/** The requester no longer waits. The transfer may still happen. */
+/** The requester has stopped waiting. The transfer may still happen. */
 export function forgetTransfer(core: Core, request: RequestId): void {
   for (const [wireRequest, forwarded] of core.forwardedTransfers) {
     if (forwarded.request === request) core.forwardedTransfers.delete(wireRequest);
@@ -78,12 +78,12 @@ export function transferTargetDisconnected(core: Core, peer: MemberId): void {
   abortTransfer(core, core.role, core.role.transfer, 'target-unreachable');
 }
 
-/** Returns when the current transfer is aborted; null: no transfer is in progress. */
+/** Returns when the current transfer is aborted, or null if no transfer is in progress. */
 export function transferDueMs(leader: Leader): number | null {
   return leader.transfer?.deadlineMs ?? null;
 }
 
-/** After the loss of leadership, keeps the request of this member's driver until the next leader is known. */
+/** After losing leadership, keeps the local driver's transfer request until the next leader is known. */
 export function keepLedTransferRequest(core: Core, led: Leader): void {
   const { transfer } = led;
   if (transfer === null || transfer.requester?.from !== core.self) return;
@@ -127,7 +127,7 @@ function sendTimeoutNow(core: Core, leader: Leader, successor: MemberId): void {
   core.effects.trace({ type: 'transfer', to: successor, phase: 'told' });
 }
 
-/** @returns the outcome if the transfer ends immediately; null if it is in progress */
+/** @returns the outcome if it is known immediately, or null if the transfer is in progress */
 export function beginTransfer(
   core: Core,
   leader: Leader,
@@ -139,7 +139,7 @@ export function beginTransfer(
   if (target === null) return { type: 'refused', reason: 'no-voter-present' };
   if (!core.log.configuration.voters.includes(target)) return { type: 'refused', reason: 'not-a-voter' };
   if (leader.transfer?.target === target) return { type: 'refused', reason: 'transfer-in-progress' };
-  // Commands would be held for an election timeout, without success. A new leader gives the target time to answer.
+  // An unresponsive target would block commands for a whole election timeout. A new leader first gives it time to respond.
   const isSilent = silentForMs(core, leader, target) >= electionTimeoutMs(core);
   if (isSilent) return { type: 'refused', reason: 'target-unreachable' };
   if (leader.transfer !== null) abortTransfer(core, leader, leader.transfer, 'superseded');
@@ -149,7 +149,7 @@ export function beginTransfer(
   return null;
 }
 
-/** Returns the voter with the longest known log, without voters that rest or do not answer. */
+/** Returns the voter with the longest known log, excluding those that are going offline or unresponsive. */
 export function mostUpToDateVoter(core: Core, leader: Leader): MemberId | null {
   let furthest: MemberId | null = null;
   let matchIndex = asLogIndex(-1);

@@ -6,7 +6,7 @@ import { isCount } from './types.ts';
 import type { Configuration, LogEntry, MemberId, Message, MessageOf, Sequence, SnapshotMetadata } from './types.ts';
 
 /**
- * Finds defects in a single message that no correct member causes. A message with a defect is ignored and reported,
+ * Checks a single message for defects that a correct member would never produce. Malformed messages are reported and ignored,
  * because a peer must never be able to crash this member.
  *
  * @returns the defect, or null

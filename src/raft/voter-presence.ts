@@ -8,23 +8,23 @@ import type { Core, Leader } from './core.ts';
 import type { ConfigurationChange, DemotionCause, MemberId, RestState } from './types.ts';
 
 /**
- * Moves votes from absent members to present ones.
+ * Adjusts the set of voters as members go offline and return.
  *
- * A member gives up its vote before its app or its lid closes. A voter that was silent for a long time loses its vote,
- * as long as a majority can decide so. Both remain learners, and vote again once they are back and have caught up
- * (`promoteCaughtUpLearners`). Under the rule `shrink`, five laptops can close one by one, and the last one still has a
- * majority. The rule `keep` moves only the vote that a cluster of an even size can spare (`spareVotes`).
+ * A member rests, or gives up its vote, before it quits or sleeps. A voter that is unresponsive for a long time is demoted
+ * too, provided that a majority can commit the change. Both become learners, and are promoted again once they have caught up
+ * (`promoteCaughtUpLearners`). Under the `shrink` rule, five laptops can shut down one by one and the last still has a
+ * majority. The `keep` rule moves only the one vote that an even-sized cluster can spare (`spareVotes`).
  *
- * Safety does not depend on this file, because all changes are ordinary configuration changes. Each acknowledgement
- * says whether its sender rests. So every new leader knows it, and a restart ends it.
+ * These are all ordinary configuration changes, so safety does not depend on this file. Every acknowledgement says whether its
+ * sender is resting, so a new leader finds out and a restart clears the flag.
  */
 
-/** This member gives up its vote, or wants it back. */
+/** Gives up this member's vote, or asks for it back. */
 export function setResting(core: Core, isResting: boolean): void {
   if (core.isResting === isResting) return;
   core.isResting = isResting;
   const { role } = core;
-  // The leader would also learn this from the next heartbeat response, but the laptop may close earlier.
+  // The next heartbeat response would also tell the leader, but the laptop may be asleep by then.
   if (role.type !== 'follower' || role.leader === null || role.answered === null) return;
   core.effects.sendOnceDurable(role.leader, appendAccepted(core, role.answered));
 }
@@ -50,12 +50,12 @@ export function transferBeforeResting(core: Core): void {
   if (role.type !== 'leader' || !core.isResting || role.transfer !== null || core.nowMs < role.nextTransferAtMs) return;
   const successor = mostUpToDateVoter(core, role);
   if (successor === null) return;
-  // A transfer holds commands. After a failed attempt, they are accepted again before the next attempt.
+  // A transfer blocks commands, so leave time to accept some between attempts.
   role.nextTransferAtMs = core.nowMs + 2 * core.timing.electionTimeoutMs;
   beginTransfer(core, role, successor, null);
 }
 
-/** Applies the rule for the votes of absent members. Runs when a member begins or stops to rest, and at each heartbeat. */
+/** Applies the `VoteRule`. Runs on every heartbeat and whenever a member starts or stops resting. */
 export function moveVotes(core: Core): void {
   const { role } = core;
   if (role.type !== 'leader' || !(role.presenceCheckDue || role.presenceRound !== null)) return;
@@ -66,7 +66,7 @@ export function moveVotes(core: Core): void {
   appendConfiguration(core, role, applyChanges(configuration, changes), changes, core.self);
 }
 
-/** Returns the voters that rest, and the others that were silent for a long time. */
+/** Returns the voters that are resting, and those that have been unresponsive for a long time. */
 function leavingVoters(core: Core, role: Leader): Record<DemotionCause, readonly MemberId[]> {
   const { configuration } = core.log;
   const others = configuration.voters.filter((voter) => voter !== core.self);
@@ -85,8 +85,8 @@ function demotions({ resting, silent }: Record<DemotionCause, readonly MemberId[
 }
 
 /**
- * Takes a spare vote from a voter that leaves. If votes are lacking after a change of the members or of the rule, gives them
- * to absent learners, as long as the present voters remain a majority. Present learners get their votes when they have caught up.
+ * Demotes a departing voter if its vote can be spared. If a membership or rule change has left too few voters, promotes
+ * offline learners, as long as the online voters remain a majority. Online learners are promoted when they catch up.
  */
 function changesToKeep(core: Core, role: Leader): ConfigurationChange[] {
   role.presenceRound = null;
@@ -102,7 +102,7 @@ function changesToKeep(core: Core, role: Leader): ConfigurationChange[] {
   return absent.slice(0, lacking).map((member) => ({ type: 'promote', member }));
 }
 
-/** True if this learner rests, or does not answer although it had the time. */
+/** True if this learner is resting, or has had time to respond and has not. */
 function isAbsent(core: Core, role: Leader, learner: MemberId): boolean {
   const progress = role.peers.get(learner);
   if (progress === undefined) return false;
@@ -110,14 +110,14 @@ function isAbsent(core: Core, role: Leader, learner: MemberId): boolean {
   return progress.isResting || (hadTime && !isPresent(core, role, learner));
 }
 
-/** Demotes all voters that leave. */
+/** Demotes all departing voters. */
 function changesToShrink(core: Core, role: Leader): ConfigurationChange[] {
   const { configuration } = core.log;
   const { resting, silent } = leavingVoters(core, role);
   const staying = configuration.voters.filter((voter) => !resting.includes(voter) && !silent.includes(voter));
   const isEveryoneLeaving = core.isResting && staying.every((voter) => voter === core.self);
   if (resting.length === 0 || isEveryoneLeaving) role.presenceRound = null;
-  // If no voter stays, all of them keep their votes. Then any majority can start again.
+  // If every voter is leaving, they all keep their votes, so that any majority can restart the cluster.
   if (resting.length + silent.length === 0 || staying.length === 0 || isEveryoneLeaving) return [];
   if (changeBlockedBy(core, role) !== null) return [];
   const missing = resting.length === 0 ? [] : unresponsiveVoters(core, role, staying);
@@ -127,11 +127,11 @@ function changesToShrink(core: Core, role: Leader): ConfigurationChange[] {
 }
 
 /**
- * Checks that the remaining voters are present before another one loses its vote. A voter that does not answer within
- * an election timeout is demoted in the same step. Later, the remaining voters might be too few to decide that, or one
- * more loss might cost the majority.
+ * Checks that the remaining voters are online before demoting another. Any that fail to respond within an election timeout are
+ * demoted in the same change. Later on, there might be too few voters to commit that, or one more failure might cost the
+ * majority.
  *
- * @returns the voters that are missing; null: not known yet
+ * @returns the unresponsive voters, or null if they are not known yet
  */
 function unresponsiveVoters(core: Core, leader: Leader, staying: readonly MemberId[]): readonly MemberId[] | null {
   if (leader.presenceRound === null) {
@@ -143,7 +143,7 @@ function unresponsiveVoters(core: Core, leader: Leader, staying: readonly Member
   return missing.length > 0 && core.nowMs - sinceMs < core.timing.electionTimeoutMs ? null : missing;
 }
 
-/** True if this voter answers and does not rest, as far as the leader knows. */
+/** True if this voter is responsive and not resting, as far as the leader knows. */
 function willStay(core: Core, leader: Leader, voter: MemberId): boolean {
   const isResting = leader.peers.get(voter)?.isResting === true;
   return !isResting && silentForMs(core, leader, voter) < core.timing.electionTimeoutMs;

@@ -380,7 +380,7 @@ describe('A configuration', () => {
 
   it.each([
     { most: 40, options: {} },
-    { most: 9, options: { mostMembers: () => 9 } },
+    { most: 9, options: { memberLimit: () => 9 } },
   ])('has at most $most members', ({ most, options }) => {
     const leader = TestMember.leader(options);
     for (const id of [B, C]) leader.accept(id, 2);

@@ -10,7 +10,7 @@ import { isThorough, sampleSize } from '../thorough.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
 /** Read before a run replaces the limits. */
-const mostMembers = limits.members;
+const memberLimit = limits.members;
 
 /** @throws Error with the command that reproduces the failure. */
 function run(seed: number, votes: VoteRule = 'shrink'): SimulationResult {
@@ -76,7 +76,7 @@ describe('A simulated cluster with all kinds of faults', () => {
   it('has as many members as the core allows with some seeds, and keeps all guarantees', () => {
     const trace = new Trace();
     expect(simulate(core, 400, { ...defaultOptions, steps: 500 }, { trace }).failure).toBe(null);
-    expect(trace.lines[0]).toContain(` ${mostMembers} members;`);
+    expect(trace.lines[0]).toContain(` ${memberLimit} members;`);
   });
 
   it('keeps all guarantees with the seeds of this run', () => {

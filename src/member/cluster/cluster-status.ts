@@ -5,7 +5,7 @@ import type { MemberId, RaftStatus } from '../../raft/types.ts';
 import { fingerprint } from '../shared/names.ts';
 import { appVersion } from '../shared/version.ts';
 import type { ClusterParts } from './cluster-parts.ts';
-import { mostMembers } from './membership/joining/member-limit.ts';
+import { memberLimit } from './membership/joining/member-limit.ts';
 import { appVersions } from './nearby-status.ts';
 
 /** Describes the cluster as far as this member knows it. */
@@ -27,7 +27,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     lastIndex: raft.lastIndex,
     members,
     newcomers: newcomerLines(parts),
-    full: members.length >= mostMembers(parts.notes.featureLevel),
+    full: members.length >= memberLimit(parts.notes.featureLevel),
     reachable: members.filter((member) => member.connected).length,
     ...(parts.identity.introduction && { admittedIndex: parts.identity.introduction.configurationIndex }),
     firstIndex: raft.firstIndex,

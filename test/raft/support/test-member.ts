@@ -58,7 +58,7 @@ export interface MemberOptions {
   readonly commitNoticeMs?: number;
   readonly spareBatchMs?: number;
   readonly giveWayMs?: number;
-  readonly mostMembers?: () => number;
+  readonly memberLimit?: () => number;
 }
 
 /** Independent of the timing of the app, because the tests contain matching times. */
@@ -105,7 +105,7 @@ export class TestMember {
       restored: { hardState: { epoch: options.epoch ?? 0, term, votedFor, commitIndex }, snapshot: null, entries },
       now: 0,
       ...(options.trailingEntries === undefined ? {} : { trailingEntries: options.trailingEntries }),
-      ...(options.mostMembers === undefined ? {} : { mostMembers: options.mostMembers }),
+      ...(options.memberLimit === undefined ? {} : { memberLimit: options.memberLimit }),
       joinedAt: options.joinedAt ?? null,
     });
   }

@@ -6,7 +6,7 @@ import { fitName } from '../../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
-import { mostMembers } from '../../cluster/membership/joining/member-limit.ts';
+import { memberLimit } from '../../cluster/membership/joining/member-limit.ts';
 import { ApiError } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
 
@@ -106,7 +106,7 @@ export class JoinByRequest {
     for (const address of this.#via.addresses.slice(0, maxHelloAddresses)) {
       const hello = await this.#network.hello(address, signal).catch(() => null);
       if (hello?.cluster?.id !== this.clusterId) continue;
-      return hello.cluster.memberCount >= mostMembers(hello.cluster.featureLevel ?? 1);
+      return hello.cluster.memberCount >= memberLimit(hello.cluster.featureLevel ?? 1);
     }
     return false;
   }

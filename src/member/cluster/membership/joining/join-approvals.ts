@@ -16,7 +16,7 @@ import { Emitter } from '../../../shared/emitter.ts';
 import { fingerprint } from '../../../shared/names.ts';
 import { additionOf, type Guests, type Room } from './guests.ts';
 import { JoinRequests } from './join-requests.ts';
-import { mostMembers } from './member-limit.ts';
+import { memberLimit } from './member-limit.ts';
 
 export interface JoinApprovalsOptions {
   readonly clock: LaptopClock;
@@ -69,7 +69,7 @@ export class JoinApprovals {
   hasRoomFor(peers: readonly MemberId[]): boolean {
     const { notes, consensus } = this.#options;
     const all = [...membersOf(consensus.status().configuration), ...[...this.#admitting].flat(), ...peers];
-    return new Set(all).size <= mostMembers(notes.featureLevel);
+    return new Set(all).size <= memberLimit(notes.featureLevel);
   }
 
   /** A laptop asks another member. */
@@ -218,7 +218,7 @@ function fullError(featureLevel: number): ApiError {
   const until = featureLevel < 2 ? ' until Raftpad is updated on all of them' : '';
   return new ApiError(
     'cluster-full',
-    `A cluster has at most ${mostMembers(featureLevel)} laptops${until}. Nothing was changed: remove one first.`,
+    `A cluster has at most ${memberLimit(featureLevel)} laptops${until}. Nothing was changed: remove one first.`,
   );
 }
 

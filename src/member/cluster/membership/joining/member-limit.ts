@@ -4,6 +4,6 @@ import { limits } from '../../../../raft/limits.ts';
 const mostAtFirstLevel = 9;
 
 /** The largest number of members of a cluster at this feature level. */
-export function mostMembers(featureLevel: number): number {
+export function memberLimit(featureLevel: number): number {
   return featureLevel < 2 ? mostAtFirstLevel : limits.members;
 }
