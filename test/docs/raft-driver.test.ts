@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { projectDirectory } from '../../build/project.ts';
 
 const page = readFileSync(join(projectDirectory, 'docs', 'development', 'raft.md'), 'utf8');
-const section = page.slice(page.indexOf('## A whole driver'));
+const section = page.slice(page.indexOf('## A complete driver'));
 
 it('the driver in docs/development/raft.md prints the lines that the page shows', () => {
   const printed = execFileSync(process.execPath, ['--input-type=module-typescript'], {
