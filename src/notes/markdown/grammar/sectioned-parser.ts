@@ -89,7 +89,7 @@ class SectionedParse implements PartialParse {
   advance(): Tree | null {
     if (this.#next === null) {
       if (this.#top !== null && this.#isFinished()) return this.#finish(this.#top);
-      if (!this.#reuseSections()) this.#begin(this.#size);
+      if (!this.#reuseSections()) this.#begin(this.#size, this.#oldSectionAround(this.parsedPos)?.to);
       return null;
     }
     const tree = this.#next.parse.advance();
@@ -105,11 +105,10 @@ class SectionedParse implements PartialParse {
     return new Tree(top, this.#sections, this.#positions, this.parsedPos - this.#start);
   }
 
-  /** Starts to parse a section of about `size` characters. */
-  #begin(size: number): void {
+  /** Starts to parse a section of about `size` characters. A second attempt gets no `oldEnd`, or it would stop there again. */
+  #begin(size: number, oldEnd?: number): void {
     const from = this.parsedPos;
     // A section that ends where an old one ended allows the next old section to be reused.
-    const oldEnd = size === this.#size ? this.#oldSectionAround(from)?.to : undefined;
     const stop = oldEnd !== undefined && oldEnd > from && oldEnd - from <= 2 * size ? oldEnd : from + size;
     const parse = this.#parser.startParse(this.#input, this.#fragmentsBetween(from, stop + size), [
       { from, to: this.#end },
