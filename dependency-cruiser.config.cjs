@@ -4,7 +4,9 @@ const layers = {
     ['laptop'],
     ['session', 'search'],
     ['drafts'],
-    ['merging', 'typing'],
+    ['merging'],
+    ['review'],
+    ['typing'],
     ['markdown'],
     ['state'],
     ['stamps'],
@@ -94,7 +96,7 @@ module.exports = {
       packages: 'zod',
     }),
     onlyImports('word', {
-      own: '^src/(word/|api/|notes/(markdown|text|typing)/)',
+      own: '^src/(word/|api/|notes/(markdown|text|typing|review)/)',
       packages: 'docx/|katex/|@lezer/|@codemirror/state',
     }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
@@ -149,7 +151,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|visit/|word/|simulation/lab/|notes/(markdown|typing)/|notes/text/(word-diff|tokens|bare-text|splices|rebase|names|one-side|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|removed-threads|suggestions)\\.ts$)',
+          '^src/(api/|visit/|word/|simulation/lab/|notes/(markdown|typing|review)/|notes/text/(word-diff|finish|tokens|bare-text|splices|rebase|names|one-side|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|removed-threads|suggestions)\\.ts$)',
           '^src/notes/stamps/across-lines\\.ts$',
           `^src/${smallCluster}`,
         ],

@@ -1,12 +1,12 @@
 import type { SuggestionLine, SuggestionResults } from '../api/contract.ts';
 import { Hasher, hashToHex } from '../notes/encoding/hash128.ts';
 import { commentedNote, differsOnlyInComments } from '../notes/markdown/only-comments.ts';
+import { acceptInSteps, bareNoteOf } from '../notes/review/acceptance.ts';
 import { replySplices, threadSplices } from '../notes/text/comment-threads.ts';
 import { withoutCriticMarks, writeComment, type NoteComment } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
 import {
   acceptableAmong,
-  acceptSuggestions,
   readRewording,
   rejectSuggestions,
   suggestionsInSteps,
@@ -56,12 +56,10 @@ export function suggestionHandlers(
 
   function editOne(
     params: Validated<'suggestions.accept'>,
-    plan: (suggestion: Suggestion, source: string) => Splice[],
+    plan: (suggestion: Suggestion) => Splice[],
   ): Promise<{ index: number | null }> {
     return edit(params, function* (source) {
-      const suggestion = (yield* suggestionsIn(source)).find((each) => nameOf(each) === params.suggestion);
-      if (suggestion === undefined) throw unknownSuggestionError();
-      return { splices: plan(suggestion, source), result: {} };
+      return { splices: plan(named(params.suggestion, yield* suggestionsIn(source))), result: {} };
     });
   }
 
@@ -94,15 +92,19 @@ export function suggestionHandlers(
         replySplices(thread, signed(thread.comments[0]?.signature?.thread ?? newThread(), params.text)),
       ),
     'suggestions.accept': (params) =>
-      editOne(params, (suggestion, source) => {
+      edit(params, function* (source) {
+        const { parsed, threads } = yield* commentedNote(source);
+        const suggestion = named(params.suggestion, yield* suggestionsInSteps(threads, source));
         if (suggestion.changes.length === 0) throw changedPassageError();
-        return acceptSuggestions([suggestion], source);
+        return { splices: yield* acceptInSteps([suggestion], yield* bareNoteOf(parsed)), result: {} };
       }),
     'suggestions.acceptAll': (params) =>
       edit(params, function* (source) {
-        const all = yield* suggestionsIn(source);
+        const { parsed, threads } = yield* commentedNote(source);
+        const all = yield* suggestionsInSteps(threads, source);
         const accepted = acceptableAmong(all).length;
-        return { splices: acceptSuggestions(all, source), result: { accepted, remaining: all.length - accepted } };
+        const splices = yield* acceptInSteps(all, yield* bareNoteOf(parsed));
+        return { splices, result: { accepted, remaining: all.length - accepted } };
       }),
     'suggestions.reject': (params) => editOne(params, (suggestion) => rejectSuggestions([suggestion])),
   };
@@ -110,6 +112,12 @@ export function suggestionHandlers(
 
 function* suggestionsIn(source: string): Generator<void, Suggestion[]> {
   return yield* suggestionsInSteps((yield* commentedNote(source)).threads, source);
+}
+
+function named(name: string, suggestions: readonly Suggestion[]): Suggestion {
+  const suggestion = suggestions.find((each) => nameOf(each) === name);
+  if (suggestion === undefined) throw unknownSuggestionError();
+  return suggestion;
 }
 
 function nameOf({ thread, before, after }: Suggestion): string {

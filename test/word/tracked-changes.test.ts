@@ -31,6 +31,9 @@ describe('a suggestion in a Word file', () => {
   it.each([
     ['⟦at nine sharp¦at ten sharp⟧', 'at [-nine-][+ten+] sharp'],
     ['⟦Bring¦Bring all⟧ tents⟦ and rope¦⟧.', 'Bring [+all +]tents[- and rope-].'],
+    ['⟦Teh cat sat on teh mat¦The cat sat on the mat⟧', '[-Teh-][+The+] cat sat on [-teh-][+the+] mat'],
+    ['⟦It costs 3.50¦It costs 3.75⟧', 'It costs [-3.50-][+3.75+]'],
+    ['⟦so very cold¦so **very** cold⟧', 'so [-very-][+very+] cold'],
     ['⟦tents¦All tents⟧', '[+All +]tents'],
     ['⟦Gone.¦⟧', '[-Gone.-]'],
     ['# ⟦Old¦New⟧\n\n- ⟦Milk¦Tea⟧\n- [ ] ⟦Call¦⟧', '[-Old-][+New+]¶[-Milk-][+Tea+]¶\t[-Call-]'],

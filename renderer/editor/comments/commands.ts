@@ -14,6 +14,7 @@ import { readRewording, writeRewording } from '../../../src/notes/text/suggestio
 import { passageIn, placeNear } from '../../../src/notes/typing/passages.ts';
 import { outsideOfMarks } from '../../../src/notes/typing/runs.ts';
 import { dropSelection } from '../marks/refusal.ts';
+import { splitSuggestion } from './split-suggestion.ts';
 import { deletedPassage, fittedWords, suggestedPassageIn, wordsAt } from './suggested-passages.ts';
 import {
   activate,
@@ -173,7 +174,13 @@ function newSuggestion(state: EditorState, draft: CommentDraft, signature: Comme
   const after = fittedWords(state, chosen ?? draft, draft.text);
   const passage = chosen !== null && after === '' ? deletedPassage(state, chosen) : chosen;
   const text = writeRewording({ before: passage === null ? draft.replaces : wordsAt(state, passage), after });
-  return readRewording({ text }) === null ? [] : newThread(state, draft, [writeComment(signature, text)], passage);
+  if (readRewording({ text }) === null) return [];
+  if (passage === null) return newThread(state, draft, [writeComment(signature, text)], null);
+  return splitSuggestion(state, { ...passage, insert: after }).map((part, index) => {
+    const thread = index === 0 ? signature.thread : newThreadId(Math.random);
+    const words = writeRewording({ before: wordsAt(state, part), after: part.insert });
+    return newThread(state, { ...draft, key: thread }, [writeComment({ ...signature, thread }, words)], part);
+  });
 }
 
 /** Someone may have deleted the passage while the person was writing. */

@@ -3,10 +3,10 @@ import type { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { acceptSuggestions } from '../../../src/notes/review/acceptance.ts';
 import { threadsOf } from '../../../src/notes/text/comment-threads.ts';
 import {
   acceptableAmong,
-  acceptSuggestions,
   rejectSuggestions,
   suggestionOf,
   suggestionsAmong,

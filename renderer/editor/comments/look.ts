@@ -66,7 +66,10 @@ const suggestions = EditorView.decorations.of((view) => {
     const suggestion = suggestionOf(thread, parsedNoteOf(view.state));
     if (suggestion === null) return [];
     const texts = visibleTexts(view, thread.places);
-    return [...markAll(suggested[activityOf(view.state, thread.key)], texts), ...suggestedChanges(suggestion, texts)];
+    return [
+      ...markAll(suggested[activityOf(view.state, thread.key)], texts),
+      ...suggestedChanges(suggestion, parsedNoteOf(view.state), texts),
+    ];
   });
   return Decoration.set(marks, true);
 });

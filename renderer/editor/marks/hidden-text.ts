@@ -62,8 +62,10 @@ export const revealFold: StateEffectType<number> = StateEffect.define();
 
 export const replacementEvent = 'input.replacement';
 
-/** The find bar has counted the hits in folds, and a card has shown its comment. So these events choose folded text, and open its fold. */
-const choosingEvents = [replacementEvent, 'comment'];
+export const putBackEvent = 'put-back';
+
+/** A card, or the changes view, has shown the Markdown that these events change. They add and remove only whole marks of comments. */
+const reviewedEvents = ['comment', putBackEvent];
 
 /**
  * Refuses a change that breaks the rule. A fold opens instead, so that the same key works the second time.
@@ -75,6 +77,7 @@ const choosingEvents = [replacementEvent, 'comment'];
 export const keepHiddenText: Extension = Prec.highest(
   EditorState.transactionFilter.of((transaction) => {
     if (!transaction.docChanged || transaction.annotation(Transaction.remote) === true) return transaction;
+    if (reviewedEvents.some((event) => transaction.isUserEvent(event))) return transaction;
     const harmed = harmedTexts(transaction);
     if (harmed.length === 0) return transaction;
     const { doc } = transaction.startState;
@@ -120,7 +123,8 @@ function harmedTexts(transaction: Transaction): HiddenText[] {
 /** New text destroys nothing, and opens its fold. The line break behind a fold keeps the next line out of the hidden one. */
 function removesFromFold(transaction: Transaction, edit: TextReplacement, fold: SourceRange): boolean {
   if (edit.from === edit.to || edit.to <= fold.from) return false;
-  if (choosingEvents.some((event) => transaction.isUserEvent(event))) return false;
+  // The find bar has counted the hits in folds.
+  if (transaction.isUserEvent(replacementEvent)) return false;
   if (edit.from < fold.to) return movedFoldStart(transaction, fold) === null;
   return edit.newFrom < transaction.newDoc.lineAt(edit.newFrom).to;
 }

@@ -1,4 +1,5 @@
 /** The tags of a note and its links to other notes. */
+import { finish } from '../text/finish.ts';
 import { tagKey, type NoteLink } from '../text/tags-and-links.ts';
 import { parserSkipping } from './grammar/note-parser.ts';
 import { ParsedNote } from './parsed-note.ts';
@@ -21,8 +22,7 @@ const mayHaveAny = (text: string): boolean => text.includes('[[') || mayHaveTags
 const parser = parserSkipping((text) => !mayHaveAny(text));
 
 export function tagsAndLinksOf(text: string): TagsAndLinks {
-  const steps = tagsAndLinksInSteps(text);
-  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+  return finish(tagsAndLinksInSteps(text));
 }
 
 export function* tagsAndLinksInSteps(text: string): Generator<void, TagsAndLinks> {

@@ -11,7 +11,7 @@ import { kindOf, permits } from './node-kinds.ts';
 import { criticMarksOf, isCriticMark } from './note-comments.ts';
 import { ParsedNote } from './parsed-note.ts';
 
-interface CommentedNote {
+export interface CommentedNote {
   readonly parsed: ParsedNote;
   readonly bare: BareText;
   readonly marks: readonly CriticMark[];

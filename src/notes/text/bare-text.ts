@@ -1,8 +1,11 @@
 import { criticMarksIn, type CriticMark } from './critic-marks.ts';
+import type { Splice } from './splices.ts';
 
 /** A text without the marks of its comments. */
 export class BareText {
   readonly text: string;
+  readonly marks: readonly CriticMark[];
+  readonly sourceLength: number;
   /** The stretches between the marks, also the empty ones. `from` and `to` refer to the source, and `at` to `text`. */
   readonly parts: readonly BarePart[];
 
@@ -15,6 +18,7 @@ export class BareText {
       text += source.slice(from, to);
     }
     [this.text, this.parts] = [text, parts];
+    [this.marks, this.sourceLength] = [marks, source.length];
   }
 
   /** Returns the position in the source of a character of `text`. */
@@ -29,14 +33,43 @@ export class BareText {
     return at + Math.min(position, to) - from;
   }
 
+  /**
+   * Returns the splices of the source for one of `text`. They leave all marks alone. A replacement replaces the first character and
+   * deletes the others. Two people who accept a suggestion at once so make an equal replacement, which counts once (rebase.ts), even if
+   * only one of them has seen a comment within the passage.
+   */
+  splicesFor({ from, to, insert }: Splice): Splice[] {
+    const start = from === to ? this.#betweenPassages(from) : this.sourceOf(from);
+    const [first = ''] = this.text.slice(from, to);
+    const [rest, end] = [start + first.length, from === to ? start : this.sourceOf(to - 1) + 1];
+    const deletions = this.parts
+      .slice(this.#lastIndexUpTo('from', start), this.#lastIndexUpTo('from', end) + 1)
+      .map((part) => ({ from: Math.max(rest, part.from), to: Math.min(end, part.to), insert: '' }));
+    return [{ from: start, to: rest, insert }, ...deletions.filter((part) => part.from < part.to)];
+  }
+
+  /** Returns the position in the source after the passages that end at a position of `text`, and before those that start there. */
+  #betweenPassages(position: number): number {
+    let at = this.sourceOf(position);
+    for (let i = this.#lastIndexUpTo('at', position) - 1; ; i -= 1) {
+      const mark = this.marks[i];
+      if (mark?.type !== 'start' || mark.to !== at) return at;
+      at = mark.from;
+    }
+  }
+
   #lastPartUpTo(start: 'from' | 'at', position: number): BarePart {
+    return this.parts[this.#lastIndexUpTo(start, position)] ?? { from: 0, to: 0, at: 0 };
+  }
+
+  #lastIndexUpTo(start: 'from' | 'at', position: number): number {
     let [low, high] = [0, this.parts.length - 1];
     while (low < high) {
       const middle = (low + high + 1) >> 1;
       if ((this.parts[middle]?.[start] ?? Infinity) <= position) low = middle;
       else high = middle - 1;
     }
-    return this.parts[low] ?? { from: 0, to: 0, at: 0 };
+    return low;
   }
 }
 

@@ -9,6 +9,7 @@ import { BareText } from './bare-text.ts';
 import { marksOfPlace, wholePlacesOf, type CommentThread, type ThreadPlace } from './comment-threads.ts';
 import { mayHaveCriticMarks, withoutCriticMarks, type NoteComment } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
+import { equalEnds } from './word-diff.ts';
 
 /** Both texts are Markdown without comments. An insertion quotes a neighbouring word, and a deletion has no `after`. */
 export interface SuggestedWording {
@@ -22,8 +23,14 @@ export interface Suggestion extends SuggestedWording {
    * The words that differ, with their range in the note, which may contain marks of other threads. Each version of a line has its own.
    * Empty: the passage has changed, so nobody can accept the suggestion.
    */
-  readonly changes: readonly Splice[];
+  readonly changes: readonly SuggestedChange[];
 }
+
+export interface SuggestedChange extends Splice {
+  readonly passage: PassageRange;
+}
+
+type PassageRange = Pick<ThreadPlace, 'from' | 'to'>;
 
 /** A string and a `ParsedNote` have this method. */
 interface SlicedText {
@@ -92,10 +99,16 @@ export function acceptableAmong(suggestions: readonly Suggestion[]): Suggestion[
   return acceptable;
 }
 
-/** Returns one edit that makes the acceptable changes, and removes their threads. All other threads stay. */
-export function acceptSuggestions(suggestions: readonly Suggestion[], note: SlicedText): Splice[] {
+/** Like `acceptSuggestions` in review/acceptance.ts, but without the typing rules. Release 0.6 accepts this way, and it needs no whole note. */
+export function acceptVerbatim(suggestions: readonly Suggestion[], text: string): Splice[] {
   const accepted = acceptableAmong(suggestions);
-  const words = accepted.flatMap(({ changes }) => changes).flatMap((change) => aroundMarks(change, note));
+  const words = accepted
+    .flatMap(({ changes }) => changes)
+    .flatMap(({ from, to, insert }) => {
+      const bare = new BareText(text.slice(from, to));
+      const splices = bare.splicesFor({ from: 0, to: bare.text.length, insert });
+      return splices.map((splice) => ({ ...splice, from: from + splice.from, to: from + splice.to }));
+    });
   return [...words, ...rejectSuggestions(accepted)].sort(byPosition);
 }
 
@@ -106,21 +119,18 @@ export function rejectSuggestions(suggestions: readonly Suggestion[]): Splice[] 
 
 const byPosition = (a: Splice, b: Splice): number => a.from - b.from;
 
-/** A word, or one character of a script without spaces, or one sign. */
+/**
+ * A word, one character of a script without spaces, or one sign. These tokens decide the range that accepting replaces. They must stay
+ * those of release 0.6, or a suggestion that two releases accept at once would apply twice. People see the diff of word-diff.ts instead.
+ */
 const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}\p{N}])+|[^](?:\p{M}|\p{EMod}|\u200d[^])*/gu;
 
-export const wordsAndSigns = (text: string): string[] => text.match(token) ?? [];
+const wordsAndSigns = (text: string): string[] => text.match(token) ?? [];
 
 /** Returns the change of `before` in whole words: from `at nine sharp` to `at noon sharp`, it replaces `nine` with `noon`. */
 export function differingWords({ before, after }: SuggestedWording): Splice {
-  const [old, wanted] = [wordsAndSigns(before), wordsAndSigns(after)];
-  const shorter = Math.min(old.length, wanted.length);
-  let [start, end] = [0, 0];
-  while (start < shorter && old[start] === wanted[start]) start += 1;
-  while (start + end < shorter && old.at(-1 - end) === wanted.at(-1 - end)) end += 1;
-  const lengthOf = (count: number): number => old.slice(0, count).join('').length;
-  const insert = wanted.slice(start, wanted.length - end).join('');
-  return { from: lengthOf(start), to: lengthOf(old.length - end), insert };
+  const { start, end } = equalEnds(wordsAndSigns(before), wordsAndSigns(after));
+  return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
 }
 
 /** Like `differingWords`, but an insertion replaces its neighbour, because two equal insertions would both count. */
@@ -142,18 +152,24 @@ function placesOf(thread: CommentThread): ThreadPlace[] {
   return whole.filter(({ from }, i) => from > (whole[i - 1]?.to ?? -1));
 }
 
-function changeAt(place: ThreadPlace, rewording: SuggestedWording, note: SlicedText): Splice | null {
+/** Returns null if the suggestion does not apply to the passage at `place`. */
+export function changeAt(place: PassageRange, rewording: SuggestedWording, note: SlicedText): SuggestedChange | null {
   const passage = new BareText(note.slice(place.from, place.to));
   if (passage.text !== rewording.before || isInserted(place, rewording, note)) return null;
   const { from, to, insert } = replacedWords(rewording);
-  return { from: place.from + passage.sourceOf(from), to: place.from + passage.sourceOf(to - 1) + 1, insert };
+  return {
+    from: place.from + passage.sourceOf(from),
+    to: place.from + passage.sourceOf(to - 1) + 1,
+    insert,
+    passage: place,
+  };
 }
 
 /** The marks of other threads may stand between a passage and its neighbours. */
 const roomForMarks = 500;
 
 /** Returns true if `sharp` already follows the passage of `"nine" → "nine sharp"`. A merge can bring an accepted thread back. */
-function isInserted({ from, to }: ThreadPlace, { before, after }: SuggestedWording, note: SlicedText): boolean {
+function isInserted({ from, to }: PassageRange, { before, after }: SuggestedWording, note: SlicedText): boolean {
   if (!after.startsWith(before) && !after.endsWith(before)) return false;
   const [wanted, reach] = [wordsAndSigns(after), after.length + roomForMarks];
   const bareText = (start: number, end: number): string => withoutCriticMarks(note.slice(Math.max(0, start), end));
@@ -162,18 +178,4 @@ function isInserted({ from, to }: ThreadPlace, { before, after }: SuggestedWordi
     ? wordsAndSigns(bareText(from, to + reach).slice(0, after.length + 1)).slice(0, wanted.length)
     : wordsAndSigns(bareText(from - reach, to).slice(-after.length - 1)).slice(-wanted.length);
   return found.join('') === after;
-}
-
-/**
- * Replaces the first character, and deletes the others. Two people who accept at once so make an equal replacement, which counts once
- * (rebase.ts), even if only one of them has seen a reply or a comment within the passage.
- */
-function aroundMarks({ from, to, insert }: Splice, note: SlicedText): Splice[] {
-  const source = note.slice(from, to);
-  const [first = ''] = source;
-  const rest = from + first.length;
-  const deletions = new BareText(source.slice(first.length)).parts
-    .filter((part) => part.from < part.to)
-    .map((part) => ({ from: rest + part.from, to: rest + part.to, insert: '' }));
-  return [{ from, to: rest, insert }, ...deletions];
 }

@@ -4,6 +4,7 @@
  * words are three differences, but a rewritten sentence is one.
  */
 import { diffArrays } from 'diff';
+import type { Splice } from './splices.ts';
 import { matchLines } from './text-diff.ts';
 import { endsSentence, hasWords, isPairedMark, isUnspaced, tokensOf, wordsOf } from './tokens.ts';
 
@@ -12,14 +13,27 @@ export type Difference = Readonly<Record<'fromA' | 'toA' | 'fromB' | 'toB', numb
 
 /** Beyond this number of changed tokens, a run of unmatched sentences counts as replaced. */
 const maxChangedTokens = 500;
-/** Limits the work for a whole text. It is counted in comparisons instead of time, so the result is deterministic. */
-const maxComparisons = 5_000_000;
+/** Limits the work for a whole text. It is counted in characters and comparisons instead of time, so the result is deterministic. */
+const maxComparisons = 2_000_000;
+/** Up to this many neighbouring lines or sentences are also compared as one text. */
+const maxJoinedParts = 50;
+/** The comparison as one text wins if it halves the changed text, or shortens it by this many characters. */
+const minSaving = 20;
 /** A sentence that keeps a smaller share of its words counts as rewritten. */
 const minKeptShare = 0.55;
 
 /** Returns the differences in ascending order. No two of them touch. */
 export function wordDifferences(before: string, after: string): Difference[] {
   return new WordDiff(before, after).differences();
+}
+
+/** Returns the differences as changes of a text in which `before` starts at `offset`. */
+export function wordSplices(before: string, after: string, offset = 0): Splice[] {
+  return wordDifferences(before, after).map(({ fromA, toA, fromB, toB }) => ({
+    from: offset + fromA,
+    to: offset + toA,
+    insert: after.slice(fromB, toB),
+  }));
 }
 
 class WordDiff {
@@ -34,11 +48,32 @@ class WordDiff {
 
   differences(): Difference[] {
     const whole = { fromA: 0, toA: this.#before.length, fromB: 0, toB: this.#after.length };
-    const differences = this.#changedParts(whole, (text) => text.split('\n'), 1).flatMap((lines) => {
+    const changedLines = this.#changedParts(whole, (text) => text.split('\n'), 1);
+    const differences = this.#refine(changedLines, (lines) => {
       const sentences = this.#changedParts(lines, sentencesOf, 0);
-      return this.#joinPairs(sentences.flatMap((range) => this.#changesOfSentences(range)));
+      return this.#joinPairs(this.#refine(sentences, (range) => this.#changesOfSentences(range)));
     });
-    return groupsOf(differences, (last, next) => last.toA === next.fromA).map(spanOf);
+    const slid = differences.map((difference, i) => this.#outOfPadding(difference, differences[i - 1]));
+    return groupsOf(slid, (last, next) => last.toA === next.fromA).map(spanOf);
+  }
+
+  /** Compares neighbouring parts as one if that keeps much more text, as it does where a paragraph or a sentence was split or joined. */
+  #refine(parts: readonly Difference[], compare: (part: Difference) => Difference[]): Difference[] {
+    return groupsOf(parts, (last, next) => this.#before.slice(last.toA, next.fromA).trim() === '').flatMap((group) => {
+      if (this.#comparisonsLeft <= 0) return group.map((part) => this.#withoutEqualEnds(part));
+      const apart = group.flatMap(compare);
+      if (group.length === 1 || group.length > maxJoinedParts) return apart;
+      const together = compare(spanOf(group));
+      return sizeOf(apart) - sizeOf(together) > Math.min(sizeOf(together), minSaving) ? together : apart;
+    });
+  }
+
+  /** A word that is added to or removed from the end of a cell takes the space before it, not the one before the bar. */
+  #outOfPadding(difference: Difference, previous: Difference | undefined): Difference {
+    const { fromA, toA, fromB, toB } = difference;
+    const isAtBar = this.#before.startsWith(' |', toA - 1) && this.#after.startsWith(' |', toB - 1);
+    const followsSpace = this.#before[fromA - 1] === ' ' && previous?.toA !== fromA;
+    return isAtBar && followsSpace ? { fromA: fromA - 1, toA: toA - 1, fromB: fromB - 1, toB: toB - 1 } : difference;
   }
 
   /** Returns each changed pair of similar parts, and the text between the pairs. So a deleted row is not compared with its neighbour. */
@@ -65,13 +100,15 @@ class WordDiff {
     const changes = this.#changedTokens(range);
     const sentences = groupsOf(changes, (last, next) => !this.#tokensBetween(last, next).some(endsSentence));
     return sentences.flatMap((sentence) => {
-      const phrases = groupsOf(sentence, (last, next) => isWithinPhrase(this.#tokensBetween(last, next))).map(spanOf);
+      const groups = groupsOf(sentence, (last, next) => isWithinPhrase(this.#tokensBetween(last, next)));
+      const phrases = groups.map((group) => this.#withoutEqualEnds(spanOf(group)));
       return phrases.length > 1 && this.#isRewritten(phrases, range) ? spanOf(phrases) : phrases;
     });
   }
 
   #changedTokens(range: Difference): Difference[] {
     const [before, after] = this.#textsOf(range);
+    this.#comparisonsLeft -= before.length + after.length;
     const parts = diffArrays(tokensOf(before), tokensOf(after), {
       maxEditLength: this.#comparisonsLeft > 0 ? maxChangedTokens : 0,
       comparator: (a, b) => {
@@ -192,6 +229,9 @@ function groupsOf(
   }
   return groups;
 }
+
+const sizeOf = (changes: readonly Difference[]): number =>
+  changes.reduce((size, { fromA, toA, fromB, toB }) => size + (toA - fromA) + (toB - fromB), 0);
 
 const spanOf = (changes: readonly Difference[]): Difference =>
   changes.reduce((span, { toA, toB }) => ({ ...span, toA, toB }));

@@ -7,8 +7,9 @@ import type { SyntaxNode } from '@lezer/common';
 import { isAmong, isPlacedAt, nameOf } from '../../notes/markdown/node-kinds.ts';
 import { ParsedNote, type SourceRange } from '../../notes/markdown/parsed-note.ts';
 import { ShownText } from '../../notes/markdown/shown-text.ts';
+import { acceptSuggestions } from '../../notes/review/acceptance.ts';
 import type { CommentThread } from '../../notes/text/comment-threads.ts';
-import { acceptableAmong, acceptSuggestions, type Suggestion } from '../../notes/text/suggestions.ts';
+import { acceptableAmong, type Suggestion } from '../../notes/text/suggestions.ts';
 
 interface SuggestedBlock {
   /** In the order of their changes. */

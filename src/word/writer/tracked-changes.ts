@@ -3,6 +3,7 @@ import type { SyntaxNode } from '@lezer/common';
 import type { ShownText } from '../../notes/markdown/shown-text.ts';
 import type { CommentSignature } from '../../notes/text/critic-marks.ts';
 import type { Suggestion } from '../../notes/text/suggestions.ts';
+import { wordDifferences, type Difference } from '../../notes/text/word-diff.ts';
 import { InlineWriter, type TextSetting } from './inline-text.ts';
 import type { NoteScope } from './note-scope.ts';
 import type { ParagraphPiece } from './pieces.ts';
@@ -42,49 +43,73 @@ function scopeOf({ note, changes }: SuggestedNote, present: NoteScope): NoteScop
   return { ...present, note, footnotes, comments: null, lose: () => undefined };
 }
 
-/** Keeps the equal words at both ends. So a suggestion is one deletion and one insertion, as in the editor. */
+/** Marks the differences that the editor shows, and the words whose format or link has changed. */
 function compared(
   present: readonly ParagraphPiece[],
   suggested: readonly ParagraphPiece[],
   signature: CommentSignature | null,
 ): ParagraphPiece[] {
-  const [all, wanted] = [present.flatMap(wordsOf), suggested.flatMap(wordsOf)];
+  const [all, wanted] = [present.flatMap(unitsOf), suggested.flatMap(unitsOf)];
   const old = all.filter(({ type }) => type !== 'anchor');
-  const start = countEqual(old, wanted);
-  const end = countEqual(old.slice(start).reverse(), wanted.slice(start).reverse());
-
   const [deletion, insertion] = [{ type: 'del', signature } as const, { type: 'ins', signature } as const];
-  const deleted = new Set(old.slice(start, old.length - end));
-  const marked = all.map((word) => (deleted.has(word) ? { ...word, change: deletion } : word));
-  const inserted = wanted.slice(start, wanted.length - end).map((word) => ({ ...word, change: insertion }));
-  const place = all.findIndex((word) => word === old.at(-end - 1)) + 1;
-  return joined([...marked.slice(0, place), ...inserted, ...marked.slice(place)]);
+  const deleted = new Set<ParagraphPiece>();
+  /** The key is undefined for an insertion at the very start. */
+  const insertedAfter = new Map<ParagraphPiece | undefined, ParagraphPiece[]>();
+  for (const { fromA, toA, fromB, toB } of differencesOf(old, wanted)) {
+    for (const unit of old.slice(fromA, toA)) deleted.add(unit);
+    const inserted = wanted.slice(fromB, toB).map((unit) => ({ ...unit, change: insertion }));
+    insertedAfter.set(old[toA - 1], inserted);
+  }
+  const marked = all.flatMap((unit) => [
+    deleted.has(unit) ? { ...unit, change: deletion } : unit,
+    ...(insertedAfter.get(unit) ?? []),
+  ]);
+  return joined([...(insertedAfter.get(undefined) ?? []), ...marked]);
 }
 
-function wordsOf(piece: ParagraphPiece): ParagraphPiece[] {
-  if (piece.type !== 'text') return [piece];
-  return (piece.text.match(wordOrSign) ?? []).map((text) => ({ ...piece, text }));
+/** Splits text into UTF-16 units, so that the positions of a diff are indexes. */
+function unitsOf(piece: ParagraphPiece): ParagraphPiece[] {
+  return piece.type === 'text' ? piece.text.split('').map((text) => ({ ...piece, text })) : [piece];
 }
 
-/** A letter of a script without case, such as Chinese, counts as a word. */
-const wordOrSign = /[\p{LC}\p{M}\p{N}]+|[^](?:\p{M}|\p{EMod}|\u200d[^])*/gu;
-
-/** Counts from the start. A word with another format or link is another word. */
-function countEqual(old: readonly ParagraphPiece[], wanted: readonly ParagraphPiece[]): number {
-  const lookOf = (word?: ParagraphPiece): string => JSON.stringify({ ...word, child: undefined });
-  const first = old.findIndex((word, index) => lookOf(word) !== lookOf(wanted[index]));
-  return first === -1 ? old.length : first;
+function differencesOf(old: readonly ParagraphPiece[], wanted: readonly ParagraphPiece[]): Difference[] {
+  const differences: Difference[] = [];
+  let [a, b] = [0, 0];
+  const replaceUpTo = (toA: number, toB: number): void => {
+    const adjacent = differences.at(-1)?.toA === a ? differences.pop() : undefined;
+    differences.push({ fromA: a, fromB: b, ...adjacent, toA, toB });
+    [a, b] = [toA, toB];
+  };
+  const compareLooksUpTo = (end: number): void => {
+    while (a < end) {
+      if (lookOf(old[a]) === lookOf(wanted[b])) [a, b] = [a + 1, b + 1];
+      else replaceUpTo(a + 1, b + 1);
+    }
+  };
+  for (const { fromA, toA, toB } of wordDifferences(textOf(old), textOf(wanted))) {
+    compareLooksUpTo(fromA);
+    replaceUpTo(toA, toB);
+  }
+  compareLooksUpTo(old.length);
+  return differences;
 }
 
-/** Undoes `wordsOf`, except at the ends of a change. */
-function joined(words: readonly ParagraphPiece[]): ParagraphPiece[] {
+const objectReplacement = '\ufffc';
+
+const textOf = (units: readonly ParagraphPiece[]): string =>
+  units.map((unit) => (unit.type === 'text' ? unit.text : objectReplacement)).join('');
+
+const lookOf = (unit?: ParagraphPiece): string => JSON.stringify({ ...unit, child: undefined });
+
+/** Undoes `unitsOf`, except at the ends of a change. */
+function joined(units: readonly ParagraphPiece[]): ParagraphPiece[] {
   const pieces: ParagraphPiece[] = [];
-  for (const word of words) {
+  for (const unit of units) {
     const last = pieces.at(-1);
-    const areTexts = last?.type === 'text' && word.type === 'text';
-    if (areTexts && last.format === word.format && last.link === word.link && last.change === word.change)
-      pieces[pieces.length - 1] = { ...last, text: last.text + word.text };
-    else pieces.push(word);
+    const areTexts = last?.type === 'text' && unit.type === 'text';
+    if (areTexts && last.format === unit.format && last.link === unit.link && last.change === unit.change)
+      pieces[pieces.length - 1] = { ...last, text: last.text + unit.text };
+    else pieces.push(unit);
   }
   return pieces;
 }

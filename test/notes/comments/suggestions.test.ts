@@ -2,11 +2,11 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { acceptSuggestions } from '../../../src/notes/review/acceptance.ts';
 import { threadsOf } from '../../../src/notes/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { rebaseOver } from '../../../src/notes/text/rebase.ts';
 import {
-  acceptSuggestions,
   differingWords,
   readRewording,
   suggestionsAmong,
@@ -18,7 +18,8 @@ const comment = (thread: string, text: string): string =>
 const suggested = (before: string, after: string, passage = before, thread = 'a'): string =>
   `{==${passage}==}${comment(thread, writeRewording({ before, after }))}`;
 const suggestionsIn = (text: string) => suggestionsAmong(threadsOf(criticMarksOf(ParsedNote.of(text))).threads, text);
-const acceptance = (text: string): ChangeSet => ChangeSet.of(acceptSuggestions(suggestionsIn(text), text), text.length);
+const acceptance = (text: string): ChangeSet =>
+  ChangeSet.of(acceptSuggestions(suggestionsIn(text), ParsedNote.of(text)), text.length);
 const applied = (changes: ChangeSet, text: string): string => changes.apply(Text.of(text.split('\n'))).toString();
 const accepted = (text: string): string => applied(acceptance(text), text);
 

@@ -27,6 +27,9 @@ it.each([
   '| Books | ⟦140¦150⟧ | ⟦170¦180⟧ |',
   '| a | 1 |\n⟦| b | 2 |\n¦⟧| c | ⟦3¦4⟧ |',
   '⟦👩‍🔬¦👩‍🚀⟧',
+  'We open at nine.⟦ ¦\n\n⟧We close at five.\n\nEnd',
+  'The library opens at nine every day⟦, and it¦. It⟧ closes at five.',
+  '| Books⟦¦ and maps⟧ | 140 |',
   '⟦¦New⟧',
 ])('the word diff finds %j', (expected) => {
   const [before, after] = ['$1', '$2'].map((side) => expected.replace(/⟦(.*?)¦(.*?)⟧/gs, side));

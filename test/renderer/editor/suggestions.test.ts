@@ -5,6 +5,10 @@ import { acceptAll, decide, nextSuggestion } from '../../../renderer/editor/comm
 import { keptDrafts, unsentComments } from '../../../renderer/editor/comments/kept-drafts.ts';
 import { activeField, cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import { differsOnlyInComments } from '../../../src/notes/markdown/only-comments.ts';
+import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
+import { Random } from '../../../src/simulation/shared/random.ts';
+import { randomlyEdited, randomReport } from '../../notes/review/support/reports.ts';
+import { seeds } from '../../seeded-random.ts';
 import { cardTexts, edit, say, send, write } from './support/commenting.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
@@ -50,6 +54,58 @@ it.each([
   expect(textOf(keys)).toBe(accepted);
   decide(keys.press('Mod-z').view, key, 'rejected');
   expect(textOf(keys)).toBe(before);
+});
+
+function reworded(before: string, after: string): Keyboard {
+  const keys = new Keyboard(before, 0, before.length);
+  say(keys, begin(keys), after);
+  expect(hostTakes(before, textOf(keys))).toBe(true);
+  return keys;
+}
+
+it.each([
+  'We lent more ⟦then¦than⟧ ever. It cost ⟦4000¦9000⟧ euros, and we decide in ⟦March¦April⟧.',
+  'We open at nine. ⟦This report explains what we did¦The council will vote on what it asks⟧. Thank you.',
+  'It was a ⟦very cold¦cold⟧ day in the park. We came home at ⟦nine¦nine sharp⟧.',
+  '我们周⟦五¦六⟧早上出发，一共⟦三百五十¦三百六十⟧人。',
+  'It is **far ⟦to¦too⟧ cold** for us. Please see ⟦[the map](a.org) first¦[the map](b.org) first⟧.',
+  '⟦Bring¦Pack⟧ these things\n\n- two ⟦tents\n- rope\n- warm¦tents\n- warm⟧ soup',
+  'Costs\n\n| a | b |\n| - | - |\n| ⟦140¦150⟧ | ⟦170¦180⟧ |\n\nEnd',
+  `The new plan of our garden looks like this: ⟦![](attachments/${'a'.repeat(64)}.png)¦![](attachments/${'b'.repeat(64)}.png)⟧`,
+])('rewording a selection creates the suggestions %j', (marked) => {
+  const part = /⟦(.*?)¦(.*?)⟧/gs;
+  const keys = reworded(marked.replace(part, '$1'), marked.replace(part, '$2'));
+  expect(cardTexts(keys)).toEqual([...marked.matchAll(part)].map(([, old, words]) => [old, `"${old}" → "${words}"`]));
+  keys.dispatch({ selection: { anchor: 0 } });
+  acceptAll(keys.view);
+  expect(textOf(keys)).toBe(marked.replace(part, '$2'));
+});
+
+it('corrections of one selection are decided separately, also after another word has changed', () => {
+  const keys = reworded('Teh cat sat on teh mat.', 'The cat sat on the mat.');
+  keys.dispatch({ changes: { from: textOf(keys).indexOf(' sat '), insert: 's' } });
+  const [first, second] = cardsOf(keys.state);
+  decide(keys.view, second!.key, 'accepted');
+  decide(keys.view, first!.key, 'rejected');
+  expect(textOf(keys)).toBe('Teh cats sat on the mat.');
+});
+
+it('a new column stays one suggestion', () => {
+  const after = 'Costs\n\n| a | b | c |\n| - | - | - |\n| 1 | 2 | 3 |\n| 4 | 5 | 6 |\n\nEnd';
+  const keys = reworded('Costs\n\n| a | b |\n| - | - |\n| 1 | 2 |\n| 4 | 5 |\n\nEnd', after);
+  expect([acceptAll(keys.view).accepted, textOf(keys)]).toEqual([1, after]);
+});
+
+it.each(seeds(30))('the parts of a reworded report, accepted in any order, give the new wording (seed %i)', (seed) => {
+  const random = new Random(seed);
+  const report = randomReport(random);
+  const [before, after] = [`Start\n\n${report}\n\nEnd`, `Begin\n\n${randomlyEdited(random, report)}\n\nEnd`];
+  const keys = reworded(before, after);
+  expect(withoutCriticMarks(textOf(keys))).toBe(before);
+  if (!after.includes(report)) expect(cardsOf(keys.state).length).toBeGreaterThan(1);
+  while (cardsOf(keys.state).length > 0)
+    expect(decide(keys.view, random.pick(cardsOf(keys.state)).key, 'accepted')).toBe(true);
+  expect(textOf(keys)).toBe(after);
 });
 
 it('keys lead through the suggestions, and Accept all is one step that leaves an outdated one', () => {

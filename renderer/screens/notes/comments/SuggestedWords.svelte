@@ -1,16 +1,25 @@
 <!-- The old and the new words of a suggestion. They are shown as Markdown, so that nobody accepts a hidden address. -->
 <script lang="ts">
-  import { differingWords, type SuggestedWording } from '../../../../src/notes/text/suggestions.ts';
+  import type { SuggestedWording } from '../../../../src/notes/text/suggestions.ts';
+  import { wordSplices } from '../../../../src/notes/text/word-diff.ts';
 
   let { rewording }: { rewording: SuggestedWording } = $props();
-  const { before } = $derived(rewording);
-  const { from, to, insert } = $derived(differingWords(rewording));
-  const start = $derived(before.slice(0, from).replace(/^.+(.{24})$/su, '…$1'));
-  const end = $derived(before.slice(to).replace(/^(.{24}).+/su, '$1…'));
+  const { before, after } = $derived(rewording);
+  const changes = $derived(wordSplices(before, after));
+  const end = $derived(before.slice(changes.at(-1)?.to).replace(/^(.{24}).+/su, '$1…'));
+
+  /** Returns the shortened text between a change and the previous one. */
+  function contextBefore(index: number): string {
+    const text = before.slice(changes[index - 1]?.to, changes[index]?.from);
+    return index === 0 ? text.replace(/^.+(.{24})$/su, '…$1') : text.replace(/^(.{24}).+(.{24})$/su, '$1…$2');
+  }
 </script>
 
 <p dir="auto" data-testid="suggested-words">
-  {start}{#if from < to}<del>{before.slice(from, to)}</del>{/if}{#if insert !== ''}<ins>{insert}</ins>{/if}{end}
+  {#each changes as { from, to, insert }, index (from)}
+    {contextBefore(index)}{#if from < to}<del>{before.slice(from, to)}</del>{/if}{#if insert !== ''}<ins>{insert}</ins
+      >{/if}
+  {/each}{end}
 </p>
 
 <style>

@@ -3,6 +3,7 @@
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
   import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
+  import type { Difference } from '../../../../src/notes/text/word-diff.ts';
   import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';
   import { carriedReferences } from '../../../editor/paste/references/carried-references.ts';
@@ -12,7 +13,6 @@
   import { referenceHost } from '../images/reference-host.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { Difference } from '../../shared/differences/changes-of-others.ts';
   import { differences } from '../../shared/differences/differences.ts';
   import type { ShownVersion } from './history-state.svelte.ts';
 

@@ -3,14 +3,10 @@ import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
+import type { Difference } from '../../../../src/notes/text/word-diff.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { keepSeenText, seenTextOf } from '../../../state/notes/seen-texts.ts';
-import {
-  ChangesOfOthers,
-  isByOthers,
-  type Difference,
-  type SeenAndPresent,
-} from '../../shared/differences/changes-of-others.ts';
+import { ChangesOfOthers, isByOthers, type SeenAndPresent } from '../../shared/differences/changes-of-others.ts';
 
 /** The open notes that have something to show: changes that the person has missed, or any removal of words that they know. */
 export const changedSinceSeen = new SvelteMap<string, LastSeen>();

@@ -1,13 +1,15 @@
-import { presentableDiff } from '@codemirror/merge';
 import { Prec } from '@codemirror/state';
-import type { Extension, Range, Text } from '@codemirror/state';
+import type { EditorState, Extension, Range, Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
-import { longDifferences } from '../../../../src/notes/text/text-diff.ts';
+import type { SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
+import { hasWords } from '../../../../src/notes/text/tokens.ts';
+import { wordDifferences, type Difference } from '../../../../src/notes/text/word-diff.ts';
+import { frameAt } from '../../../../src/notes/typing/frames.ts';
+import { headlessEditor } from '../../../../src/notes/typing/headless-editor.ts';
+import { inlineTexts } from '../../../../src/notes/typing/inline-text.ts';
+import { contains } from '../../../../src/notes/typing/nodes.ts';
+import { pairsAround } from '../../../../src/notes/typing/pairs.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
-import { wordDifferences, type Difference } from './changes-of-others.ts';
-
-/** After this time, the comparison marks larger parts than necessary. */
-const diffMs = 200;
 
 const added = Decoration.mark({ tagName: 'ins' });
 /** Also shows changes of hidden marks, for example a ticked task. */
@@ -18,7 +20,7 @@ const changedLine = Decoration.line({ class: 'cm-changed' });
  *
  * The marks of `unifiedMergeView` would enclose the cells of a formatted table and break its grid.
  *
- * @param putBack gives each removed passage a button
+ * @param putBack gives each difference a button
  */
 export function differences(
   other: string,
@@ -26,25 +28,31 @@ export function differences(
   putBack?: (difference: Difference) => void,
 ): { readonly marks: Extension; readonly first: number | null } {
   const text = doc.toString();
-  const changes =
-    putBack === undefined
-      ? (longDifferences(other, text) ?? presentableDiff(other, text, { timeout: diffMs }))
-      : wordDifferences({ seen: other, present: text });
+  const changes = wordDifferences(other, text);
+  const parsed = putBack && headlessEditor(text);
   const ranges: Range<Decoration>[] = [];
   const lines = new Set<number>();
   for (const change of changes) {
     const { fromA, toA, fromB, toB } = change;
     const removed = other.slice(fromA, toA);
-    const line = doc.lineAt(fromB);
-    const isBlock = /[\n|]/.test(removed);
-    if (removed !== '') {
-      const isBelow = isBlock && fromB > line.from;
+    const inserted = text.slice(fromB, toB);
+    // The button of an addition follows its last word.
+    const at = removed === '' ? fromB + inserted.search(/(?<![\s|])[\s|]*$/) : fromB;
+    const hiding = parsed && blockHiding(parsed, at);
+    const line = hiding ?? doc.lineAt(at);
+    const isBlock = hiding !== undefined || /[\n|]/.test(removed);
+    if (removed !== '' || putBack !== undefined) {
+      const isBelow = isBlock && at > line.from;
       const widget = Decoration.widget({
-        widget: new RemovedText(removed, isBlock, putBack && (() => putBack(change))),
+        widget: new RemovedText(
+          removed,
+          isBlock,
+          putBack && (() => putBackButton(removed, inserted, () => putBack(change))),
+        ),
         block: isBlock,
         side: isBelow ? 1 : -1,
       });
-      ranges.push(widget.range(isBelow ? line.to : fromB));
+      ranges.push(widget.range(isBelow ? line.to : at));
       if (!isBlock) lines.add(line.from);
     }
     if (fromB === toB) continue;
@@ -60,33 +68,51 @@ export function differences(
   return { marks, first: changes[0]?.fromB ?? null };
 }
 
+/** Returns the lines around a position at which a button might not be drawn: in a bullet, a picture, a formula or a diagram. */
+function blockHiding(state: EditorState, at: number): SourceRange | undefined {
+  const [line, frame] = [state.doc.lineAt(at), frameAt(state, at)];
+  if (frame !== null && frame.name !== 'Table') return { from: frame.first.from, to: frame.last.to };
+  const isInText = inlineTexts(state, line).some((text) => contains(text, { from: at, to: at }));
+  return isInText && pairsAround(state, at).every(({ kind }) => kind === 'style') ? undefined : line;
+}
+
+/** An addition has no removed text, and shows only its button. */
 class RemovedText extends WidgetType {
   readonly #text: string;
   readonly #isBlock: boolean;
-  readonly #putBack: (() => void) | undefined;
+  readonly #makeButton: (() => HTMLElement) | undefined;
 
-  constructor(text: string, isBlock: boolean, putBack: (() => void) | undefined) {
+  constructor(text: string, isBlock: boolean, makeButton: (() => HTMLElement) | undefined) {
     super();
     this.#text = text;
     this.#isBlock = isBlock;
-    this.#putBack = putBack;
+    this.#makeButton = makeButton;
   }
 
   toDOM(): HTMLElement {
+    const element = this.#text === '' ? document.createElement(this.#isBlock ? 'div' : 'span') : this.#struckText();
+    if (this.#makeButton !== undefined) element.append(this.#makeButton());
+    return element;
+  }
+
+  #struckText(): HTMLElement {
     const element = document.createElement('del');
     element.textContent = this.#text.replace(/^\n+|\n+$/g, '') || '⏎';
     element.classList.toggle('cm-removed-lines', this.#isBlock);
-    if (this.#putBack !== undefined) element.append(putBackButton(this.#text, this.#putBack));
     return element;
   }
 }
 
-function putBackButton(removed: string, putBack: () => void): HTMLElement {
+function putBackButton(removed: string, inserted: string, putBack: () => void): HTMLElement {
   const t = i18n.messages.history;
   const button = document.createElement('button');
   button.className = 'button cm-put-back';
-  button.textContent = t.putBack;
-  button.setAttribute('aria-label', t.putBackWords(removed.slice(0, 80)));
+  const isAddition = removed === '' && hasWords(inserted);
+  button.textContent = isAddition ? t.removeAdded : t.putBack;
+  const label = isAddition
+    ? t.removeAddedWords(inserted.slice(0, 80))
+    : t.putBackWords((removed || inserted).slice(0, 80));
+  button.setAttribute('aria-label', label);
   button.dataset['testid'] = 'put-back';
   button.addEventListener('click', putBack);
   return button;

@@ -1,11 +1,14 @@
 /** The texts to which the suggestions of a visitor can lead. A host reviews them like edits, because one click accepts them all. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { visitLimits, visitorMarks } from '../../../api/visits/visitor.ts';
-import { commentedNote } from '../../../notes/markdown/only-comments.ts';
+import { commentedNote, type CommentedNote } from '../../../notes/markdown/only-comments.ts';
+import type { ParsedNote } from '../../../notes/markdown/parsed-note.ts';
+import { acceptInSteps, bareNoteOf } from '../../../notes/review/acceptance.ts';
 import { applyChanges } from '../../../notes/text/apply-changes.ts';
 import { mayHaveCriticMarks } from '../../../notes/text/critic-marks.ts';
+import type { Splice } from '../../../notes/text/splices.ts';
 import {
-  acceptSuggestions,
+  acceptVerbatim,
   mayHaveSuggestions,
   suggestionsInSteps,
   type Suggestion,
@@ -17,18 +20,20 @@ interface SuggestedOutcome {
 }
 
 /** Returns the outcomes of the suggestions that an edit has added, moved or made acceptable. Null: they are too many. */
-export function* suggestedOutcomes(before: Text, after: Text): Generator<void, Iterable<SuggestedOutcome> | null> {
+export function* suggestedOutcomes(before: Text, after: Text): Generator<void, SuggestedOutcome[] | null> {
   const source = after.toString();
   // Most keystrokes of a writer need no parser.
   if (!mayHaveSuggestions(source) || markedLines(before) === markedLines(after)) return [];
-  const known = new Set((yield* suggestionsIn(before.toString())).values());
-  const present = yield* suggestionsIn(source);
+  const known = new Set((yield* suggestionsIn(yield* commentedNote(before.toString()))).values());
+  const note = yield* commentedNote(source);
+  const present = yield* suggestionsIn(note);
   const added = [...present].flatMap(([suggestion, name]) => (known.has(name) ? [] : suggestion));
   if (added.length > visitLimits.updates) return null;
   const all = [...present.keys()];
   // A suggestion that is gone may have kept two others from forming a tag.
   const hasLostOne = all.length - added.length < known.size;
-  return outcomesOf(added, hasLostOne ? [...added, ...all.filter(isByVisitor)] : added, all, after);
+  const suspects = hasLostOne ? [...added, ...all.filter(isByVisitor)] : added;
+  return suspects.length === 0 ? [] : yield* outcomesOf(added, suspects, all, after, note.parsed);
 }
 
 function* outcomesOf(
@@ -36,19 +41,33 @@ function* outcomesOf(
   suspects: readonly Suggestion[],
   all: readonly Suggestion[],
   note: Text,
-): Iterable<SuggestedOutcome> {
-  const source = note.toString();
-  const accepting = (suggestions: readonly Suggestion[]): Text =>
-    applyChanges(ChangeSet.of(acceptSuggestions(suggestions, source), note.length), note);
+  parsed: ParsedNote,
+): Generator<void, SuggestedOutcome[]> {
+  const [source, bareNote] = [note.toString(), yield* bareNoteOf(parsed)];
+  const outcomes: SuggestedOutcome[] = [];
+  const textAfter = (splices: readonly Splice[]): Text => applyChanges(ChangeSet.of(splices, note.length), note);
+  function* compare(without: readonly Suggestion[], including: readonly Suggestion[]): Generator<void, void> {
+    const rejected = without.length === 0 ? note : textAfter(yield* acceptInSteps(without, bareNote));
+    const accepted = textAfter(yield* acceptInSteps(including, bareNote));
+    outcomes.push({ rejected, accepted });
+    // A laptop with release 0.6 may be the one that accepts.
+    const verbatim = textAfter(acceptVerbatim(including, source));
+    if (!verbatim.eq(accepted))
+      outcomes.push({ rejected: textAfter(acceptVerbatim(without, source)), accepted: verbatim });
+  }
   for (const suggestion of added) {
     const { before, after, changes } = suggestion;
     // A changed passage may get its words back.
-    if (changes.length === 0) yield { rejected: Text.of(before.split('\n')), accepted: Text.of(after.split('\n')) };
-    else yield { rejected: note, accepted: accepting([suggestion]) };
+    if (changes.length === 0)
+      outcomes.push({ rejected: Text.of(before.split('\n')), accepted: Text.of(after.split('\n')) });
+    else yield* compare([], [suggestion]);
   }
   // Two harmless suggestions can form a tag together.
-  if (suspects.length > 0)
-    yield { rejected: accepting(all.filter((each) => !suspects.includes(each))), accepted: accepting(all) };
+  yield* compare(
+    all.filter((each) => !suspects.includes(each)),
+    all,
+  );
+  return outcomes;
 }
 
 function isByVisitor({ thread }: Suggestion): boolean {
@@ -61,14 +80,13 @@ const markedLines = (text: Text): string => text.toJSON().filter(mayHaveCriticMa
 const surroundingLength = 40;
 
 /** Names each suggestion by all that decides about its outcome. */
-function* suggestionsIn(source: string): Generator<void, Map<Suggestion, string>> {
-  const { threads, bare } = yield* commentedNote(source);
+function* suggestionsIn({ threads, bare, parsed }: CommentedNote): Generator<void, Map<Suggestion, string>> {
   const around = (position: number): string => {
     const at = bare.positionOf(position);
     return bare.text.slice(Math.max(0, at - surroundingLength), at + surroundingLength);
   };
   const named = new Map<Suggestion, string>();
-  for (const suggestion of yield* suggestionsInSteps(threads, source)) {
+  for (const suggestion of yield* suggestionsInSteps(threads, parsed)) {
     const { thread, changes } = suggestion;
     const [first] = thread.comments;
     // A member may suggest a shared tag, and that must not keep a visitor from typing beside it.

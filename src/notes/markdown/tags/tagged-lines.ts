@@ -1,4 +1,5 @@
 /** The tags of a note line by line, for merges. Only the whole note tells if a `#word` or a property is a tag. */
+import { finish } from '../../text/finish.ts';
 import { Text } from '@codemirror/state';
 import { splicesOf } from '../../text/allowed-part.ts';
 import { tagChanges, type TagEdit } from './tag-edits.ts';
@@ -14,7 +15,7 @@ export interface TaggedLine {
 export function taggedLines(texts: readonly string[]): TaggedLine[] {
   const lines = texts.map((text) => ({ text, tags: [] as string[] }));
   const note = Text.of(texts.length === 0 ? [''] : texts);
-  for (const { name, range } of finished(writtenTags(note.toString())))
+  for (const { name, range } of finish(writtenTags(note.toString())))
     lines[note.lineAt(range?.from ?? 0).number - 1]?.tags.push(name);
   return lines;
 }
@@ -45,7 +46,7 @@ export function differOnlyInTags(before: TaggedLine, after: TaggedLine): boolean
 /** Returns each line after an edit, or null if nothing is left of it. A note that cannot take the edit stays as it is. */
 export function linesAfter(texts: readonly string[], edit: TagEdit): (string | null)[] {
   const note = Text.of(texts.length === 0 ? [''] : texts);
-  const changes = finished(tagChanges(note, edit));
+  const changes = finish(tagChanges(note, edit));
   const lines: (string | null)[] = [...texts];
   for (const { from, to, insert } of changes === null ? [] : splicesOf(changes).reverse()) {
     for (let number = note.lineAt(from).number; number <= note.lineAt(to).number; number += 1) {
@@ -55,11 +56,4 @@ export function linesAfter(texts: readonly string[], edit: TagEdit): (string | n
     }
   }
   return lines;
-}
-
-function finished<Result>(steps: Generator<void, Result>): Result {
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
 }

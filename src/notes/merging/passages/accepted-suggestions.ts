@@ -1,7 +1,7 @@
 import { threadsOf } from '../../text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks } from '../../text/critic-marks.ts';
 import {
-  acceptSuggestions,
+  acceptVerbatim,
   differingWords,
   mayHaveSuggestions,
   suggestionsAmong,
@@ -36,6 +36,6 @@ export function withAcceptedByBoth(base: string, texts: Both<string>, effort: Ef
 }
 
 function accepting(suggestions: readonly Suggestion[], base: string): string {
-  const splices = acceptSuggestions(suggestions, base);
+  const splices = acceptVerbatim(suggestions, base);
   return splices.reduceRight((text, { from, to, insert }) => text.slice(0, from) + insert + text.slice(to), base);
 }
