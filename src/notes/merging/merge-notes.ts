@@ -3,6 +3,7 @@ import type { Stamp } from '../stamps/clock.ts';
 import type { EditName } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { mergeChecked, type CheckedMerge } from './gate/gate.ts';
+import { mergeIgnoringComments } from './ignoring-comments.ts';
 import { positionMerger } from './merge-by-position.ts';
 import { fineMerger } from './merge-finely.ts';
 import type { Signer } from './passages/settle-passage.ts';
@@ -19,6 +20,8 @@ export interface MergeContext {
 
 export function mergeNotes(theirs: StampedNote, own: StampedNote, context: MergeContext): CheckedMerge {
   const { nextStamp, sign, wasDeleted, arrived } = context;
-  const merger = positionMerger(theirs, own, arrived) ?? fineMerger(sign, wasDeleted, arrived);
-  return mergeChecked(theirs, own, nextStamp, sign, merger);
+  return mergeIgnoringComments(theirs, own, nextStamp, (a, b, stamp) => {
+    const merger = positionMerger(a, b, arrived) ?? fineMerger(sign, wasDeleted, arrived);
+    return mergeChecked(a, b, stamp, sign, merger);
+  });
 }

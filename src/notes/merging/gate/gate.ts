@@ -11,7 +11,7 @@ import { joinEarlier } from '../../stamps/earlier-lines.ts';
 import { findingsOfKind, type MergeFinding, type VersionWithFindings } from '../../stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { mergedVersion, mergeVersions } from '../../stamps/merge.ts';
-import type { StampedNote } from '../../stamps/stamped-note.ts';
+import type { DraftDoubt, StampedNote } from '../../stamps/stamped-note.ts';
 import { joinDoubts } from '../../text/doubts.ts';
 import type { Signer } from '../passages/settle-passage.ts';
 import { sides, type Both } from '../words/sides.ts';
@@ -51,14 +51,28 @@ export function mergeChecked(
   const newIds = order.newIds(lines);
   const note = newIds.size === 0 ? checked : mergedVersion(theirs, own, withNewIds(lines, newIds, stamp), stamp);
 
-  const replacedInLog = sides.flatMap((side) => plain.histories.replacedInLog(side));
-  const earlier = replacedInLog.length === 0 ? note.earlier : joinEarlier(replacedInLog, note.earlier);
-  const doubts = joinDoubts(note.doubts, review.doubts);
   const findings = firstOfEachKind([...(mended?.findings ?? []), ...review.findings]).map((finding) => ({
     ...finding,
     line: newIds.get(finding.line) ?? finding.line,
   }));
-  return { note: { ...note, earlier, doubts }, findings, isMended: reordered !== null || mended !== null };
+  return { note: completed(note, review.doubts, plain), findings, isMended: reordered !== null || mended !== null };
+}
+
+/** Returns the merge of `[theirs, own]` with lines that have passed the gate without their comments. Invariant 1 holds for it too. */
+export function restampedVersion(
+  [theirs, own]: Both<StampedNote>,
+  lines: readonly ProposedLine[],
+  doubts: readonly DraftDoubt[],
+  plain: PlainMerge,
+): StampedNote {
+  return completed(mergedVersion(theirs, own, withStamps(lines, plain), plain.stamp), doubts, plain);
+}
+
+/** Adds the doubts of this merge, and the earlier texts that the next one needs. */
+function completed(note: StampedNote, doubts: readonly DraftDoubt[], { histories }: PlainMerge): StampedNote {
+  const replacedInLog = sides.flatMap((side) => histories.replacedInLog(side));
+  const earlier = replacedInLog.length === 0 ? note.earlier : joinEarlier(replacedInLog, note.earlier);
+  return { ...note, earlier, doubts: joinDoubts(note.doubts, doubts) };
 }
 
 /** Returns false if one version covers the other, or if the note is too long. */

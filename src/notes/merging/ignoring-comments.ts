@@ -1,0 +1,108 @@
+/**
+ * Comments and undecided suggestions never change the text that a merge produces. They are part of their lines, so a rule could miss a
+ * commented line that has moved, or keep one that was deleted. The versions are therefore also merged without their comments. That merge
+ * decides the lines and the doubts, and the merge with comments decides which of them stay.
+ */
+import { ChangeSet, type Text } from '@codemirror/state';
+import { aroundComments } from '../review/around-comments.ts';
+import { sameStamp, type Stamp } from '../stamps/clock.ts';
+import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
+import { BareText } from '../text/bare-text.ts';
+import { threadsOf } from '../text/comment-threads.ts';
+import { criticMarkAt, criticMarksIn, mayHaveCriticMarks, type CriticMark } from '../text/critic-marks.ts';
+import { reasonOf } from '../text/doubt-reasons.ts';
+import { followDoubts } from '../text/doubts.ts';
+import { wordSplices } from '../text/word-diff.ts';
+import { headlessEditor } from '../typing/headless-editor.ts';
+import type { Review } from './doubts/review.ts';
+import { asSides, needsRules, restampedVersion, type CheckedMerge } from './gate/gate.ts';
+import { PlainMerge } from './gate/plain-merge.ts';
+import { proposedLines } from './gate/proposal.ts';
+import { hasComments, uncommentedVersions } from './places/uncommented-versions.ts';
+
+type Merge = (theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp) => CheckedMerge;
+
+export function mergeIgnoringComments(
+  theirs: StampedNote,
+  own: StampedNote,
+  nextStamp: () => Stamp,
+  merge: Merge,
+): CheckedMerge {
+  if (!needsRules(theirs, own) || ![theirs, own].some(hasComments)) return merge(theirs, own, nextStamp);
+  const stamp = nextStamp();
+  const commented = merge(theirs, own, () => stamp);
+  const uncommented = merge(...uncommentedVersions([theirs, own]), () => stamp);
+  const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString());
+  const text = correction.apply(commented.note.text);
+
+  // The last edit of a line tells the inbox who has commented.
+  const commentedLines = new Map(linesOf(commented.note).map((line) => [line.id, line]));
+  const lines = linesOf({ text, runs: uncommented.note.runs }).map((line) => {
+    const twin = commentedLines.get(line.id);
+    return twin?.text === line.text && mayHaveCriticMarks(line.text) ? { ...line, edit: twin.edit } : line;
+  });
+  const insertionOfMarks = ChangeSet.of(bareByLine(text).marks, text.length).invert(text);
+  const inCode = commentsInCode(commented, stamp);
+  const doubts = [
+    ...followDoubts(uncommented.note.doubts, insertionOfMarks, text),
+    ...followDoubts(inCode.doubts, correction, text),
+  ];
+  const plain = new PlainMerge(asSides(theirs, own), stamp);
+  return {
+    note: restampedVersion([theirs, own], proposedLines(lines, stamp), doubts, plain),
+    findings: [...uncommented.findings, ...inCode.findings],
+    isMended: uncommented.isMended,
+  };
+}
+
+/** A comment that ends up in code is text there. Only the merge with comments can warn about that. */
+function commentsInCode({ note, findings }: CheckedMerge, stamp: Stamp): Review {
+  const doubts = note.doubts.filter((doubt) => sameStamp(doubt.stamp, stamp) && reasonOf(doubt.id) === 'comment');
+  const numbers = doubts.map(({ from }) => note.text.lineAt(from ?? 0).number);
+  const ids = numbers.map((number) => linesOf(note, number - 1, number)[0]?.id);
+  return { doubts, findings: findings.filter(({ line }) => ids.includes(line)) };
+}
+
+/** The rules see one line at a time, so a comment that another app has spread over several lines counts as text. */
+function bareByLine(text: Text): BareText {
+  const marks: CriticMark[] = [];
+  let start = 0;
+  for (const line of text.iterLines()) {
+    for (const { from, source } of criticMarksIn(line)) marks.push(criticMarkAt(start + from, source));
+    start += line.length + 1;
+  }
+  return new BareText(text.toString(), marks);
+}
+
+/** Returns the change that gives `source` the text `wanted`, and keeps its comments. */
+function changeAroundComments(source: Text, wanted: string): ChangeSet {
+  const bare = bareByLine(source);
+  if (bare.text === wanted) return ChangeSet.empty(source.length);
+  const edit = headlessEditor(bare.text).update({ changes: wordSplices(bare.text, wanted) });
+  const targets = new Map<CriticMark, number>();
+  for (const { start, tail, ...passage } of threadsOf(bare.marks).threads.flatMap(({ places }) => places)) {
+    const [from, to] = [bare.positionOf(passage.from), bare.positionOf(passage.to)];
+    if (start === null || edit.changes.touchesRange(from, to) === false) continue;
+    const shift = shiftOfPassage(bare.text, from, to, wanted);
+    if (shift === null) continue;
+    targets.set(start, from + shift);
+    for (const mark of tail) targets.set(mark, to + shift);
+  }
+  return aroundComments(bare, edit, targets);
+}
+
+/** The number of characters on each side of a passage that identify it elsewhere. */
+const contextLength = 16;
+
+/** A diff sees moved text as deleted. Returns how far a passage has moved with its surroundings, or null if it is gone or ambiguous. */
+function shiftOfPassage(before: string, from: number, to: number, after: string): number | null {
+  const left =
+    before
+      .slice(Math.max(0, from - contextLength), from)
+      .split('\n')
+      .at(-1) ?? '';
+  const [right = ''] = before.slice(to, to + contextLength).split('\n');
+  const words = left + before.slice(from, to) + right;
+  const found = after.indexOf(words);
+  return found === -1 || after.includes(words, found + 1) ? null : found + left.length - from;
+}
