@@ -110,8 +110,8 @@ function plainHandlers(member: Member): Handlers {
       return result;
     },
     readInvite: ({ link }) => lifecycle.readInvite(link),
-    joinByInvite: async ({ link, name }) => {
-      await lifecycle.joinByInvite(link, name);
+    joinByInvite: async ({ link, name, merge = false }) => {
+      await lifecycle.joinByInvite(link, name, merge);
       return {};
     },
     approve: async ({ members, codes = {}, timeoutMs = defaultTimeoutMs }) => ({
@@ -158,7 +158,7 @@ function plainHandlers(member: Member): Handlers {
       await lifecycle.recovery.recover(clusterName);
       return {};
     },
-    rejoin: async ({ epoch, merge = true }) => {
+    rejoin: async ({ epoch, merge = false }) => {
       await lifecycle.repair.rejoin(epoch, merge);
       return {};
     },

@@ -55,7 +55,9 @@ describe('a member without a window', () => {
       shelf = await laptops.restart(shelf);
       await shelf.until('it has heard of Ana', ({ cluster }) => cluster?.elsewhere.length === 1);
       expect(await shell.run('rejoin')).toMatchObject(failure(77, 'found text'));
-      await shell.output('rejoin', '--yes');
+      await shell.output('new', 'Offline', 'written alone');
+      await shell.output('rejoin', '--merge', '--yes');
+      await expect.poll(async () => (await Shell.of(ana).run('cat', 'Offline')).stdout).toContain('written alone');
       expect(await shell.output('cat', 'Later', '--committed')).toBe('after the loss');
       expect((await ana.now()).cluster?.members.map(({ member }) => member)).toContain(idOf(shelf));
     });

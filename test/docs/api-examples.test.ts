@@ -397,7 +397,7 @@ async function recoverGroup(examples: ExampleRunner): Promise<void> {
 
   dee = await laptops.restart(dee);
   await eli.until('it hears of the recovery again', knowsRecovery);
-  await eli.call('rejoin', { epoch, merge: false });
+  await eli.call('rejoin', { epoch });
   await eli.until('it has found both texts', ({ foundTexts }) => foundTexts === 2);
   await everyoneVotes([dee, eli]);
   await examples.run(dee, 'declineRemoval', { member: eli.status.self.member });

@@ -73,9 +73,7 @@ async function replay(step: Step, room: Room, matching: Matching): Promise<void>
     case 'call':
     case 'poll': {
       const ask = async (): Promise<void> => {
-        // The recorded programs go on to use the found texts that a rejoin left before it merged: see "From 0.6" in docs/releases.md.
-        const params = step.method === 'rejoin' ? { merge: false, ...(step.params as object) } : step.params;
-        const live = await room.call(step.laptop, step.method, matching.translate(params));
+        const live = await room.call(step.laptop, step.method, matching.translate(step.params));
         const [was, is] = [step.answer, live] as [Answer, Answer];
         if (was.result === undefined || is.result === undefined) expect(live).toEqual(step.answer);
         else expect(matching.difference(step.method, was.result, is.result)).toBeNull();

@@ -324,7 +324,7 @@ async function loseMajority(talk: Recorder, bo: string): Promise<void> {
     (status) => lostMajority(status) && status.cluster?.elsewhere.length === 1,
   );
   await talk.fails('Ana', 'cancelRejoin', {}, 'refused');
-  await talk.call('Ana', 'rejoin', { epoch: cluster!.elsewhere[0]!.epoch, merge: false });
+  await talk.call('Ana', 'rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
   await talk.until('Ana', (status) => allVote(2)(status) && status.foundTexts === 2);
   await talk.event('Ana', 'notice', ({ type }) => type === 'rejoined');
 

@@ -54,8 +54,8 @@ export const membershipMethods = {
   removeGuests: z.object({ invite: inviteId, ...wait }).strict(),
   /** Decodes an invite link, without the network. */
   readInvite: z.object({ link: inviteLink }).strict(),
-  /** Joins the cluster of the invite. Resolves when this laptop is a member. `status.phase` shows the progress. */
-  joinByInvite: z.object({ link: inviteLink, name: name.optional() }).strict(),
+  /** Joins the cluster of the invite. Resolves when this laptop is a member. `status.phase` shows the progress. `merge`: see `rejoin`. */
+  joinByInvite: z.object({ link: inviteLink, name: name.optional(), merge: z.boolean().optional() }).strict(),
   /**
    * Admits laptops that asked to join, in one change of membership. Returns the admitted laptops, without those that have
    * cancelled their request. Fails with `unknown-member` if none is left.
@@ -87,8 +87,8 @@ export const membershipMethods = {
   recover: z.object({ clusterName: z.string().max(200) }).strict(),
   /**
    * Joins another epoch of this cluster: one from `cluster.elsewhere`, or from the step `recovered` of a repair. The
-   * files of this laptop are archived, and its work is merged. `found.list` then contains the texts that could not be merged.
-   * With `merge: false`, it contains every text that exists only here, and only revocations and permanent deletions carry over.
+   * files of this laptop are archived, and its revocations and permanent deletions carry over. `found.list` then contains every text
+   * that exists only here. With `merge: true`, this laptop's work is merged, and only what cannot be merged is listed.
    */
   rejoin: z.object({ epoch: z.number().int().min(0), merge: z.boolean().optional() }).strict(),
   /** Cancels `rejoin`. Fails with `refused` if the other members have already admitted this laptop. */

@@ -12,25 +12,30 @@ import type { Terminal } from '../shared/terminal.ts';
 const patienceMs = 60_000;
 const pollMs = 200;
 
-const rejoinConsequence =
-  'This member joins the group that went on, and merges its notes into theirs. Text that cannot be merged is kept as found text.';
+const mergeOption = { merge: { help: 'after a recovery, merge the changes of this member into the notes' } } as const;
+
+const rejoinConsequence = (merge: boolean): string =>
+  merge
+    ? 'This member joins the group that went on, and merges its notes into theirs. Text that cannot be merged is kept as found text.'
+    : 'This member joins the group that went on. Text that only it has is kept as found text; use --merge to merge it instead.';
 
 export const join = subcommand({
   operands: 'LINK',
   description:
     'Brings the running member into the group of an invite: for the first time, after a removal, or after a recovery.',
   examples: ["raftpad join 'raftpad://join/…'"],
-  options: { ...yesOption, ...memberOptions },
+  options: { ...mergeOption, ...yesOption, ...memberOptions },
   async run({ operands: [link = ''], options, terminal }) {
     const { member } = await findMember(options);
+    const merge = options.merge === true;
     const { standing, clusterName, rejoins = false } = await member.call('readInvite', { link });
     if (standing === 'other') {
       const advice = 'Run “raftpad call leave” first, or start another member with its own --data-dir.';
       throw new CommandFailure('refused', `This member is in another group than “${clusterName}”. ${advice}`);
     }
-    if (rejoins) await terminal.confirm(rejoinConsequence, options.yes);
+    if (rejoins) await terminal.confirm(rejoinConsequence(merge), options.yes);
     terminal.progress(`Joining “${clusterName}”…`);
-    if (rejoins || standing === 'none') await member.call('joinByInvite', { link });
+    if (rejoins || standing === 'none') await member.call('joinByInvite', { link, ...(merge && { merge }) });
     else terminal.remark('The link was not used, because this member is in that group already.');
     printStanding(await untilMember(member, terminal), terminal);
     return 'done';
@@ -43,12 +48,13 @@ export const rejoin = subcommand({
     'Follows a recovery: joins the group again after it went on without this member. Needs no invite.\n' +
     'EPOCH chooses if the group went on in several places.',
   examples: ['raftpad rejoin'],
-  options: { ...yesOption, ...memberOptions },
+  options: { ...mergeOption, ...yesOption, ...memberOptions },
   async run({ operands: [chosen], options, terminal }) {
     const { member, status } = await findMember(options);
+    const merge = options.merge === true;
     const { epoch, by } = chooseEpoch(status, chosen);
-    await terminal.confirm(`The group went on with ${by}. ${rejoinConsequence}`, options.yes);
-    await member.call('rejoin', { epoch });
+    await terminal.confirm(`The group went on with ${by}. ${rejoinConsequence(merge)}`, options.yes);
+    await member.call('rejoin', { epoch, ...(merge && { merge }) });
     printStanding(await untilMember(member, terminal), terminal);
     return 'done';
   },

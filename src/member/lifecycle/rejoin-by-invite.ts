@@ -7,7 +7,7 @@ import type { Approval } from './joining/join-by-request.ts';
 import type { OpenOrRepair } from './open-or-repair.ts';
 import type { RejoinTarget, SelfRepair } from './repair/self-repair.ts';
 
-/** Uses an invite of the cluster that has gone on without this laptop. As after `rejoin`, its own work is merged. */
+/** Uses an invite of the cluster that has gone on without this laptop. Otherwise like `rejoin`. */
 export class RejoinByInvite {
   readonly #parts: MemberParts;
   readonly #current: CurrentCluster;
@@ -32,7 +32,7 @@ export class RejoinByInvite {
   }
 
   /** Resolves when this laptop is a member of the other epoch. Throws ApiError, and then nothing has changed. */
-  join(invitation: Invitation): Promise<void> {
+  join(invitation: Invitation, merges: boolean): Promise<void> {
     return this.#current.transitions.run(async () => {
       const target = this.targetOf(invitation);
       if (target === null)
@@ -45,7 +45,11 @@ export class RejoinByInvite {
         if (this.#selfRepair.awaitsAdmission) await this.#repair.open();
         throw error;
       });
-      await this.#repair.beginRejoin(needsApproval ? { ...target, needsApproval } : target);
+      await this.#repair.beginRejoin({
+        ...target,
+        skipsMerge: merges ? undefined : true,
+        ...(needsApproval && { needsApproval }),
+      });
       await this.#repair.enterAdmitted(approval).catch((error: unknown) => {
         // The next start continues the rejoin.
         if (!(error instanceof ApiError)) this.#parts.events.halt(error);

@@ -27,7 +27,7 @@ async function splitAndRejoin(versions: Record<'Ana' | 'Bo', Version>): Promise<
   await group.start('Ana', versions.Ana);
   const ana = group.on('Ana');
   const { cluster } = await ana.until('it hears of the recovery', (status) => status.cluster?.elsewhere.length === 1);
-  await ana.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
+  await ana.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch, ...(versions.Ana === 'present' && { merge: true }) });
   await ana.until('it is back', ({ phase, waitingEdits }) => phase.type === 'member' && waitingEdits === 0);
   await everyoneVotes([ana, bo]);
   return [ana, bo];

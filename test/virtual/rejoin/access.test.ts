@@ -51,7 +51,9 @@ it('the traveller gives the team no majority while he waits, even after a crash'
 it('if both sides rejoin at the same moment, all end up in the team’s epoch', async () => {
   const { group } = await hotel();
   await group.arrange('ABC');
-  const calls = group.laptops.map((laptop) => laptop.call('rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch }));
+  const calls = group.laptops.map((laptop) =>
+    laptop.call('rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch, merge: true }),
+  );
   await group.office.time.finish(Promise.all(calls));
   for (const laptop of group.laptops) await group.rejoined(laptop);
   for (const laptop of group.laptops) expect(clusterOf(laptop)).toMatchObject({ recovery: null, reachable: 3 });
@@ -109,7 +111,7 @@ it.each(['approval', 'invite'])('a removed laptop that returns by %s revokes and
   await group.arrange('ABC');
   if (way === 'invite') {
     const { link } = await group.call(ana, 'createInvite', {});
-    await group.call(chen, 'joinByInvite', { link });
+    await group.call(chen, 'joinByInvite', { link, merge: true });
   } else {
     await group.beginRejoin(chen);
     await group.arrange('ABC');
@@ -293,7 +295,7 @@ describe('the text of a guest without a vote, whose side has blocked Bo,', () =>
       const invite = await group.call(ana, 'createInvite', { room: true, guestsVote: false });
       await group.beginRejoin(dee);
       await group.until('Dee needs an approval', () => stepOf(dee) === 'approval');
-      await group.call(dee, 'joinByInvite', { link: invite.link });
+      await group.call(dee, 'joinByInvite', { link: invite.link, merge: true });
       await group.arrange(room);
     };
     return { group, dee, admitGuest };
@@ -333,7 +335,7 @@ it.each([
   await group.recover(chen);
   const inviteGuest = async (host: Laptop) => {
     const { link } = await group.call(host, 'createInvite', { room: true, guestsVote: false });
-    await group.call(dee, 'joinByInvite', { link });
+    await group.call(dee, 'joinByInvite', { link, merge: true });
     await group.rejoined(dee);
   };
   await inviteGuest(chen);

@@ -53,7 +53,7 @@ it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 4)))(
 
     await group.arrange('ABCDE');
     const [offer] = eva.member.status().cluster?.elsewhere ?? [];
-    if (offer !== undefined) await group.call(eva, 'rejoin', { epoch: offer.epoch });
+    if (offer !== undefined) await group.call(eva, 'rejoin', { epoch: offer.epoch, merge: true });
     await group.arrange('ABCDE');
     expect(membersOn(stayer)).toEqual(['Ana', 'Bo', 'Chen', 'Dee']);
     for (const laptop of group.laptops) ledger.check(laptop);
@@ -89,7 +89,7 @@ async function rejoinWithCrashes(group: SplitGroup, random: Random, leaver: Lapt
   const { epoch } = stayer.member.lifecycle.requireCluster().parts.recovery;
   const isMerging = () => leaver.member.lifecycle.cluster?.hasFinalRole() === true;
   await group.until('the epoch is offered', () => clusterOf(leaver).elsewhere.some((each) => each.epoch === epoch));
-  await group.call(leaver, 'rejoin', { epoch });
+  await group.call(leaver, 'rejoin', { epoch, merge: true });
   for (let crashes = random.below(4); crashes > 0; crashes--) {
     if (random.chance(0.6)) await group.until('the merge begins', isMerging, 10);
     await time.pass(random.below(300));

@@ -52,7 +52,7 @@ export class SplitGroup {
 
   async beginRejoin(laptop: Laptop): Promise<void> {
     await this.until(`${laptop.name} sees another epoch`, () => clusterOf(laptop).elsewhere.length > 0);
-    await this.call(laptop, 'rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch });
+    await this.call(laptop, 'rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch, merge: true });
   }
 
   async rejoined(laptop: Laptop): Promise<void> {

@@ -69,7 +69,7 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
 
 async function join(app: AppState, link: string, name: string): Promise<void> {
   try {
-    await app.connection.call('joinByInvite', { link, name });
+    await app.connection.call('joinByInvite', { link, name, merge: true });
   } catch (error) {
     // The first screen explains a failed attempt, and the person knows of a cancelled one.
     if (app.member.status?.phase.type !== 'invite-failed' && failureCode(error) !== 'refused') throw error;

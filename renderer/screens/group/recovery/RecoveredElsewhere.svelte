@@ -20,7 +20,7 @@
     class="button primary large"
     disabled={rejoining.busy}
     data-testid="rejoin-button"
-    onclick={() => void rejoining.run(() => app.connection.call('rejoin', { epoch: elsewhere.epoch }))}
+    onclick={() => void rejoining.run(() => app.connection.call('rejoin', { epoch: elsewhere.epoch, merge: true }))}
   >
     {t.recovery.goOverTo(elsewhere.by)}
   </button>

@@ -22,9 +22,9 @@ async function recoverOn(ana: MemberProcess): Promise<void> {
   await ana.until('it leads alone', ({ cluster }) => cluster?.writable === true && cluster.members.length === 1);
 }
 
-async function rejoin(member: MemberProcess, epoch: number, merge = true): Promise<void> {
+async function rejoin(member: MemberProcess, epoch: number): Promise<void> {
   const begun = member.until('it rejoins', ({ phase }) => phase.type === 'rejoining');
-  await member.call('rejoin', { epoch, merge });
+  await member.call('rejoin', { epoch });
   await begun;
 }
 
@@ -80,7 +80,7 @@ async function writeWithoutAna([ana, bo, chen]: Three): Promise<{ camp: string; 
   return { camp, list };
 }
 
-it('a laptop that rejoins without merging offers every text that only it has, acknowledged or waiting', async () => {
+it('a laptop that rejoins a recovered cluster offers every text that only it has, acknowledged or waiting', async () => {
   const three = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
   const { camp, list } = await writeWithoutAna(three);
   const ana = await realLaptops.restart(three[0]);
@@ -95,7 +95,7 @@ it('a laptop that rejoins without merging offers every text that only it has, ac
   });
   await ana.until('Ana sees Bo', (status) => status.cluster?.recovery?.former.some(({ seen }) => seen) === true);
   expect(ana.status.cluster?.members).toHaveLength(1);
-  await rejoin(bo, cluster!.elsewhere[0]!.epoch, false);
+  await rejoin(bo, cluster!.elsewhere[0]!.epoch);
   await bo.until('it is back', ({ phase }) => phase.type === 'member');
   expect(await notesOf(bo)).toEqual([
     ['Camp', 'shared; after the recovery; '],
@@ -148,7 +148,7 @@ it('a laptop that rejoins without merging offers every text that only it has, ac
     'it hears of the recovery',
     (status) => status.cluster?.elsewhere[0]?.laptops.length === 2,
   );
-  await rejoin(chen, seen.cluster!.elsewhere[0]!.epoch, false);
+  await rejoin(chen, seen.cluster!.elsewhere[0]!.epoch);
   await chen.until('it is back', ({ phase }) => phase.type === 'member');
   expect((await textOf(chen)).map(([title]) => title)).toEqual(['Camp']);
   await everyoneVotes([ana, again, chen]);
