@@ -38,12 +38,12 @@ function plainHandlers(member: Member): Handlers {
     return soundParts().invitations;
   };
   const closeNote = (note: string): void => lifecycle.cluster?.parts.documents.close(note);
-  /** The `timeoutMs` of a program is a fixed time. Without one, a call waits as long as the log makes progress. */
+  /** An explicit `timeoutMs` is a fixed limit. Without one, a call waits for as long as the log makes progress. */
   const limitOf = (timeoutMs: number | undefined): TimeLimit => timeoutMs ?? soundParts().commitProgress.stallLimit();
   const readIfLinearizable = async (linearizable: boolean | undefined, timeoutMs?: number): Promise<void> => {
     if (linearizable === true) await soundParts().consensus.read(limitOf(timeoutMs));
   };
-  /** The pieces leave the memory with their client. */
+  /** Partial uploads are garbage-collected along with their client. */
   const imagePieces = new WeakMap<Client, ImagePieces>();
   const checkAttachment = async ({ name }: { readonly name: string }): Promise<{ intact: boolean }> => ({
     intact: await lifecycle.requireCluster().parts.attachments.check(name),
@@ -242,7 +242,7 @@ function plainHandlers(member: Member): Handlers {
     },
     'notes.open': ({ note }, client) => {
       const { documents } = soundParts();
-      // The client may have opened the note in a cluster that was replaced since.
+      // The client may have opened the note in a cluster that has since been replaced.
       const isHeld = client.openNotes.has(note) && documents.hasClient(note);
       const state = documents.open(note);
       if (isHeld) closeNote(note); // a client holds each note only once
@@ -416,7 +416,7 @@ function plainHandlers(member: Member): Handlers {
   };
 }
 
-/** Sends the chosen events to a client. Returns a function that ends this and closes the client's notes. */
+/** Sends a client the events it has subscribed to. Returns a function that unsubscribes it and closes its notes. */
 export function eventsTo(member: Member, client: Client): () => void {
   const { lifecycle } = member;
   const on = (topic: EventTopic): boolean => client.topics.has(topic);

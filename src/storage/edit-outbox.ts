@@ -13,10 +13,10 @@ import type { EditOutbox, SpaceState } from './types.ts';
 export interface OutboxOptions {
   readonly files?: FileLayer;
   readonly clock?: LaptopClock;
-  /** The journal is rewritten when obsolete records take this much, and more than half of the file. */
+  /** The journal is compacted once obsolete records exceed both this size and half the file. */
   readonly compactAtDeadBytes?: number;
   readonly onSpace?: (space: SpaceState) => void;
-  /** Time between two attempts to write to a full disk. */
+  /** The retry interval for writes to a full disk. */
   readonly retryAfterMs?: number;
 }
 
@@ -57,8 +57,8 @@ export async function openOutbox(
 }
 
 /**
- * Reads a damaged outbox up to the damage, and changes nothing. Do not send these edits: later changes to them may be
- * lost.
+ * Reads a damaged outbox up to the point of corruption, without modifying it. Do not send these edits, because later
+ * changes to them may have been lost.
  */
 export async function salvageOutbox(
   directory: string,
@@ -186,7 +186,7 @@ class JournalOutbox implements EditOutbox {
   }
 
   async #commit(batch: readonly (Uint8Array | 'rewrite')[]): Promise<void> {
-    // Before the write: a failed rewrite then never concerns records that are already durable.
+    // Compact first, so that a failed rewrite is never reported for records that are already durable.
     if (batch.includes('rewrite') || this.#isMostlyDead()) await this.#compact();
     const records = batch.filter((item) => item !== 'rewrite');
     if (records.length === 0) return;
@@ -225,7 +225,7 @@ class JournalOutbox implements EditOutbox {
   }
 }
 
-/** The code and the length of the key. */
+/** The size of the type code plus the key length. */
 const headBytes = 5;
 const putCode = 1;
 const deleteCode = 2;
@@ -246,7 +246,7 @@ function decode(record: Uint8Array): OutboxChange | null {
   const valueStart = headBytes + bytes.readUInt32LE(1);
   if (valueStart > bytes.length) return null;
   const key = bytes.toString('utf8', headBytes, valueStart);
-  // A copy: a view would keep the whole chunk or batch in memory.
+  // Copy the value, because a view would keep the whole chunk or batch in memory.
   if (code === putCode) return { type: 'put', key, value: new Uint8Array(bytes.subarray(valueStart)) };
   if (code === deleteCode && valueStart === bytes.length) return { type: 'delete', key };
   return null;

@@ -1,7 +1,7 @@
 /**
- * Keeps one editor and the member's local text of a note in step. The member is the authority of CodeMirror's
- * collaborative editing: local changes go to it one batch at a time and count as confirmed when they come back in an
- * event, between the changes of everyone else. Typing never waits for any of it.
+ * Keeps one editor in sync with the member's local text of a note. The member is the central authority in CodeMirror's
+ * collaborative editing model: local changes are sent to it one batch at a time, and are confirmed when they come back
+ * in an event, interleaved with everyone else's. None of this ever blocks typing.
  */
 import { Text } from '@codemirror/state';
 import type { EditorState, Transaction } from '@codemirror/state';
@@ -34,13 +34,13 @@ import { missingInsertions, unsentEdits, type UnsentEdits } from './unsent-edits
 export interface SessionOptions {
   readonly member: Member;
   readonly note: string;
-  /** Names this editor among all that write to the member's local text. */
+  /** Identifies this editor among the clients that write to the member's local text. */
   readonly clientId: string;
-  /** The member has persisted all typed text. */
+  /** Called when the member has persisted everything typed so far. */
   onSettled(): void;
   /**
-   * The member has forgotten this editor, so nobody knows if these edits have arrived. The session drops them. Absent: it sends
-   * them again.
+   * Called when the member has forgotten this editor, so that it is unknown whether these edits arrived. The session
+   * then drops them. Without this callback, it resends them.
    */
   readonly onDoubt?: ((unsent: UnsentEdits) => void) | undefined;
   /** Receives the text that the member has refused. */
@@ -62,13 +62,13 @@ interface OpenPhase {
   state: Extract<SessionState, { type: 'open' }>;
 }
 
-/** The step of undo that the member makes for this person: see `undoable`. */
+/** An undo step for a change that the member makes on the user's behalf. See `undoable`. */
 type AskedStep =
   | { readonly type: 'none' }
   | { readonly type: 'awaited'; hasChanged: boolean }
   | { readonly type: 'latest'; readonly onOutdated: () => void };
 
-/** The `clientId` of edits that the member makes for a call. */
+/** The `clientId` of edits that the member makes in response to an API call. */
 const memberClientId = 'script';
 
 export class DocumentSession {
@@ -77,10 +77,10 @@ export class DocumentSession {
   #phase: SessionPhase = { type: 'opening' };
   /** The editor's text without its unconfirmed changes. */
   #synced = new SyncedText(Text.empty, 0);
-  /** Null: nothing has come from the member since the last batch was sent. */
+  /** Null if nothing has arrived from the member since the last batch was sent. */
   #original: OriginalEdits | null = null;
   #askedStep: AskedStep = { type: 'none' };
-  /** The number of batches that the member has not persisted yet, also from earlier phases. */
+  /** The number of batches that the member hasn't persisted yet, including those from earlier phases. */
   #unanswered = 0;
   #wasEdited = false;
 
@@ -112,30 +112,30 @@ export class DocumentSession {
     return this.#phase.type === 'open' ? this.#phase.state : this.#phase;
   }
 
-  /** The text with all that was typed; null: it was never opened. */
+  /** The text including unconfirmed changes, or null if the note was never opened. */
   get text(): string | null {
     return this.#editor?.state.doc.toString() ?? null;
   }
 
-  /** The selection of the editor, in the member's text. Null: the member does not have the note open. */
+  /** The editor's selection mapped to the member's text, or null if the member doesn't have the note open. */
   get selection(): NoteSelection | null {
     if (this.#editor === null || this.#phase.type !== 'open') return null;
     return { note: this.#options.note, epoch: this.#synced.epoch, ...selectionAtMember(this.#editor.state) };
   }
 
-  /** The ranges of the editor's text that no majority has yet. */
+  /** The ranges of the editor's text that are not yet committed. */
   get pendingRanges(): readonly Range[] {
     const { pending, text } = this.#synced;
     return this.#editor === null ? [] : pendingInEditor(this.#editor.state, pending, text.length);
   }
 
-  /** Converts a selection in the member's text into one of the editor. Null: the editor shows another version. */
+  /** Maps a selection from the member's text to the editor's. Returns null if the editor shows a different version. */
   toEditor(selection: Omit<NoteSelection, 'note'>): TextSelection | null {
     if (this.#editor === null || selection.epoch !== this.#synced.epoch) return null;
     return selectionInEditor(this.#editor.state, selection);
   }
 
-  /** Continues an earlier session with the same `clientId`. Call it first, and then `open`. */
+  /** Resumes an earlier session with the same `clientId`. Call this first, before `open`. */
   resume(unsent: UnsentEdits): void {
     this.#synced = new SyncedText(unsent.text, unsent.count);
     this.#slot.resume(unsent);
@@ -154,7 +154,7 @@ export class DocumentSession {
     onState(this.state);
   }
 
-  /** Opens the note, or opens it again and carries over the edits that the member lacks. */
+  /** Opens or reopens the note, carrying over any edits that the member lacks. */
   async open(): Promise<void> {
     if (this.#phase.type === 'deleted') return;
     const phase = this.#enter({
@@ -175,35 +175,35 @@ export class DocumentSession {
     void this.open();
   }
 
-  /** The member is away: typing goes on, sending waits for `open`. */
+  /** Called when the connection to the member drops. The user can keep typing, and sending resumes after `open`. */
   disconnected(): void {
     if (this.#phase.type !== 'deleted') this.#enter({ type: this.#editor === null ? 'opening' : 'reopening' });
   }
 
-  /** Closes the note at the member. Keeps the text and its undo history for the next `attach` and `open`. */
+  /** Closes the note on the member, but keeps the text and undo history for the next `attach` and `open`. */
   rest(): void {
     this.#closeAs({ type: 'opening' });
   }
 
-  /** Ends the session, even if typed text waits. The caller destroys the editor. */
+  /** Ends the session, even if there is unsent text. The caller destroys the editor. */
   close(): void {
     this.#closeAs({ type: 'deleted' });
   }
 
-  /** Frees most of the memory of a session at rest. Returns the number of characters that it still keeps. */
+  /** Frees most of an idle session's memory. Returns the number of characters it still holds. */
   pack(): number {
     return this.#synced.text.length + this.#slot.pack();
   }
 
-  /** Gives the focus to the text as soon as the note is open, and shows `range` (see `revealRange`). */
+  /** Focuses the editor as soon as the note is open, and reveals `range` (see `revealRange`). */
   reveal(range?: Range): void {
     this.#slot.askToReveal(range);
     if (this.#phase.type === 'open') this.#slot.reveal();
   }
 
   /**
-   * Runs a call with which the member changes the text for this person. The change becomes a step of the editor's undo history.
-   * Resolves with false if nothing changed. `onOutdated` is called as soon as the change is not the last step any more.
+   * Runs an API call that changes the text on the user's behalf, and adds the change to the editor's undo history.
+   * Resolves to false if nothing changed. `onOutdated` is called once the change is no longer the latest undo step.
    */
   async undoable(call: () => Promise<unknown>, onOutdated: () => void): Promise<boolean> {
     const earlier = this.#askedStep;
@@ -221,14 +221,14 @@ export class DocumentSession {
     return step.hasChanged;
   }
 
-  /** Takes back the last step, like Ctrl+Z in the editor. */
+  /** Undoes the last step, like Ctrl+Z in the editor. */
   undo(): void {
     const editor = this.#editor;
     if (editor !== null) undoOnce({ state: editor.state, dispatch: (transaction) => editor.update([transaction]) });
     this.send();
   }
 
-  /** To be called after each local change of the editor, or with the `state` that the editor takes next. */
+  /** Call this after each local change, or just before it with the editor's next `state`. */
   send(state = this.#editor?.state): void {
     const [phase, step] = [this.#phase, this.#askedStep];
     if (state === undefined || phase.type !== 'open' || phase.batch.exists) return;
@@ -251,7 +251,7 @@ export class DocumentSession {
     this.#phase.incoming.add(event, confirmsOwn || event.type === 'deleted');
   }
 
-  /** Applies the events that wait for an idle window. */
+  /** Applies the events that were deferred until the window is idle. */
   catchUp(): void {
     if (this.#phase.type === 'open') this.#phase.incoming.catchUp();
   }
@@ -260,7 +260,7 @@ export class DocumentSession {
     const [editor, phase] = [this.#editor, this.#phase];
     if (editor === null || phase.type !== 'open') return;
     if (event.type === 'deleted') {
-      // The member still accepts what was typed before, and the note comes back.
+      // The member still accepts text typed before the deletion, which restores the note.
       if (this.isSettled) this.#enter({ type: 'deleted' });
       else this.send();
     } else if (event.epoch !== this.#synced.epoch) void this.open();
@@ -330,7 +330,7 @@ export class DocumentSession {
     this.#options.onRefused?.(missingInsertions(changes, text));
   }
 
-  /** After a crash of the member, the batch may be persisted. After any other failure, it is not. */
+  /** If the member crashed, the batch may have been persisted. After any other failure, it wasn't. */
   #pushFailed(phase: OpenPhase, code: FailureCode): void {
     if (code === 'disconnected') this.disconnected();
     else if (code === 'stale-document') void this.open();
@@ -353,7 +353,7 @@ export class DocumentSession {
     const editor = this.#editor;
     if (editor === null) this.#slot.fill(text, version);
     else if (doubtful === null) {
-      // The answer to these edits was lost, and it may have been a refusal.
+      // The response to these edits was lost, and it may have been a rejection.
       const unanswered = progressOf(editor.state).unconfirmed.slice(0, Math.max(0, count - this.#synced.confirmed));
       for (const edit of unanswered) if (edit.comments !== undefined) this.#returnMissing([edit], current);
       const transaction = restart(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
@@ -386,13 +386,16 @@ export class DocumentSession {
     return carryOver(local, current, end);
   }
 
-  /** Returns the edits for `onDoubt` when the member counts none of this editor. An unchanged text proves that they have not arrived. */
+  /**
+   * Returns the edits to pass to `onDoubt` when the member has no record of this editor. If the text is unchanged, they
+   * definitely didn't arrive.
+   */
   #doubtful(current: Text): UnsentEdits | null {
     const unsent = this.#options.onDoubt === undefined ? null : this.unsent;
     return unsent !== null && unsent.count > 0 && !unsent.text.eq(current) ? unsent : null;
   }
 
-  /** The editor has a new version of the member's text. */
+  /** Called after the editor receives a new version of the member's text. */
   #goOn(pending: readonly Range[]): void {
     this.#showPending(pending);
     this.send();
@@ -409,7 +412,7 @@ export class DocumentSession {
     this.#slot.detach(() => undefined);
     this.#enter(phase);
     this.#options.member.call('notes.close', { note: this.#options.note }).catch(() => {
-      // A member that is away has forgotten the note anyway.
+      // A disconnected member has forgotten the note anyway.
     });
   }
 

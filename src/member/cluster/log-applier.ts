@@ -20,20 +20,20 @@ import { newerCluster } from '../shared/update-needed.ts';
 import { diskAdvice } from '../disk/disk.ts';
 import { checkLeader, type ClusterParts } from './cluster-parts.ts';
 
-/** Applies committed entries to the notes, and tells the other parts of this member. No entry can stop a member. */
+/** Applies committed entries to the notes and notifies the rest of the member. A malformed entry can never crash it. */
 export class LogApplier implements Replica {
   readonly #parts: ClusterParts;
-  /** True while entries are applied that were committed before this start. */
+  /** True while replaying the entries that were committed before startup. */
   #isReplaying = true;
   #isRaisingLevel = false;
-  /** The status of the core after the previous step. */
+  /** The Raft core's status after the previous step. */
   #previous: RaftStatus | null = null;
 
   constructor(parts: ClusterParts) {
     this.#parts = parts;
   }
 
-  /** The entries that were committed before this start are applied. */
+  /** Called when the startup replay is complete. */
   replayed(): void {
     const { snapshots, divergence, admissions, purge } = this.#parts;
     this.#isReplaying = false;
@@ -88,8 +88,8 @@ export class LogApplier implements Replica {
   }
 
   /**
-   * False for an entry that this laptop only reads again, after a start, or that is older than its admission. A laptop that returns
-   * with an empty log finds its own earlier commands there, and must not react to them a second time.
+   * False for an entry that is being replayed at startup, or that predates this laptop's admission. A laptop that
+   * returns with an empty log receives its own earlier commands again, and must not react to them twice.
    */
   #isNews(index: number): boolean {
     return !this.#isReplaying && index >= (this.#parts.identity.introduction?.configurationIndex ?? 0);
@@ -186,7 +186,7 @@ export class LogApplier implements Replica {
     }
   }
 
-  /** Tells the two people concerned, once. */
+  /** Notifies the person who changed the note and the person who deleted it, once each. */
   #reportReturned({ note, changedBy, deletedBy }: Extract<NotesEvent, { type: 'note-returned' }>): void {
     const { self, notes, directory, events } = this.#parts;
     if (self !== changedBy && self !== deletedBy) return;
@@ -205,7 +205,7 @@ export class LogApplier implements Replica {
   #raiseFeatureLevel(): void {
     const { notes, consensus } = this.#parts;
     if (notes.featureLevel >= supportedFeatureLevel) return;
-    // This laptop may have an older app now than when it reported its feature level.
+    // This laptop may have been downgraded since it reported its feature level.
     const level = Math.min(notes.commonFeatureLevel, supportedFeatureLevel);
     if (level <= notes.featureLevel || this.#isRaisingLevel || this.#isReplaying) return;
     if (consensus.status().role !== 'leader' || this.#parts.admissions.former.holdsLevelBack()) return;
@@ -232,7 +232,7 @@ export class LogApplier implements Replica {
     }
   }
 
-  /** Replaces the notes, and updates everything that shows a part of them or waits for a change. */
+  /** Replaces the notes with the snapshot, and updates everything that depends on them. */
   #install(snapshot: SnapshotMetadata): void {
     const { self, notes, snapshots, divergence, consensus, documents, admissions, network } = this.#parts;
     const before = notes.texts();
@@ -295,7 +295,7 @@ export class LogApplier implements Replica {
   }
 }
 
-/** Null: no member can read these bytes, or no member may read them yet. Every member skips them. */
+/** Returns null if the payload is malformed or needs a higher feature level. Every member skips such an entry. */
 export function readCommand(payload: Uint8Array, featureLevel: number): ReturnType<typeof decodeCommand> | null {
   try {
     return decodeCommand(payload, featureLevel);
@@ -304,10 +304,13 @@ export function readCommand(payload: Uint8Array, featureLevel: number): ReturnTy
   }
 }
 
-/** Keystrokes stay far below this size, also those of a whole room. */
+/** Keystrokes stay well below this size, even with a whole room typing. */
 const bulkBytes = 16 * 1024;
 
-/** A waiting command stands in line behind own commands and bulk data. The typing of others says nothing about it. */
+/**
+ * A pending command queues behind this member's earlier commands and behind bulk data, so only those count as progress.
+ * Other people's typing doesn't.
+ */
 function bringsWaitsForward(entries: readonly CommittedEntry[], self: MemberId): boolean {
   let bytes = 0;
   for (const { entry } of entries) {

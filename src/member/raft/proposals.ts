@@ -5,7 +5,7 @@ import { encodeCommand, type LogCommand } from './command-codec.ts';
 import { ApiError } from '../errors.ts';
 import { deadlineOf, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
 
-/** The result of a command of this member, and its log index. */
+/** The outcome and log index of one of this member's commands. */
 export interface AppliedCommand {
   readonly index: number;
   readonly outcome: Outcome;
@@ -15,22 +15,25 @@ interface ProposalWaiter {
   readonly sequence: Sequence;
   readonly command: LogCommand;
   readonly settle: (result: AppliedCommand | ApiError) => void;
-  /** Names the command in the error message of a timeout. */
+  /** Describes the command in a timeout error. */
   readonly what: string;
   readonly limit: TimeLimit;
   readonly beganAtMs: number;
 }
 
-/** The commands of this run whose callers wait for a result. */
+/** Tracks the commands proposed since startup whose callers are waiting for a result. */
 export class Proposals {
   readonly #clock: LaptopClock;
   readonly #propose: (payload: Uint8Array) => Sequence;
   /**
-   * Oldest first. V8 keeps the removed entries of a `Map` until it collects the whole heap. With 512 commands in flight, an array
-   * saves the leader a sixth of its processor time (`bench commit --parts registers`).
+   * Oldest first. V8 retains a `Map`'s deleted entries until the next full garbage collection, so with 512 commands in
+   * flight an array saves the leader a sixth of its CPU time (`bench commit --parts registers`).
    */
   #waiters: ProposalWaiter[] = [];
-  /** One timer for all waiters. It fires at the first deadline or before. Nearly every command is applied long before its own. */
+  /**
+   * A single timer for all waiters, set no later than the earliest deadline. Almost every command is applied long
+   * before it would time out.
+   */
   #timer: Timer | null = null;
   #timerAtMs = Infinity;
 
@@ -54,7 +57,8 @@ export class Proposals {
   }
 
   #start(command: LogCommand, settle: ProposalWaiter['settle'], limit: TimeLimit, what: string): void {
-    // The waiter is registered in time: applying needs a durable write, which takes a turn of the event loop.
+    // It is safe to register the waiter afterwards: applying requires a durable write, which takes a turn of the event
+    // loop.
     const sequence = this.#propose(encodeCommand(command));
     const beganAtMs = this.#clock.awakeMs();
     this.#waiters.push({ sequence, command, settle, what, limit, beganAtMs });
@@ -65,7 +69,7 @@ export class Proposals {
     return this.#waiters.length > 0;
   }
 
-  /** Returns the numbers under which a command waits. */
+  /** Returns the sequence numbers under which a command is pending. */
   sequencesOf(command: Command): Sequence[] {
     return this.#waiters.filter((waiter) => waiter.command === command).map(({ sequence }) => sequence);
   }
@@ -132,7 +136,7 @@ export function committedIndex({ index, outcome }: AppliedCommand): number {
   throw noEffectError(outcome.reason);
 }
 
-/** Explains to a person why a command had no effect. */
+/** Builds the user-facing error for a command that had no effect. */
 export function noEffectError(reason: NoEffectReason): ApiError {
   if (reason === 'unknown-note' || reason === 'note-deleted') {
     return new ApiError('unknown-note', 'There is no such note, or it was deleted.');

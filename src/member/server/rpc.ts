@@ -24,7 +24,7 @@ export interface Client {
   /** Converts a `path` parameter into the path of a file or folder. Throws ApiError. */
   readonly pathOf: (given: string, use: FileUse) => string;
   notify<T extends EventTopic>(topic: T, params: Events[T]): void;
-  /** True if the client has not read many of the last messages yet. */
+  /** True if the client has a large backlog of unread messages. */
   isBehind(): boolean;
 }
 
@@ -32,7 +32,7 @@ type Handler<M extends Method> = (params: Validated<M>, client: Client) => Resul
 
 export type Handlers = { readonly [M in Method]: Handler<M> };
 
-/** The error numbers of JSON-RPC 2.0. All other errors get `applicationError`. */
+/** The standard JSON-RPC 2.0 error codes. All other errors use `applicationError`. */
 const rpcCodes: Partial<Record<ErrorCode, number>> = {
   'invalid-request': -32602,
   'unknown-method': -32601,
@@ -40,7 +40,7 @@ const rpcCodes: Partial<Record<ErrorCode, number>> = {
 };
 const applicationError = -32000;
 
-/** Methods that change the status. Their client receives the new status before the result. */
+/** Methods that change the status. The caller receives the new status before the result. */
 const statusChanges: ReadonlySet<Method> = new Set<Method>([
   'setName',
   'create',
@@ -75,8 +75,8 @@ const statusChanges: ReadonlySet<Method> = new Set<Method>([
 const isMethod = (name: string): name is Method => Object.hasOwn(methods, name);
 
 /**
- * Runs one request. Returns the response directly if the handler does not wait. The response to a notification is null,
- * because JSON-RPC does not answer it. Never throws or rejects. Only a visitor lacks some `handlers`.
+ * Handles one request, synchronously if its handler is synchronous. Returns null for a notification, which has no
+ * response in JSON-RPC. Never throws or rejects. `handlers` is only incomplete for visitors.
  */
 export function answer(
   handlers: Partial<Handlers>,
@@ -150,7 +150,7 @@ function call<M extends Method>(
   return handler(parsed.data as Validated<M>, client);
 }
 
-/** Without the new status before the result, a window would briefly show the old one. */
+/** The status is sent ahead of the result so that the app doesn't briefly show a stale one. */
 function sendStatus(handlers: Partial<Handlers>, client: Client): void {
   if (!client.topics.has('status') || handlers.status === undefined) return;
   const status = handlers.status({}, client);

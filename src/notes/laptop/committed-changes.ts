@@ -3,7 +3,7 @@ import type { AcceptedEdit, NoEffectReason, NoteId, NotesEvent } from '../types.
 import type { DraftKeeper } from './draft-keeper.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 
-/** Brings the changes of the log, in order, to the notes in use. A note with a draft skips the edits. */
+/** Applies committed changes, in log order, to the notes in use. Edits are skipped for a note that has a draft. */
 export class CommittedChanges {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
@@ -23,7 +23,7 @@ export class CommittedChanges {
     else if (event.type === 'note-created') this.#inUse.retry(event.note);
   }
 
-  /** A command of this laptop was applied. `reason`: the reason if it had no effect. */
+  /** Called when one of this laptop's commands has been applied. `reason` is set if it had no effect. */
   settled(command: NoteCommand, index: number, reason: NoEffectReason | null): void {
     const open = this.#inUse.open.get(command.note);
     if (open === undefined) return;
@@ -62,7 +62,9 @@ export class CommittedChanges {
     }
   }
 
-  /** Merges the edits of feature level 1 that have waited long. This laptop must have caught up with the log. */
+  /**
+   * Merges long-waiting edits line by line, as feature level 1 requires. This laptop must have caught up with the log.
+   */
   mergeByLine(open: NoteInUse, index: number): void {
     const { notes, host } = this.#parts;
     const { session, title } = open;
@@ -95,8 +97,8 @@ export class CommittedChanges {
   }
 
   /**
-   * The log refuses a deletion after an edit of another member. It does not notice a new title, or a draft that the deleter has carried
-   * for others. So this laptop takes its deletion back after these.
+   * The state machine rejects a deletion that races with another member's edit, but it overlooks a rename, or a draft
+   * that the deleter proposed on behalf of others. In those cases this laptop withdraws the deletion itself.
    */
   #keepIfDeletedUnseen(note: NoteId): void {
     const open = this.#inUse.open.get(note);
@@ -105,7 +107,7 @@ export class CommittedChanges {
     if (summary !== null) this.#inUse.keepChangedNote(open, summary.changedBy);
   }
 
-  /** The note is in the bin now. Waiting changes of this laptop are still sent, and bring the note back. */
+  /** The note has moved to the bin. This laptop still sends its waiting changes, which will restore it. */
   #deleted(note: NoteId): void {
     this.#inUse.retry(note);
     const open = this.#inUse.open.get(note);
@@ -120,7 +122,7 @@ export class CommittedChanges {
     this.#inUse.dropIdle();
   }
 
-  /** Without waiting commands, the local text must equal the confirmed one. Corrects the windows if it does not. */
+  /** With no commands waiting, the local text must equal the committed text. If it doesn't, corrects the clients. */
   #verify(open: NoteInUse): void {
     const { note } = open.session;
     const confirmed = this.#inUse.document(note);

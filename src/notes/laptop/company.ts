@@ -6,12 +6,13 @@ import type { LogContact } from './log-contact.ts';
 import type { Neighbourhood } from './neighbourhood.ts';
 import type { NotesInUse } from './notes-in-use.ts';
 
-/** The announcements of a larger group would crowd out its election. */
+/** In a larger group, announcements would crowd out the election traffic. */
 const mostNeighboursAskedEarly = 8;
 
 /**
- * Decides when a laptop without a leader writes on with its neighbours. A shared draft cannot be taken back, and drafts that meet just
- * before an election are merged twice. So in a short break, a laptop first waits for a leader.
+ * Decides when a leaderless laptop starts sharing drafts with its neighbours. A shared draft cannot be withdrawn, and
+ * drafts exchanged just before an election get merged twice, so during a short outage the laptop waits for a leader
+ * first.
  */
 export class Company {
   readonly #contact: LogContact;
@@ -24,7 +25,7 @@ export class Company {
     this.#inUse = inUse;
   }
 
-  /** `place`: the laptop belongs in the tree of a stand-in, even alone. `search`: it only asks who is there. */
+  /** `place`: join a sequencer's tree, even if alone. `search`: only find out which neighbours are reachable. */
   get need(): 'place' | 'search' | 'none' {
     const { hearsLeader, isInShortBreak, isLongLost, expectsLeader } = this.#contact;
     if (this.#neighbourhood.hasNoLeader || (isLongLost && !isInShortBreak)) return 'place';
@@ -32,14 +33,14 @@ export class Company {
     return hearsLeader || !isInShortBreak || isTooEarly ? 'none' : 'search';
   }
 
-  /** The time for which a neighbour must have had a leader, before it relays the drafts of this laptop. */
+  /** How long a neighbour must have had a leader before it is used to forward this laptop's drafts. */
   get relayAfterMs(): number {
     return this.#contact.isInShortBreak ? editTiming.companyMs : editTiming.relayAfterMs;
   }
 
   /**
-   * Returns true if this laptop should not follow its new leader yet. A key on its way to the stand-in would be made again as a step of
-   * its own, and the two copies would clash in the log.
+   * Returns true if this laptop should not follow its new leader yet. A keystroke still in flight to the sequencer
+   * would be repeated as a local step, and the two copies would conflict in the log.
    */
   awaitsLastAnswer(leaderSinceMs: number, nowMs: number): boolean {
     if (this.#neighbourhood.parent === null || Math.abs(nowMs - leaderSinceMs) >= editTiming.lastAnswerMs) return false;

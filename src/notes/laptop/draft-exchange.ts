@@ -18,25 +18,26 @@ import { TypingPauses } from './typing-pauses.ts';
 
 type MessageOfType<Type> = Extract<DraftMessage, { type: Type }>;
 
-/** A neighbour offers further versions of a note again after its next comparison. */
+/** Dropping versions beyond this limit is safe: the neighbour offers them again after its next comparison. */
 const maximumHeld = 64;
 
 /**
- * Shares the drafts of a laptop without a leader. Edits and versions go up to the stand-in, which orders and merges them. Its
- * steps and versions come down to all. Only the stand-in merges, so merging comes to rest.
+ * Shares drafts between leaderless laptops, which form a tree rooted at the sequencer. Edits and versions travel up to
+ * the sequencer, which orders and merges them, and broadcasts the resulting steps and versions down the tree. Because
+ * only the sequencer merges, the drafts converge.
  */
 export class DraftExchange {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   readonly #drafts: DraftKeeper;
   readonly #neighbourhood: Neighbourhood;
-  /** The last request to the parent for each note: the offered version, or null for its own. */
+  /** The last request to the parent for each note: the version we offered, or null if we asked for the parent's. */
   readonly #asked = new Map<NoteId, { readonly id: VersionId | null; readonly atMs: number }>();
-  /** Notes whose holders the neighbours learn at the next tick. */
+  /** Notes for which the next tick tells the neighbours who holds the draft. */
   readonly #toConfirm = new Set<NoteId>();
-  /** Notes that the relay gets at the next tick. */
+  /** Notes to send to the forwarder on the next tick. */
   readonly #toRelay = new Set<NoteId>();
-  /** The versions that the stand-in merges after a pause in the typing: the newest one of each writer. */
+  /** Each writer's newest version, held until a pause in typing lets the sequencer merge it. */
   readonly #held = new Map<NoteId, Map<Writer, StampedNote>>();
   readonly #pauses: TypingPauses;
 
@@ -48,7 +49,7 @@ export class DraftExchange {
     this.#pauses = new TypingPauses(drafts);
   }
 
-  /** The way to the stand-in has changed, so nobody will answer the edits that are under way. */
+  /** Called when the path to the sequencer changes, since edits in flight will never be acknowledged. */
   restart(): void {
     this.stop();
     for (const open of [...this.#inUse.open.values()]) {
@@ -59,14 +60,14 @@ export class DraftExchange {
     }
   }
 
-  /** Drops the requests and the versions that wait. Their owners offer them again. */
+  /** Drops pending requests and held versions. Their owners will offer them again. */
   stop(): void {
     this.#asked.clear();
     this.#held.clear();
     this.#pauses.clear();
   }
 
-  /** Passes on the waiting edits and titles of a note. */
+  /** Sends a note's waiting edits and title changes towards the sequencer. */
   advance(open: NoteInUse): void {
     const { session } = open;
     const { parent, standIn } = this.#neighbourhood;
@@ -83,7 +84,7 @@ export class DraftExchange {
     if (edit !== null) this.#neighbourhood.send(parent, { type: 'edit', note, standIn, hops: 0, ...edit });
   }
 
-  /** Makes the waiting edits and titles of a note steps of this laptop, and shares the result. */
+  /** Turns a note's waiting edits and title changes into local steps, and shares the result. */
   writeAlone(open: NoteInUse): void {
     const before = open.session.draftId ?? (open.committed === null ? null : versionId(open.committed.clock));
     const each = this.#drafts.begin(open);
@@ -92,10 +93,10 @@ export class DraftExchange {
     this.#publish(each, before);
   }
 
-  /** Continues with a version that only adds warnings to the draft, and shares it. */
+  /** Adopts and shares a version that only adds merge warnings to the draft. */
   warn({ open, draft }: OpenDraft, { note: warned, findings }: VersionWithFindings): void {
     const before = draft.id;
-    // A private draft could be taken back, and its warnings with it.
+    // A private draft could still be withdrawn, which would lose its warnings.
     open.session.drafting.share();
     draft.restamp(warned);
     this.#inUse.changed(open);
@@ -124,7 +125,7 @@ export class DraftExchange {
   receivedVersion(from: EditorId, note: NoteId, version: StampedNote, options: VersionOptions): void {
     const { parent, relay, neighbours } = this.#neighbourhood;
     const isChild = neighbours.isChild(from);
-    // A former parent may still answer, now with a committed note. A merge with it would be made again in the log.
+    // A former parent may still reply, now with a committed note. Merging it here would duplicate the merge in the log.
     if (from !== parent && from !== relay && !isChild) return;
     this.#drafts.distrust(note, version.clock);
     const own = this.#drafts.newest(note);
@@ -156,7 +157,7 @@ export class DraftExchange {
     this.#toRelay.clear();
   }
 
-  /** Shares a draft that this laptop has changed by itself since the version `before`. */
+  /** Shares a draft that has changed locally since version `before`. */
   #publish({ open, draft }: OpenDraft, before: VersionId | null = null, findings: readonly MergeFinding[] = []): void {
     const { note } = open.session;
     this.#changed(note);
@@ -168,7 +169,7 @@ export class DraftExchange {
     for (const step of steps) this.#neighbourhood.sendDown({ type: 'step', note, ...step });
   }
 
-  /** Sends the own version to the stand-in. Later edits wait for the result. */
+  /** Offers the local version to the sequencer. Later edits wait for the result. */
   #offer(note: NoteId): void {
     const open = this.#inUse.open.get(note);
     const draft = open?.session.draft ?? null;
@@ -187,7 +188,7 @@ export class DraftExchange {
     return true;
   }
 
-  /** Takes a version with unseen steps towards the shared draft. */
+  /** Passes a version with unseen steps up the tree or, on the sequencer, queues it for merging. */
   #include(note: NoteId, version: StampedNote, hops: number): void {
     if (hops > maximumHops || this.#drafts.rejected.has(note, version)) return;
     const { parent } = this.#neighbourhood;
@@ -203,7 +204,7 @@ export class DraftExchange {
   #mergeHeld(note: NoteId): void {
     const held = this.#held.get(note) ?? new Map<Writer, StampedNote>();
     const [own, nowMs] = [this.#drafts.newest(note), this.#parts.host.now()];
-    // All are judged first, because a merge would count as typing.
+    // Check every version before merging any, because a merge would count as typing.
     const ready = [...held].filter(
       ([writer, version]) =>
         own === null || !this.#pauses.mustWait(`${note} ${writer}`, { note, theirs: version, own }, nowMs),
@@ -217,7 +218,7 @@ export class DraftExchange {
     else this.#parts.wantsTick();
   }
 
-  /** Merges a version into the shared draft, as the stand-in. */
+  /** Merges a version into the shared draft. Runs only on the sequencer. */
   #merge(note: NoteId, version: StampedNote): void {
     const own = this.#drafts.newest(note);
     if (own !== null && covers(own.clock, version.clock)) return this.#sendVersionDown(note, own, {});
@@ -228,9 +229,9 @@ export class DraftExchange {
     const { note: merged, findings } = this.#drafts.merge(note, version, draft.version, () =>
       this.#drafts.writer.nextStamp(),
     );
-    // People can shorten two separate drafts, but cannot edit a text above the limit.
+    // Leave the drafts unmerged: people can shorten each one, but cannot edit a text that exceeds the limit.
     if (merged.text.length > limits.noteLength) return;
-    // The stand-in looks at the changes of people who are not here.
+    // The sequencer's user is also asked to review findings whose authors are all absent.
     const isNeighbour = (editor: EditorId): boolean => this.#neighbourhood.neighbours.hasNoLeader(editor);
     draft.findings.add(
       findings.filter(({ editors }) => editors.includes(this.#parts.self) || !editors.some(isNeighbour)),
@@ -240,7 +241,7 @@ export class DraftExchange {
     this.#publish(each, before, findings);
   }
 
-  /** Takes the version of the parent, or offers the own one if the parent lacks some of it. */
+  /** Adopts the parent's version, or offers ours if it has steps that the parent lacks. */
   #follow(note: NoteId, version: StampedNote, options: VersionOptions): void {
     const own = this.#drafts.newest(note);
     this.#inUse.open.get(note)?.session.draft?.findings.add(findingsAbout(options.findings ?? [], this.#parts.self));
@@ -250,7 +251,7 @@ export class DraftExchange {
     else if (!this.#drafts.rejected.has(note, version)) this.#followLater(note, version, options);
   }
 
-  /** The parent has the version of this laptop. */
+  /** Handles a parent's version that equals ours. */
   #followSame(note: NoteId, version: StampedNote, options: VersionOptions): void {
     const open = this.#inUse.open.get(note);
     const draft = open?.session.draft ?? null;
@@ -259,17 +260,17 @@ export class DraftExchange {
     this.#joinedParent({ open, draft });
   }
 
-  /** The parent has a version that covers the one of this laptop. */
+  /** Handles a parent's version that is strictly newer than ours. */
   #followLater(note: NoteId, version: StampedNote, { follows = null, findings = [] }: VersionOptions): void {
     const each = this.#drafts.beginFor(note, version);
     if (each === null) return;
     const { draft } = each;
-    // Any version but the direct successor may contain the edit that is under way.
+    // Any version other than the direct successor may already contain the edit in flight.
     if (follows !== draft.id && draft.waiting.sentEdit !== null) return this.#offer(note);
     each.open.session.drafting.watch(this.#parts.host.now());
     if (!this.#drafts.adopt(each, version)) return this.#offer(note);
     this.#keepForAbsent(draft, findings);
-    // The children have not seen the own steps of this laptop.
+    // The children have not seen this laptop's local steps.
     this.#sendVersionDown(note, version, { follows: draft.awaitsStandIn ? null : follows, findings });
     this.#joinedParent(each);
   }
@@ -291,7 +292,7 @@ export class DraftExchange {
     const own = this.#drafts.newest(note);
     if (each !== null && step !== null) return void this.#apply(each, step);
     if (own !== null) this.#neighbourhood.sendVersion(from, note, own);
-    // A refused edit must not leave a draft behind that it has begun.
+    // If the rejected edit started a draft, don't leave that draft behind.
     if (each?.draft.waiting.isEmpty === true) this.#drafts.endIfCommitted(each, 0);
   }
 
@@ -307,7 +308,7 @@ export class DraftExchange {
       this.#neighbourhood.send(parent, { type: 'want', note, isWhole: false });
   }
 
-  /** Returns the draft of a note. A draft begins only if the committed note is `base`. */
+  /** Returns the note's draft, starting one only if the committed note is at version `base`. */
   #draftAt(note: NoteId, base: VersionId): OpenDraft | null {
     const clock = this.#parts.notes.clock(note);
     const hasDraft = this.#inUse.open.get(note)?.session.hasDraft === true;

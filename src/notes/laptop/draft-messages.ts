@@ -19,7 +19,7 @@ interface Receivers {
   readonly relay: DraftRelay;
 }
 
-/** Passes the messages of neighbours to the exchange while this laptop has no leader, and otherwise to the relay. */
+/** Hands neighbours' messages to the exchange while this laptop is leaderless, and to the forwarder otherwise. */
 export class DraftMessages {
   readonly #parts: LaptopParts;
   readonly #to: Receivers;
@@ -61,7 +61,10 @@ export class DraftMessages {
     for (const [peer, summary] of summaries) this.received(peer, summary);
   }
 
-  /** A laptop that is catching up has only states that the group has left. The neighbour's next comparison repeats what is dropped. */
+  /**
+   * A laptop that is catching up has only stale state, so it defers summaries and drops other messages. The neighbour
+   * resends them after its next comparison.
+   */
   #postpone(peer: EditorId, message: NotesMessage): void {
     if (message.type === 'summary') this.#unanswered.set(peer, message);
     this.#to.contact.catchUp();
@@ -75,7 +78,7 @@ export class DraftMessages {
 
   #answerWant(peer: EditorId, link: DraftLink, { note, isWhole }: MessageOfType<'want'>): void {
     const { neighbourhood, drafts } = this.#to;
-    // Also without an answer: this laptop may only have passed the version on.
+    // Reset the link even if we have nothing to send, since this laptop may only have passed the version on.
     if (isWhole) link.startOver(note);
     const version = neighbourhood.hasNoLeader ? drafts.newest(note) : this.#parts.notes.stamped(note);
     if (version !== null) neighbourhood.sendVersion(peer, note, version);

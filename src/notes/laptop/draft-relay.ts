@@ -7,8 +7,8 @@ import type { LaptopParts } from './notes-in-use.ts';
 import type { Neighbourhood } from './neighbourhood.ts';
 
 /**
- * Serves the neighbours that cannot reach the leader of this laptop. They get the committed notes and do all merging. This
- * laptop only proposes their results.
+ * Serves neighbours that cannot reach this laptop's leader. They receive the committed notes and do all the merging;
+ * this laptop only proposes the results.
  */
 export class DraftRelay {
   readonly #parts: LaptopParts;

@@ -1,39 +1,39 @@
-/** The ports of `LocalNotes`: everything that is not pure. */
+/** The ports through which `LocalNotes` performs all its side effects. */
 import type { DraftMessage } from '../drafts/messages.ts';
 import type { DocumentChange } from '../session/document-change.ts';
 import type { LostEdits } from '../session/saved-session.ts';
 import type { Command, EditorId, NoEffectReason, NoteId } from '../types.ts';
 
-/** The most that a laptop has streams with. A leader needs a majority to count as one. */
+/** How much of the group a laptop is connected to. A leader counts only while it has a majority. */
 export type GroupReach = 'leader' | 'majority' | 'minority';
 
-/** No method may call `LocalNotes` to change something before it returns. */
+/** Methods must not re-enter `LocalNotes` to change its state. */
 export interface LocalHost {
-  /** The wall clock, which also runs while the laptop sleeps. */
+  /** Wall-clock time, which keeps running while the laptop sleeps. */
   now(): number;
-  /** Returns an unpredictable number from 0 to below 1. */
+  /** Returns an unpredictable number in [0, 1). */
   random(): number;
   /** See `VersionAuthor.time`. */
   localTime(atMs: number): string;
   /** Returns the same note ID for the same seed. */
   derivedId(seed: string): NoteId;
-  /** Returns the name of a member, also of a former one and of one that the log does not name yet. Null: a stranger. */
+  /** Returns a member's name, even for a former member or one not yet named in the log. Null for a stranger. */
   nameOf(editor: EditorId): string | null;
-  /** True for a laptop that the cluster has removed. Reliable only while this laptop has caught up. */
+  /** True if the cluster has removed that laptop. Reliable only while this laptop is caught up. */
   isRemoved(editor: EditorId): boolean;
-  /** False if a neighbour of an earlier release would not accept this member as its stand-in. */
+  /** False if a neighbour running an earlier release would not accept this member as its sequencer. */
   isAcceptedByAll(editor: EditorId): boolean;
-  /** Asks for a call of `takeWrite`, after the write that is under way. */
+  /** Schedules a call to `takeWrite` after any write in progress. */
   wantsWrite(): void;
-  /** Asks for one call of `tick`, in about 100 ms. */
+  /** Schedules one call to `tick` in about 100 ms. */
   wantsTick(): void;
-  /** `busy`: too many commands wait. */
+  /** Returns `busy` if too many commands are pending. */
   propose(command: Command | WithheldLines): 'proposed' | 'busy' | 'too-large';
-  /** Stops sending a proposed command. The log may have the command already. */
+  /** Stops resending a proposed command, which may already be in the log. */
   withdraw(command: Command): void;
   /**
-   * Asks for a call of `caughtUp` when this laptop has applied all that is committed now, and the log has decided all its proposals,
-   * also those from before this start. May fail silently.
+   * Requests a call to `caughtUp` once this laptop has applied everything committed so far and all its proposals have
+   * been decided, including those made before the last restart. May fail silently.
    */
   catchUp(): void;
   send(peer: EditorId, message: DraftMessage): void;
@@ -48,16 +48,19 @@ export type LocalEvent = { readonly note: NoteId } & (
       readonly change: DocumentChange;
       readonly by?: EditorId | undefined;
     }
-    /** The title, the text, the waiting changes or the holders of the note may have changed. */
+    /** The note's title, text, waiting changes or draft holders may have changed. */
   | { readonly type: 'changed' }
-  /** The note no longer exists for the windows. */
+  /** Clients should treat the note as deleted. */
   | { readonly type: 'gone' }
   /** The commands up to `upTo` (see `NoteSession.accepted`) are committed at a log index, or rejected. */
   | { readonly type: 'settled'; readonly upTo: number; readonly result: number | NoEffectReason }
   | ({ readonly type: 'lost'; readonly title: string } & LostEdits)
-  /** The note `former` left the bin, so the changes of this laptop are in a new note. */
+  /** Note `former` was permanently deleted, so this laptop's changes have moved to a new note. */
   | { readonly type: 'rescued'; readonly title: string; readonly former: NoteId }
-  /** Another person changed the note before its deletion on this laptop was committed, so the note stays. `changedBy` is '' if unknown. */
+  /**
+   * Someone changed the note before this laptop's deletion was committed, so the note is kept. `changedBy` is '' if the
+   * author is unknown.
+   */
   | { readonly type: 'returned'; readonly title: string; readonly changedBy: EditorId }
   /** `doubtAt`: the position where the merge may have changed the meaning. */
   | {
@@ -66,20 +69,20 @@ export type LocalEvent = { readonly note: NoteId } & (
       readonly hasTwoVersions: boolean;
       readonly doubtAt: number | null;
     }
-  /** The rules of a merge would have lost or invented a word or reversed two lines, and the gate has stepped in. */
+  /** The merge gate corrected a result that would have lost or invented a word, or swapped two lines. */
   | { readonly type: 'merge-mended' }
-  /** The local text differed from the log. This is a fault in Raftpad. */
+  /** The local text had diverged from the log, which indicates a bug in Raftpad. */
   | { readonly type: 'repaired' }
 );
 
-/** Tells all members that changes of removed laptops were kept out of a note. Changes no state. */
+/** Tells all members that changes by removed laptops were kept out of a note. Has no effect on the state. */
 export interface WithheldLines {
   readonly type: 'withhold-lines';
   readonly note: NoteId;
   readonly title: string;
-  /** The names of these laptops. */
+  /** The names of the removed laptops. */
   readonly names: readonly string[];
-  /** Empty: they have only deleted, or the lines are too long for the log. */
+  /** Empty if they only deleted text, or if the lines are too long for a log entry. */
   readonly text: string;
 }
 
@@ -90,15 +93,15 @@ export interface FoundText {
   readonly note: NoteId;
   readonly title: string;
   readonly text: string;
-  /** The names of the removed laptops that wrote the text. Absent: this laptop wrote it. */
+  /** The names of the removed laptops that wrote the text. Absent if this laptop wrote it. */
   readonly removed?: readonly string[];
 }
 
 /** Persist `found` first, then the records in order. After a crash, any prefix of the records is consistent. */
 export interface LocalWrite {
   readonly found: readonly FoundText[];
-  /** Entries of the outbox. Null deletes one. */
+  /** Outbox entries. A null value deletes the entry. */
   readonly records: readonly (readonly [key: string, value: Uint8Array | null])[];
-  /** Call this when all records survive the end of the process, before their sync. */
+  /** Call this once all records are in the OS page cache, where they survive a process crash, but before the fsync. */
   readonly cached: () => void;
 }

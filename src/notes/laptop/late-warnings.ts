@@ -21,17 +21,26 @@ interface ProposedWarnings {
   readonly attempt: number;
 }
 
-/** The log drops a warning whose text has changed on the way. A place that changes so often has a reader anyway. */
+/**
+ * The log drops a warning whose text changed while it was in flight. If a passage changes this often, someone is
+ * reading it anyway.
+ */
 const maxAttempts = 8;
-/** An overloaded host makes all its visitors late. Their reviews get only this much time per tick, so that they do not make it worse. */
+/**
+ * An overloaded host makes all its visitors' edits late. Reviewing them is limited to this much time per tick, to avoid
+ * adding to the load.
+ */
 const visitorsBudgetMs = 25;
 
-/** Reviews late edits once they are ordered. The warnings become a step that changes no text: of the draft, or else of the log. */
+/**
+ * Reviews late edits once they have been ordered. Any merge warnings are recorded as a step that changes no text, in
+ * the draft if there is one and otherwise in the log.
+ */
 export class LateWarnings {
   readonly #parts: LaptopParts;
   readonly #drafts: Pick<DraftKeeper, 'writer'>;
   readonly #exchange: Pick<DraftExchange, 'warn'>;
-  /** By `MergeCommand.delta`. */
+  /** Keyed by `MergeCommand.delta`. */
   readonly #proposed = new Map<number, ProposedWarnings>();
   readonly #postponed = new Set<NoteInUse>();
   #visitorsSpentMs = 0;
@@ -42,7 +51,7 @@ export class LateWarnings {
     this.#exchange = exchange;
   }
 
-  /** Call this whenever edits of the note may have stopped waiting. */
+  /** Call this whenever the note's waiting edits may have been acknowledged. */
   advance(open: NoteInUse): void {
     const { session } = open;
     const { notes, host, outbox } = this.#parts;
@@ -50,7 +59,7 @@ export class LateWarnings {
     if (session.draft !== null) this.#review(open, session.draft.takeLateEdits());
     else if (session.log.late !== null) {
       this.#review(open, session.log.takeLateEdits(notes));
-      // The base text can be large, so it does not wait for the deferred write.
+      // The saved base text can be large, so remove it now instead of waiting for the deferred write.
       if (outbox.isDeferred(session.note) && outbox.hasRecords(session.note)) outbox.save(session);
     }
     while (session.visitors?.isEmpty === false) {
@@ -62,7 +71,7 @@ export class LateWarnings {
     }
   }
 
-  /** Returns the notes whose reviews have waited for this tick. */
+  /** Returns the notes whose reviews were postponed until this tick. */
   tick(): NoteInUse[] {
     const postponed = [...this.#postponed];
     this.#postponed.clear();
@@ -70,7 +79,7 @@ export class LateWarnings {
     return postponed;
   }
 
-  /** A merge that this laptop proposed was applied. */
+  /** Called when a merge proposed by this laptop has been applied. */
   answered({ note, delta, part, parts }: MergeCommand): void {
     const { self, notes } = this.#parts;
     const proposed = this.#proposed.get(delta);
@@ -109,7 +118,7 @@ export class LateWarnings {
       if (host.propose(command) === 'proposed') this.#proposed.set(command.delta, { late, version, ids, attempt });
   }
 
-  /** Returns null if no place needs a new warning. */
+  /** Returns null if no new warning is needed. */
   #withWarnings(
     note: NoteId,
     present: StampedNote,

@@ -6,17 +6,18 @@ import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 import { routeOf, type EditCaller } from './route.ts';
 
 /**
- * Proposes the waiting commands of each note, one at a time.
+ * Proposes each note's waiting commands, one at a time.
  *
- * The outbox never has a command without its number after the command was proposed. It either has both, or knows nothing of the
- * command. So a crash can leave edits in the log that this laptop has forgotten, but a start never sends them again.
+ * Invariant: once a command has been proposed, the outbox either holds it together with its sequence number or doesn't
+ * hold it at all. A crash can therefore leave edits in the log that this laptop has forgotten, but a restart never
+ * duplicates them.
  */
 export class LogSender {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   readonly #contact: Pick<LogContact, 'standingOf'>;
   readonly #committed: Pick<CommittedChanges, 'settled'>;
-  /** Notes whose next command did not fit into the queue of proposals, or gives way to a merge. */
+  /** Notes whose next command didn't fit in the proposal queue, or is giving way to a merge. */
   readonly #postponed = new Set<NoteSession>();
 
   constructor(parts: LaptopParts, inUse: NotesInUse, contact: LogContact, committed: CommittedChanges) {
@@ -26,7 +27,7 @@ export class LogSender {
     this.#committed = committed;
   }
 
-  /** Saves a change of the session, and sends it early if its route and its caller allow that. */
+  /** Saves a session's change, and proposes it ahead of the fsync if its route and caller allow. */
   changed(open: NoteInUse, caller: EditCaller): void {
     const isEarly = caller !== 'elsewhere' && routeOf(this.#contact.standingOf(open.session), 'key') === 'send-early';
     const edit = isEarly ? open.session.log.takeSoleEdit() : null;
@@ -41,7 +42,10 @@ export class LogSender {
     }
   }
 
-  /** Puts the next command of a session in flight, and proposes it after the sync. Each write of the session calls this. */
+  /**
+   * Marks the session's next command as in flight and proposes it after the fsync. Called on every write of the
+   * session.
+   */
   launch(session: NoteSession): void {
     const open = this.#inUse.open.get(session.note);
     if (open?.session !== session) return;
@@ -54,7 +58,7 @@ export class LogSender {
     this.#parts.outbox.afterWrite(() => this.#propose(open, command));
   }
 
-  /** Asks for a write, and so for a `launch`. */
+  /** Schedules a write, which in turn calls `launch`. */
   sendWaiting(session: NoteSession): void {
     if (session.isWaiting && !session.hasDraft) this.#parts.outbox.save(session);
   }

@@ -4,7 +4,7 @@ import { editTiming } from '../timing.ts';
 import type { NoteId } from '../types.ts';
 import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
 
-/** Tells the person about the places of a merge to read again: one notice for each note and return. */
+/** Notifies the user of conflicts and merge warnings, at most once per note each time a laptop reconnects. */
 export class MergeNotices {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
@@ -16,7 +16,7 @@ export class MergeNotices {
     this.#inUse = inUse;
   }
 
-  /** The log has applied a merge. A note with a draft gets the notice as soon as its windows have the merged text. */
+  /** Called when a merge is committed. If the note has a draft, the notice waits until clients have the merged text. */
   committed(note: NoteId, findings: readonly MergeFinding[]): void {
     if (findings.length === 0) return;
     const draft = this.#inUse.open.get(note)?.session.draft ?? null;
@@ -25,7 +25,7 @@ export class MergeNotices {
     else if (committed !== null) this.tell(note, committed, findings);
   }
 
-  /** `version`: the text that the waiting edits of the note apply to. */
+  /** `version` is the text that the note's waiting edits apply to. */
   tell(note: NoteId, version: StampedNote, findings: readonly MergeFinding[]): void {
     if (findings.length === 0 || this.#wasJustTold(note)) return;
     const { host } = this.#parts;

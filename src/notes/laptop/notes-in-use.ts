@@ -13,43 +13,49 @@ import type { LocalHost } from './host.ts';
 import type { OutboxWriter } from './outbox-writer.ts';
 import type { UnansweredChanges } from './unanswered-changes.ts';
 
-/** The collaborators of all parts of `LocalNotes`. */
+/** The dependencies shared by all parts of `LocalNotes`. */
 export interface LaptopParts {
   readonly self: EditorId;
   readonly notes: NotesState;
   readonly host: LocalHost;
   readonly outbox: OutboxWriter;
   readonly unanswered: UnansweredChanges;
-  /** Like `LocalHost.wantsTick`, but may be called again before the tick. */
+  /** Like `LocalHost.wantsTick`, but safe to call repeatedly before the tick. */
   wantsTick(): void;
 }
 
 export interface NoteInUse {
   readonly session: NoteSession;
-  /** Outlasts the note, for the notices about its end. */
+  /** Outlives the note, so that notices about its deletion can name it. */
   title: string;
   /** The number of clients that have the note open. */
   clients: number;
-  /** The note that the waiting edits apply to, from which a draft begins. Null: the note is new, or has no stamps. */
+  /** The base of the waiting edits, and the starting point for a draft. Null if the note is new or has no stamps. */
   committed: StampedNote | null;
-  /** The last command for the log. */
+  /** The command most recently proposed to the log. */
   proposal: NoteCommand | null;
 }
 
-/** Sessions without clients and waiting commands are kept up to this number, for scripts that edit now and then. */
+/** How many sessions with no clients or waiting commands are cached, for scripts that edit occasionally. */
 const idleSessions = 32;
 
-/** Opens and ends the sessions of notes that have clients, waiting commands or a draft. No waiting text ends with its session. */
+/**
+ * Manages the sessions of notes that have clients, waiting commands or a draft. Ending a session never loses
+ * uncommitted text.
+ */
 export class NotesInUse {
   readonly #parts: LaptopParts;
   readonly #open = new Map<NoteId, NoteInUse>();
-  /** Commands from the outbox whose note is still older than the version that they refer to: after a repair, or a crash of 0.6. */
+  /**
+   * Outbox commands based on a version that their note hasn't reached yet. This happens after a repair, or after a
+   * crash in 0.6.
+   */
   readonly #behind = new Map<NoteId, unknown>();
   /** Notes that were read from the outbox or rescued, and have not sent anything yet. */
   readonly #arrived: NoteInUse[] = [];
   /** Deleted notes whose changes in the outbox are all committed: see `checkBin`. */
   readonly #committedInBin = new Set<NoteId>();
-  /** The number of sessions at which the idle ones are dropped. */
+  /** The session count above which idle sessions are evicted. */
   #dropAt = idleSessions;
 
   constructor(parts: LaptopParts) {
@@ -64,7 +70,10 @@ export class NotesInUse {
     return this.#behind;
   }
 
-  /** `unsent`: a damaged outbox. Some commands may be missing, so their text is shown to the person instead of sent. */
+  /**
+   * `unsent` comes from a damaged outbox. Commands may be missing from it, so its text is shown to the user rather than
+   * sent.
+   */
   restore(entries: OutboxEntries, unsent: OutboxEntries): void {
     for (const [note, kept] of savedSessions(entries)) {
       if (this.#committedInBin.has(note) && this.isPurged(note)) this.#parts.outbox.forget(note);
@@ -74,8 +83,8 @@ export class NotesInUse {
   }
 
   /**
-   * Call this before `restore` whenever the log is about to empty the bin. Without the note, its committed changes in the outbox would
-   * look unsent, and be rescued.
+   * Until `restore` has run, call this whenever the log is about to empty the bin. Once a note is gone, its committed
+   * changes in the outbox would look unsent and be rescued by mistake.
    */
   checkBin(entries: OutboxEntries): void {
     const { notes, self: editor } = this.#parts;
@@ -100,7 +109,7 @@ export class NotesInUse {
     return undefined;
   }
 
-  /** Returns true if the note has left the bin for ever. */
+  /** Returns true if the note has been permanently deleted. */
   isPurged(note: NoteId): boolean {
     return this.#parts.notes.isDeleted(note) && this.document(note) === null;
   }
@@ -145,14 +154,14 @@ export class NotesInUse {
     return open;
   }
 
-  /** Call this when the session has processed all changes of the log. */
+  /** Call this once the session has processed all committed changes. */
   refresh(open: NoteInUse): void {
     open.title = this.#titleOf(open);
     open.committed = this.#parts.notes.stamped(open.session.note);
     open.session.draft?.compareWith(open.committed);
   }
 
-  /** False if the note is in the bin and no waiting change brings it back, or if a waiting change deletes it. */
+  /** False if the note is in the bin and no waiting change restores it, or if a waiting change deletes it. */
   exists(session: NoteSession): boolean {
     return !session.isDeleted && (session.isWaiting || this.#parts.notes.document(session.note) !== null);
   }
@@ -162,7 +171,7 @@ export class NotesInUse {
     return notes.document(note) ?? notes.deletedDocument(note);
   }
 
-  /** Persists and reports a change of the waiting commands or the draft. */
+  /** Persists and reports a change to the waiting commands or the draft. */
   changed(open: NoteInUse): void {
     const { outbox, host } = this.#parts;
     open.title = open.session.title ?? open.title;
@@ -170,20 +179,23 @@ export class NotesInUse {
     host.report({ type: 'changed', note: open.session.note });
   }
 
-  /** Some commands may be settled. Their callers get `result`. */
+  /** Reports `result` to the callers of any commands that have now been committed or rejected. */
   settled(open: NoteInUse, result: number | NoEffectReason): void {
     const { note, settledCount: upTo } = open.session;
     this.#parts.host.report({ type: 'settled', note, upTo, result });
     this.changed(open);
   }
 
-  /** Like `changed`: see `OutboxWriter.saveLater`. */
+  /** Like `changed`, but defers the write. See `OutboxWriter.saveLater`. */
   changedWithoutPromise({ session }: NoteInUse): void {
     this.#parts.outbox.saveLater(session);
     this.#parts.host.report({ type: 'changed', note: session.note });
   }
 
-  /** Like `settled`, when the log has accepted the last waiting edit. After a crash, a start finds the edit in the log. */
+  /**
+   * Like `settled`, for when the last waiting edit is committed. The write can be deferred because, after a crash,
+   * startup finds the edit in the log.
+   */
   confirmed(open: NoteInUse, index: number): void {
     const { note, settledCount: upTo } = open.session;
     this.#parts.host.report({ type: 'settled', note, upTo, result: index });
@@ -197,7 +209,7 @@ export class NotesInUse {
     host.report({ type: 'text', note: session.note, epoch: session.position().epoch, change, by });
   }
 
-  /** Takes back a waiting deletion, because `changedBy` has made a change that the deleter never saw. */
+  /** Withdraws a waiting deletion, because `changedBy` made a change that the deleter never saw. */
   keepChangedNote(open: NoteInUse, changedBy: EditorId): void {
     const { session } = open;
     const { self, host } = this.#parts;
@@ -208,13 +220,14 @@ export class NotesInUse {
     host.report({ type: 'returned', note: session.note, title: this.#titleOf(open), changedBy });
   }
 
-  /** Ends the session if the note is in the bin, and no waiting change brings it back. */
+  /** Ends the session if the note is in the bin and no waiting change restores it. */
   leaveIfDeleted({ session, clients }: NoteInUse): void {
     if (session.isWaiting || this.exists(session)) return;
     this.#parts.host.report({ type: 'gone', note: session.note });
-    // Once the bin is emptied, a start could no longer tell that the saved edit is committed, and would rescue its text.
+    // Once the bin is emptied, startup could no longer tell that the saved edit was committed, and would rescue its
+    // text.
     if (this.#parts.outbox.isDeferred(session.note)) this.#parts.outbox.save(session);
-    // A window may still send what was typed before it knew of the deletion.
+    // A client may still send text that was typed before it learned of the deletion.
     if (clients > 0) return;
     this.#open.delete(session.note);
     this.#parts.outbox.forget(session.note);
@@ -226,9 +239,8 @@ export class NotesInUse {
   }
 
   /**
-   * The note left the bin for ever. Waiting changes of this laptop go into a new note, with the local text.
-   *
-   * @param isSettled these changes were committed, or a draft of another note has them already
+   * Called when a note is permanently deleted. If this laptop has waiting changes, its local text moves to a new note.
+   * @param isSettled true if those changes were committed, or are already in another note's draft
    */
   purged(note: NoteId, index: number, isSettled: boolean): void {
     const kept = this.#behind.get(note);
@@ -240,14 +252,14 @@ export class NotesInUse {
     this.#end(session, session.isDeleted ? index : 'note-deleted');
   }
 
-  /** The note `open` has got the text of `former`, which has left the bin. */
+  /** Reports that `open` now holds the text of the permanently deleted note `former`. */
   rescued(open: NoteInUse, former: NoteId): void {
     this.changed(open);
     this.#arrived.push(open);
     this.#parts.host.report({ type: 'rescued', note: open.session.note, title: open.title, former });
   }
 
-  /** Ends a draft of a new note, which will not be created. */
+  /** Discards the draft of a new note that will never be created. */
   discard({ session }: NoteInUse): void {
     this.#end(session, 'unknown-note');
   }
@@ -272,7 +284,7 @@ export class NotesInUse {
       if (open.clients === 0 && !open.session.isWaiting && !this.#parts.outbox.isDeferred(note))
         this.#open.delete(note);
     }
-    // Thousands of drafts must not be searched again for each new session.
+    // Raise the threshold, to avoid rescanning thousands of drafts for every new session.
     this.#dropAt = Math.floor(this.#open.size / idleSessions) + Math.max(idleSessions, this.#open.size) - 1;
   }
 
@@ -296,19 +308,19 @@ export class NotesInUse {
   #restoreNote(note: NoteId, kept: unknown, options = { mustOpen: false }): void {
     const open = this.#begin(note, kept, options);
     if (open === null) {
-      // The log has not reached the version or the creation of the note yet. Then the commands wait.
+      // If the log hasn't reached the note's creation or base version yet, the commands have to wait.
       if (this.isPurged(note)) this.#rescueSaved(note, kept);
       else this.#behind.set(note, kept);
     } else if (open.session.isWaiting || open.session.log.late !== null) this.#arrived.push(open);
     else {
-      // The log has the edits or the draft, or a crash has left their records behind.
+      // Clean up records that are already committed, or that a crash left behind.
       if (unsentText(kept) !== null || this.#parts.outbox.hasRecords(note)) this.#parts.outbox.save(open.session);
       this.leaveIfDeleted(open);
       this.dropIdle();
     }
   }
 
-  /** Without a saved base, only the waiting changes are left of the note. */
+  /** If no base text was saved, the waiting changes are all that remains of the note. */
   #rescueSaved(note: NoteId, kept: unknown): void {
     const text = savedText(kept) ?? unsentText(kept);
     const wasCommitted = containedEdit(this.#parts.notes.tombstone(note), soleSentEdit(kept));
@@ -316,10 +328,10 @@ export class NotesInUse {
     this.#parts.outbox.forget(note);
   }
 
-  /** Creates a new note with the text of one that is gone. Without stamps, two laptops cannot share this note. */
+  /** Creates a new note with the text of a purged one. The text has no stamps, so each laptop creates its own copy. */
   #rescue(former: NoteId, title: string, text: string): void {
     const { self, host } = this.#parts;
-    // After a crash, the same ID prevents a second copy.
+    // A deterministic ID prevents a duplicate after a crash.
     const note = host.derivedId(`${former} ${self}`);
     if (this.isKnown(note)) return;
     const open = this.create(note, title);
@@ -334,12 +346,12 @@ export class NotesInUse {
     const open = this.enter(result.session);
     if (result.lost === null) return open;
     this.reportLost(note, open.title, result.lost);
-    // Otherwise, each start would find the text again, even after the person has deleted it.
+    // Otherwise every startup would recover the text again, even after the user has discarded it.
     outbox.save(open.session);
     return open;
   }
 
-  /** Shows the person the text from a damaged outbox that is not in the note. */
+  /** Shows the user any text from a damaged outbox that is missing from the note. */
   #reportUnsent(note: NoteId, saved: unknown): void {
     const { notes, self: editor } = this.#parts;
     const result = NoteSession.open(notes, { note, editor, epoch: '', saved });

@@ -17,34 +17,34 @@ interface StoredDraft {
   readonly count: number;
 }
 
-/** A draft is written whole again after this many records, so that a start stays fast. */
+/** A draft is rewritten in full after this many incremental records, to keep startup fast. */
 const maximumRecords = 500;
 
-/** Collects the changed notes for the next write, and holds back the effects that must wait for the disk. */
+/** Batches changed notes into the next outbox write, and holds back effects until the changes are durable. */
 export class OutboxWriter {
   readonly #host: Pick<LocalHost, 'now' | 'wantsWrite'>;
-  /** The first entry of each note. An idle session leaves its numbers there. */
+  /** Each note's main entry. An idle session keeps its sequence numbers there. */
   readonly #sessions = new Map<NoteId, Uint8Array>();
-  /** The other keys of each note. */
+  /** The keys of each note's other entries. */
   readonly #keys = new Map<NoteId, Set<string>>();
   readonly #drafts = new Map<NoteId, StoredDraft>();
   /** The versions of the saved base texts, by key. */
   readonly #bases = new Map<string, number>();
-  /** Null: the note leaves the outbox. */
+  /** Notes for the next write. Null removes the note from the outbox. */
   #changed = new Map<NoteId, NoteSession | null>();
-  /** The notes of the write that is under way. */
+  /** The notes in the write in progress. */
   #writing: ReadonlyMap<NoteId, unknown> = new Map();
   /** Notes that had waiting commands or a draft at their last write or `saveLater`. */
   readonly #waiting = new Set<NoteId>();
   /** See `saveLater`. */
   readonly #deferred = new Map<NoteId, { readonly session: NoteSession; readonly sinceMs: number }>();
-  /** Changed entries that belong to no note. */
+  /** Changed entries that don't belong to a note. */
   readonly #others = new Map<string, Uint8Array>();
   #nextRecord = 0;
   #found: FoundText[] = [];
   #whenCached: (() => void)[] = [];
   #afterNext: (() => void)[] = [];
-  /** Null: no write is under way. */
+  /** Null when no write is in progress. */
   #afterPresent: (() => void)[] | null = null;
 
   constructor(host: Pick<LocalHost, 'now' | 'wantsWrite'>) {
@@ -59,7 +59,7 @@ export class OutboxWriter {
       else this.#keysOf(note).add(key);
       this.#nextRecord = Math.max(this.#nextRecord, (Number(number) || 0) + 1);
     }
-    // A crash came between the records of a note.
+    // Remove records orphaned by a crash partway through writing a note.
     for (const note of this.#keys.keys()) if (!this.#sessions.has(note)) this.forget(note);
   }
 
@@ -74,12 +74,12 @@ export class OutboxWriter {
     return this.#sessions.has(note) || this.#changed.has(note) || this.#deferred.has(note);
   }
 
-  /** Returns true if the outbox has a draft or a base text of the note. */
+  /** Returns true if the outbox holds a draft or a base text for the note. */
   hasRecords(note: NoteId): boolean {
     return this.#keys.has(note);
   }
 
-  /** Returns true if the log has all commands that a start would find in the entry of the note, and no others are under way. */
+  /** Returns true if every command in the note's outbox entry is committed, and no others are pending. */
   isAtRest(note: NoteId): boolean {
     return !this.#waiting.has(note) && !this.#changed.has(note) && !this.#writing.has(note);
   }
@@ -95,15 +95,15 @@ export class OutboxWriter {
   }
 
   /**
-   * Like `save`, for a change that no promise needs on this disk: the commit of the last edit, or an edit whose caller awaits the
-   * commit. Mostly, the next change of the note makes the write needless.
+   * Like `save`, but for a change that needn't be durable on this disk yet: the commit of the last edit, or an edit
+   * whose caller is waiting for the commit. The note's next change usually makes the write unnecessary.
    */
   saveLater(session: NoteSession): void {
     this.#deferred.set(session.note, { session, sinceMs: this.#host.now() });
     this.#trackWaiting(session.note, session);
   }
 
-  /** Makes the writes that `saveLater` has put off. */
+  /** Flushes the writes that `saveLater` deferred. */
   saveDeferred(which: 'all' | 'overdue'): void {
     const nowMs = this.#host.now();
     for (const { session, sinceMs } of this.#deferred.values()) {
@@ -114,37 +114,37 @@ export class OutboxWriter {
 
   forget(note: NoteId): void {
     this.#deferred.delete(note);
-    // Behind all other notes: a rescued text must be on disk before its former note is gone.
+    // Move it to the end of the batch: rescued text must be on disk before its original note is removed.
     this.#changed.delete(note);
     this.#changed.set(note, null);
     this.#host.wantsWrite();
   }
 
-  /** Writes an entry that belongs to no note, after the notes of the same write. */
+  /** Writes an entry that doesn't belong to a note, after the notes in the same batch. */
   put(key: string, value: Uint8Array): void {
     this.#others.set(key, value);
     this.#host.wantsWrite();
   }
 
-  /** Persists a text in `found/`, before the next change of the outbox. */
+  /** Persists recovered text in `found/` before the outbox next changes. */
   keep(text: FoundText): void {
     this.#found.push(text);
     this.#host.wantsWrite();
   }
 
-  /** Runs `effect` when all changes so far are on disk. Effects keep their order. */
+  /** Runs `effect` once all changes so far are on disk. Effects run in order. */
   afterWrite(effect: () => void): void {
     if (this.#changed.size > 0) this.#afterNext.push(effect);
     else if (this.#afterPresent === null) effect();
     else this.#afterPresent.push(effect);
   }
 
-  /** Runs `effect` when the next write is in the cache of the system, before its sync. */
+  /** Runs `effect` once the next write reaches the OS page cache, before the fsync. */
   whenCached(effect: () => void): void {
     this.#whenCached.push(effect);
   }
 
-  /** `prepare` may change a session for the last time before the write. */
+  /** Builds the next write. `prepare` gets a last chance to modify each session. */
   take(prepare: (session: NoteSession) => void): LocalWrite | null {
     if (this.#changed.size === 0 && this.#found.length === 0 && this.#others.size === 0) return null;
     const records: OutboxChanges = [];
@@ -166,7 +166,7 @@ export class OutboxWriter {
 
   written(): void {
     this.#writing = new Map();
-    // An effect can add further ones.
+    // An effect may append more effects during this loop.
     for (const effect of this.#afterPresent ?? []) effect();
     this.#afterPresent = null;
   }
@@ -219,7 +219,7 @@ export class OutboxWriter {
     const steps = draft.takeUnsaved();
     let stored: StoredDraft = { draft, version, first: this.#nextRecord, count: 1 };
     if (previous?.draft !== draft || previous.count >= maximumRecords) {
-      // The outbox names the old records until this write is complete, so the new ones need other numbers.
+      // The outbox refers to the old records until this write completes, so the new ones need fresh numbers.
       this.#nextRecord += maximumRecords;
       put(draftKey(note, stored.first), wholeRecord(version));
     } else if (version === previous.version) {

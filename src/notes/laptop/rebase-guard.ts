@@ -9,8 +9,8 @@ import type { LaptopParts } from './notes-in-use.ts';
 import { routeOf, type RouteEvent } from './route.ts';
 
 /**
- * Keeps waiting edits from being silently rebased over changes that their author could not see. It checks the conditions of the
- * routing table, under which they become a draft. Late edits that are rebased all the same are kept for a review.
+ * Stops waiting edits from being silently rebased over changes that their author couldn't see, by evaluating the
+ * routing table's conditions for turning them into a draft. Late edits that are rebased anyway are kept for review.
  */
 export class RebaseGuard {
   readonly #parts: LaptopParts;
@@ -21,7 +21,7 @@ export class RebaseGuard {
     this.#contact = contact;
   }
 
-  /** `edit`: the edit of another laptop, for the event `news`. Ask before the session gets it. */
+  /** For a `news` event, `edit` is the other laptop's edit. Call this before the session receives it. */
   needsDraft(session: NoteSession, event: RouteEvent, edit?: AcceptedEdit): boolean {
     const { log, hasDraft, hasWaitingText, base } = session;
     const hasPositions = hasDraft ? hasWaitingText : base !== null;
@@ -33,7 +33,7 @@ export class RebaseGuard {
       case 'hold':
         return false;
       case 'draft':
-        // The edits of others cannot disturb a new title.
+        // Other people's edits cannot conflict with a title change.
         return event === 'news' ? hasPositions : hasWaitingText;
       case 'draft-if-late':
         return hasDraft || session.waitedMs(this.#parts.host.now()) > editTiming.lateAnswerMs;
@@ -52,9 +52,9 @@ export class RebaseGuard {
     }
   }
 
-  /** Call this for each accepted edit of any laptop, before the session gets it. */
+  /** Call this for every committed edit, local or remote, before the session receives it. */
   watch(session: NoteSession, { editor, sequence, version }: AcceptedEdit): void {
-    // A draft is merged by the rules, except for the edit that was in flight when it began.
+    // A draft goes through a full merge. Only the edit that was in flight when it began is rebased.
     const isRebasedLate = session.hasDraft ? editor === this.#parts.self && sequence > 0 : this.#isLate(session);
     if (isRebasedLate) session.log.missed(version);
   }
@@ -73,14 +73,16 @@ export class RebaseGuard {
   #harmsLine({ log }: NoteSession, edit: AcceptedEdit): boolean {
     const rules = rulesOf(this.#parts.notes.featureLevel);
     const meets = (kind: Disturbance): boolean => log.isDisturbedBy(edit, kind);
-    // The log returns a guarded edit that has missed another laptop's return, so that this laptop can check it first.
+    // The log rejects a guarded edit that missed the changes of another reconnecting laptop, so that this laptop can
+    // check it first.
     if (log.needsMergeWith(edit)) return true;
-    // A draft helps only if the log returns the edit in flight. Otherwise the log still glues it to another line.
+    // A draft only helps if the log rejects the edit in flight. Otherwise the log would attach it to the wrong line
+    // regardless.
     if (rules.returnsEditsOfDeletedText && (meets(takesLineOf) || meets(decidesSamePlace))) return true;
     return rules.returnsEditsAtAddedLines && meets(gluesAddedLine);
   }
 
-  /** Null: the history no longer has all edits since the base of the waiting ones. */
+  /** Returns the edits committed since the waiting edits' base, or null if the history doesn't go back that far. */
   #missedBy({ note, base }: NoteSession): readonly AcceptedEdit[] | null {
     return base === null ? null : this.#parts.notes.history(note, base.version);
   }

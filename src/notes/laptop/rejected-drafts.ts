@@ -8,8 +8,8 @@ import type { OutboxWriter } from './outbox-writer.ts';
 const rememberedNotes = 200;
 
 /**
- * Remembers the drafts that the log has rejected, also over a restart. Their text is a found text already. A neighbour may still offer
- * such a draft, and the person must not get the text again.
+ * Remembers, across restarts, which drafts the log has rejected. They have already been saved as recovered text, and
+ * the user must not get a second copy if a neighbour offers one again.
  */
 export class RejectedDrafts {
   readonly #outbox: Pick<OutboxWriter, 'put'>;
@@ -40,7 +40,7 @@ export class RejectedDrafts {
   }
 }
 
-/** Returns the entries of a map that was saved as JSON, without damaged ones. */
+/** Returns the entries of a map that was saved as JSON, skipping malformed ones. */
 function pairsIn(json: unknown): [string, unknown][] {
   const isPair = (each: unknown): each is [string, unknown] => Array.isArray(each) && typeof each[0] === 'string';
   return Array.isArray(json) ? json.filter(isPair) : [];

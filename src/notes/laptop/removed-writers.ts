@@ -9,8 +9,9 @@ import { longestWithheld, type WithheldLines } from './host.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 
 /**
- * Keeps the changes of removed laptops out of the log. A laptop that missed a removal goes on sharing drafts with the removed one, and
- * cannot tell afterwards which changes came before it. Use this class only while the log has caught up.
+ * Keeps changes by removed laptops out of the log. A laptop that missed a removal keeps sharing drafts with the removed
+ * laptop, and cannot tell afterwards which changes predate the removal. Use this class only while caught up with the
+ * log.
  */
 export class RemovedWriters {
   readonly #parts: LaptopParts;
@@ -23,14 +24,14 @@ export class RemovedWriters {
     this.#drafts = drafts;
   }
 
-  /** Looks at a draft that may have to wait before it is proposed. */
+  /** Checks a draft's authors now, since it may have to wait before being proposed. */
   check(note: NoteId, draft: SessionDraft): void {
     const { version } = draft;
     if (this.#checked.get(draft) !== version && this.clean(note, version, draft) === null)
       this.#checked.set(draft, version);
   }
 
-  /** Returns null if the version may go to the log as it is. `draft`: null for the version of a neighbour. */
+  /** Returns null if the version can be proposed unchanged. `draft` is null for a neighbour's version. */
   clean(note: NoteId, version: StampedNote, draft: SessionDraft | null): CleanedDraft | null {
     const { self, notes, host } = this.#parts;
     const checked = draft === null ? undefined : this.#checked.get(draft);
@@ -42,7 +43,7 @@ export class RemovedWriters {
     return withoutRemoved(version, notes.stamped(note), suspicion, () => this.#drafts.writer.singleStamp());
   }
 
-  /** Persists the lines as a found text, and returns the message for the other members. */
+  /** Saves the withheld lines as recovered text, and returns the command that informs the other members. */
   withhold(note: NoteId, brought: StampedNote, { version, editors, text }: CleanedDraft): WithheldLines {
     const { host, outbox } = this.#parts;
     const title = version.title.text || brought.title.text;

@@ -2,19 +2,20 @@ import { editTiming } from '../timing.ts';
 import type { EditorId, NoteId } from '../types.ts';
 
 interface Race {
-  /** The races that each laptop has lost since the last merge of the note. */
+  /** How many races each laptop has lost since the note was last merged. */
   readonly losses: Map<EditorId, { readonly count: number; readonly atMs: number }>;
   turn: { readonly bringer: EditorId; readonly sinceMs: number; readonly durationMs: number } | null;
 }
 
-/** A laptop that has lost once may not try again, because the winner has brought its draft too. */
+/** A laptop that has lost only once might not retry, because the winning merge may have included its draft. */
 const fewestLosses = 2;
-/** Laptops of release 0.5 do not give way. The others then stop waiting in vain. */
+/** Laptops running 0.5 don't give way, so after this many losses the others stop waiting in vain. */
 const mostLosses = 6;
 
 /**
- * Keeps a merge from starving. The log takes a merge only if its note has not changed meanwhile, and among ten typists it always has.
- * All laptops see in the log who loses that race again, and hold their own commands for that note until the merge is through.
+ * Prevents merge starvation. The log accepts a merge only if the note hasn't changed in the meantime, and with ten
+ * people typing it always has. Every laptop can see from the log who keeps losing that race, and holds back its own
+ * commands for the note until the merge gets through.
  */
 export class RightOfWay {
   readonly #self: EditorId;
@@ -41,7 +42,7 @@ export class RightOfWay {
     race.turn = count >= fewestLosses && count <= mostLosses ? { bringer, sinceMs: nowMs, durationMs } : null;
   }
 
-  /** The log has accepted a merge, or rejected it for good. */
+  /** Called when the log accepts a merge or rejects it permanently. */
   raceEnded(note: NoteId): void {
     this.#races.delete(note);
   }

@@ -1,36 +1,38 @@
-/** The route of an edit. `docs/development/merging.md` has this table too, and a test compares them. */
+/** The routing table for edits. A test checks it against the copy in `docs/development/merging.md`. */
 
-/** The relation of a laptop to the log, for one note. `LogContact` works it out. */
+/** How closely a laptop is in sync with the log, for one note. Computed by `LogContact`. */
 export type Standing =
   /** The laptop has a leader, and has caught up. */
   | 'following'
-  /** Like `following`, and nothing else of the note waits for the log or the disk. */
+  /** Like `following`, and the note has nothing else waiting for the log or the disk. */
   | 'at-rest'
-  /** Like `following`, but an edit of the note is late. */
+  /** Like `following`, but the acknowledgement of an edit is overdue. */
   | 'delayed'
-  /** Like `following`, but the merge of another laptop has the right of way. */
+  /** Like `following`, but another laptop's merge has right of way. */
   | 'giving-way'
-  /** The laptop has lost its leader or catches up, but its streams with a majority are unbroken. */
+  /** The laptop has lost its leader or is catching up, but has stayed connected to a majority. */
   | 'slow'
-  /** The laptop has lost its streams a moment ago, or catches up after such a moment. */
+  /** The laptop has only just been disconnected, or is catching up after a brief disconnection. */
   | 'interrupted'
-  /** The laptop has not caught up since a start, a sleep or a cut. Even a new edit has an old base. */
+  /** The laptop hasn't caught up since startup, sleep or a partition, so even a new edit has a stale base. */
   | 'outdated'
-  /** The laptop has lost its leader for longer than an election takes, and writes alone. */
+  /** The laptop has been leaderless for longer than an election takes, and is editing on its own. */
   | 'cut'
-  /** The laptop has a place in the tree of a stand-in, which may be the laptop itself. */
+  /** The laptop is part of a sequencer's tree, possibly as the sequencer itself. */
   | 'among-neighbours';
 
 /**
- * To *hold* edits is to keep them saved and waiting, with their exact positions. To *draft* them is to make them steps of a draft,
- * which is merged by word. To *send* an edit *early* is to propose it before its sync: see `EditCaller`.
+ * What to do with waiting edits on each event:
+ * - hold: keep them saved and waiting, with their exact positions.
+ * - draft: turn them into steps of a draft, which is merged word by word.
+ * - send early: propose the edit before its fsync (see `EditCaller`).
  */
 interface Routes {
-  /** A person or a script edits. */
+  /** A user or script makes an edit. */
   readonly key: 'send' | 'send-early' | 'hold' | 'draft' | 'send-to-stand-in';
   /** An edit has waited for `lateAnswerMs`. */
   readonly late: 'hold' | 'draft';
-  /** The log brings the edit of another laptop. The waiting edits are rebased, unless they become a draft. */
+  /** Another laptop's edit is committed. The waiting edits are rebased unless they become a draft. */
   readonly news: 'draft-if-line-is-harmed' | 'draft-if-word-is-touched' | 'draft' | 'hold';
   /** A snapshot replaces the log entries that the waiting edits have missed. */
   readonly snapshot: 'draft-if-history-is-missing' | 'draft-if-note-changed';
@@ -41,15 +43,20 @@ interface Routes {
 export type RouteEvent = keyof Routes;
 
 /**
- * A caller who survives a crash repeats all that the outbox does not count. So the outbox must survive the same crashes before the
- * log gets the edit.
+ * A caller that survives a crash resends every edit that the outbox has no record of. To avoid duplicates, an edit is
+ * only proposed once its outbox record would survive any crash that the caller would.
  */
 export type EditCaller =
-  /** A visitor survives a power cut of this laptop. The edit leaves after its sync. */
+  /** A visitor survives a power failure on this laptop, so the edit is sent after the fsync. */
   | 'elsewhere'
-  /** A window survives only the end of the process, like the cache of the system. The edit leaves between its write and its sync. */
+  /**
+   * A window, like the OS page cache, survives only a process crash, so the edit is sent between the write and the
+   * fsync.
+   */
   | 'on-this-laptop'
-  /** A script that waits for the commit repeats nothing, and has heard no promise yet. The edit leaves at once. */
+  /**
+   * A script waiting for the commit never resends and has had no acknowledgement yet, so the edit is sent immediately.
+   */
   | 'awaits-commit';
 
 export const routes: Readonly<Record<Standing, Routes>> = {

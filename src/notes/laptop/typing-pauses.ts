@@ -19,15 +19,16 @@ interface Wait {
   readonly clocks: readonly [Clock, Clock];
   /** The start of the wait. */
   readonly sinceMs: number;
-  /** The last time at which a clock showed typing. */
+  /** When either version vector last showed typing. */
   readonly typedAtMs: number;
-  /** The last call of `mustWait`. */
+  /** When `mustWait` was last called. */
   readonly askedAtMs: number;
 }
 
 /**
- * Delays a merge until the people on both sides pause, if they have written at the same words. For example, Ana replaces "800" by
- * "700" key by key while Bo returns with "950". A merge after her first key would keep "7" as her version.
+ * If both sides have edited the same words, delays their merge until everyone pauses. Suppose Ana is replacing "800"
+ * with "700" when Bo reconnects with "950": merging after her first keystroke would record "7" as her side of the
+ * conflict.
  */
 export class TypingPauses {
   readonly #waits = new Map<string, Wait>();
@@ -37,10 +38,10 @@ export class TypingPauses {
     this.#drafts = drafts;
   }
 
-  /** Ask again at each tick while the answer is true. `key` names the merge. */
+  /** Poll this on every tick for as long as it returns true. `key` identifies the merge. */
   mustWait(key: string, { note, theirs, own }: PlannedMerge, nowMs: number): boolean {
     if (covers(theirs.clock, own.clock) || covers(own.clock, theirs.clock)) return false;
-    // A clock that is set back must not prolong the wait.
+    // Setting the system clock back must not prolong the wait.
     const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
     const known = this.#waits.get(key);
     const previous = known === undefined || hasPassed(editTiming.forgetWaitMs, known.askedAtMs) ? null : known;
@@ -53,7 +54,7 @@ export class TypingPauses {
     return !hasPassed(editTiming.typingPauseMs, typedAtMs) && !hasPassed(editTiming.longestWaitMs[overlap], sinceMs);
   }
 
-  /** The merge is done or needless. */
+  /** Call this when the merge is done or no longer needed. */
   forget(key: string): void {
     this.#waits.delete(key);
   }
@@ -64,8 +65,9 @@ export class TypingPauses {
 }
 
 /**
- * `same-text`: both sides changed one line or one table, or one changed a line that the other deleted. A table counts as one text,
- * because a new column of one side rewrites the half-typed row of the other. `same-gap`: both only added lines at one place.
+ * - `same-text`: both sides changed the same line or table, or one changed a line that the other deleted. A table
+ *   counts as a unit, because adding a column on one side rewrites the other side's half-typed row.
+ * - `same-gap`: both sides only added lines, at the same position.
  */
 function overlapOf(theirs: StampedNote, own: StampedNote): Overlap | null {
   const earlier = [...theirs.earlier, ...own.earlier];
@@ -87,7 +89,10 @@ function overlapOf(theirs: StampedNote, own: StampedNote): Overlap | null {
   return overlap;
 }
 
-/** A merge gives a line a new stamp, also if it has taken the text of one side. That side may have typed on from this text. */
+/**
+ * A merge restamps a line even when it takes one side's text unchanged. If that side has kept typing since, there is no
+ * real conflict.
+ */
 function withoutFalseConflict(aligned: AlignedLine, histories: LineHistories): AlignedLine {
   if (aligned.type !== 'conflict') return aligned;
   if (histories.hasMovedOnFrom(aligned.theirs, 1)) return { type: 'common', line: aligned.own, side: 'own' };
@@ -95,7 +100,10 @@ function withoutFalseConflict(aligned: AlignedLine, histories: LineHistories): A
   return aligned;
 }
 
-/** The commit of another laptop's draft is no typing. Otherwise, laptops that return together would wait for each other in turn. */
+/**
+ * Committing another laptop's draft doesn't count as typing. Otherwise laptops that reconnect together would each wait
+ * for the previous one.
+ */
 function wasTyped(before: Clock, after: Clock): boolean {
   const newest = newestStamp(after);
   if (hasSeen(before, newest)) return false;

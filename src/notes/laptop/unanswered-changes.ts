@@ -2,12 +2,12 @@ import type { NoteSession } from '../session/note-session.ts';
 import { editTiming } from '../timing.ts';
 import type { LocalHost } from './host.ts';
 
-/** Measures how long the changes of each note have waited for an answer of the log or the stand-in. */
+/** Measures how long each note's changes have been waiting for the log or the sequencer to acknowledge them. */
 export class UnansweredChanges {
   readonly #host: Pick<LocalHost, 'now' | 'report'>;
   readonly #sinceMs = new Map<NoteSession, number>();
   readonly #held = new Set<NoteSession>();
-  /** While the log answers commands of this laptop, the other commands only stand in line. */
+  /** As long as the log keeps acknowledging this laptop's commands, the rest are merely queued, not overdue. */
   #logAnsweredAtMs = -Infinity;
 
   constructor(host: Pick<LocalHost, 'now' | 'report'>) {
@@ -26,18 +26,18 @@ export class UnansweredChanges {
     return [...this.#sinceMs.keys()];
   }
 
-  /** Starts the time of a session, unless it runs already. */
+  /** Starts the session's timer, unless it is already running. */
   watch(session: NoteSession): void {
     if (!this.#sinceMs.has(session)) this.#sinceMs.set(session, this.#host.now());
   }
 
-  /** The changes of a session are answered, or have become steps. */
+  /** Call this when the session's changes have been acknowledged or turned into draft steps. */
   forget(session: NoteSession): void {
     this.#sinceMs.delete(session);
     this.#held.delete(session);
   }
 
-  /** The late changes of a session go on waiting. */
+  /** Records that the session's overdue changes will keep waiting. */
   hold(session: NoteSession): void {
     if (this.#held.has(session)) return;
     this.#held.add(session);

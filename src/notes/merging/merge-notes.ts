@@ -1,4 +1,7 @@
-/** The merge that a laptop makes as a step of its own. The state machine does not use it, so it can improve in any release. */
+/**
+ * The three-way merge that a laptop performs as a step of its own. The state machine doesn't use it, so any release can
+ * improve it.
+ */
 import type { Stamp } from '../stamps/clock.ts';
 import type { EditName } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';

@@ -8,16 +8,19 @@ import { appendEdit, composed, isEdit, type Listed, type NoteCommand, type Waiti
 import type { TakenText } from './waiting-commands.ts';
 
 /**
- * The edits of a private draft, as they would wait without the draft. A draft has only lines, but these edits have the exact positions
- * at which the person typed. They live only in memory.
+ * A private draft's edits, in the form they would have if they were still waiting. The draft only tracks lines, whereas
+ * these edits keep the exact positions where the user typed. They are not persisted.
  */
 export class KeptPositions {
   readonly #sent: NoteCommand | null;
   #commands: readonly Listed[] = [];
-  /** True if each insertion has continued own text. */
+  /** True if every insertion directly follows text by the same author. */
   #continues = true;
 
-  /** Returns null if a command is no edit, or a piece of a large one. Each late piece would begin the whole draft anew. */
+  /**
+   * Returns null if any command isn't an edit, or is a chunk of a large edit. Each late chunk would restart the whole
+   * draft.
+   */
   static of(taken: TakenText): KeptPositions | null {
     return taken.commands.every((each) => isEdit(each) && !each.isRest) ? new KeptPositions(taken) : null;
   }
@@ -41,7 +44,7 @@ export class KeptPositions {
     const sequence = this.#sent?.type === 'edit-note' ? this.#sent.sequence : null;
     const isSent = (edit: AcceptedEdit): boolean => edit.editor === self && edit.sequence === sequence;
     const edits = this.#commands.filter(isEdit);
-    // A key that has reached the log is on both sides, so it counts as part of the base.
+    // A keystroke that has reached the log is on both sides, so it counts as part of the base.
     const arrived = missed.some(isSent) ? edits.splice(0, 1) : [];
     const start = arrived.reduce((text, { changes }) => applyChanges(changes, text), base);
 
@@ -61,10 +64,10 @@ export class KeptPositions {
     return fitByPosition(start, theirs, { changes, continues: this.#continues }, closeness);
   }
 
-  /** Joins also edits of different places, so that another laptop that returns can check them as a whole. */
+  /** Combines edits even at different positions, so that another reconnecting laptop can check them as a whole. */
   #append(edit: Listed<WaitingEdit>): void {
     this.#continues &&= edit.continues;
-    // Nothing joins the edit in flight.
+    // The edit in flight must not be extended.
     const fixed = this.#sent === null ? 0 : 1;
     const open = this.#commands.slice(fixed);
     const continues = open.filter(isEdit).at(-1)?.continues ?? edit.continues;

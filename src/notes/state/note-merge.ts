@@ -1,4 +1,4 @@
-/** Decides what `merge-note` does to a note. Changes nothing. */
+/** Computes the effect of a `merge-note` command, without modifying the note. */
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
@@ -28,12 +28,12 @@ import { validTime } from './valid-values.ts';
 import type { MergeCommand } from './staged-merges.ts';
 
 export interface BroughtDraft {
-  /** The last part. */
+  /** The last part of the merge, which may span several commands. */
   readonly command: MergeCommand;
   readonly delta: NoteDelta;
   /** The log indexes of all parts. */
   readonly indexes: readonly number[];
-  /** True for a present or former member. Other names must not use up the places of a note's editors. */
+  /** True for a current or former member. Unknown IDs must not use up a note's limited editor slots. */
   readonly isKnown: (editor: EditorId) => boolean;
 }
 
@@ -42,13 +42,13 @@ export interface AcceptedMerge {
   readonly changes: ChangeSet;
   /** The revisions that lead to the merged text, oldest first. */
   readonly versions: readonly MergedVersion[];
-  /** The edits behind the new lines and revisions, and the last change. */
+  /** The edits that produced the new lines and revisions, plus the last change. */
   readonly newEdits: readonly EditName[];
-  /** Edits that the draft contains, and that must have no effect if they still arrive. */
+  /** Edits already contained in the draft, which must be ignored if they arrive later. */
   readonly usedUp: readonly EditName[];
-  /** The new doubts, with their places in the merged text. */
+  /** The new merge warnings, located in the merged text. */
   readonly doubts: readonly Doubt[];
-  /** False if the draft has only renamed or removed tags. Only from feature level 4 on does that count. */
+  /** False if the draft only renamed or removed tags. Ignored below feature level 4. */
   readonly isWriting: boolean;
   /** The last author. Null if the merge changes neither title nor text. */
   readonly lastChange: (ApplyContext & { readonly atMs: number; readonly visitor: string | null }) | null;
@@ -131,7 +131,7 @@ export function judgeDraft(
   return { merged, changes, versions, newEdits, usedUp, doubts, isWriting, lastChange };
 }
 
-/** A line that the log has deleted leaves no name behind. The last author of the note then stands for that side. */
+/** The log doesn't record who deleted a line, so that side is attributed to the note's last author. */
 function storedDoubt({ id, from, text, sides: [first, second], isCut }: Doubt, lastAuthor: EditorId): Doubt {
   const named = (side: DoubtSide, other: DoubtSide): DoubtSide =>
     side.editor === null && other.editor !== lastAuthor ? { ...side, editor: lastAuthor } : side;
@@ -139,8 +139,10 @@ function storedDoubt({ id, from, text, sides: [first, second], isCut }: Doubt, l
 }
 
 /**
- * Adds the log's step `logged` to each stamp of a laptop that has none yet. For example, the entry 70 commits a line with the stamp
- * (k3, 1). The stamp becomes (k3, 1, logged at 70). A draft that began at 90 has seen the line, long after all clocks have forgotten k3.
+ * Adds the log step `logged` to every laptop stamp that lacks one.
+ *
+ * For example, if entry 70 commits a line stamped (k3, 1), the stamp becomes (k3, 1, logged at 70). A draft started at
+ * 90 is then known to have seen the line, long after k3 has been pruned from every version vector.
  */
 function vouchedFor(version: StampedNote, committed: Clock, logged: Stamp): StampedNote {
   const vouch = <Part extends Stamped>(part: Part): Part => {
@@ -159,7 +161,10 @@ function stampsOf({ clock, title, runs }: NoteDelta): Stamp[] {
   ];
 }
 
-/** Returns null if the versions do not fit the text, or if edits of others came between the parts and took their log indexes. */
+/**
+ * Returns null if the versions don't match the text, or if other people's edits were interleaved with the parts and
+ * left too few log indexes.
+ */
 function separateVersions(
   versions: readonly DraftVersion[],
   indexes: readonly number[],

@@ -1,8 +1,10 @@
-// The state machine uses this file, so its results change only with a feature level.
+// The state machine depends on this file, so changing its results requires a new feature level.
 /**
- * Merges edits that were made to the same text at the same time. The state machine, the member and the window must all
- * use these functions, with one accepted edit at a time. Rebasing over the composition of `a` and `b` can place an
- * insertion elsewhere than rebasing over `a` and then `b`, and the texts would differ.
+ * Operational transformation of concurrent edits to the same text.
+ *
+ * The state machine, the member and the renderer must all use these functions, one accepted edit at a time. Rebasing
+ * over the composition of `a` and `b` can put an insertion in a different position from rebasing over `a` and then `b`,
+ * which would make the texts diverge.
  */
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
@@ -15,10 +17,11 @@ export interface Edit extends WithAuthors {
 }
 
 /**
- * Adapts `edit` to the text after `accepted`, which was made to the same text and comes first in the log.
+ * Transforms `edit` so that it applies after `accepted`, a concurrent edit that precedes it in the log.
  *
- * If both insert at the same position, the accepted text comes first, unless only `edit` continues: its letters then
- * remain next to their word. If both make the same replacement (for example tick a task or fix a typo), it counts once.
+ * If both insert at the same position, the accepted text comes first, unless only `edit` has `continues` set, in which
+ * case its characters stay attached to their word. Identical replacements (such as ticking a task or fixing a typo) are
+ * applied once.
  */
 export function rebaseOver<Own extends Edit>(edit: Own, accepted: Edit): Own {
   const isFirst = edit.continues && !accepted.continues;
@@ -41,9 +44,9 @@ export function rebaseAll<Own extends Edit, Accepted extends Edit>(
 }
 
 /**
- * Returns the change that leads from the text after `edit` to the text that `rebaseOver` gives. Of a replacement that both
- * make, that text has the accepted copy, with its neighbours. If both mend "teh", and the accepted edit also adds " end",
- * the result is "the end" in either order.
+ * Returns the change from the text after `edit` to the text that `rebaseOver` produces. Where both edits make the same
+ * replacement, that text has the accepted copy and whatever was inserted next to it. If both fix "teh" and the accepted
+ * edit also adds " end", the result is "the end" in either order.
  */
 function acceptedAfter(accepted: Edit, edit: Edit): ChangeSet {
   const isFirst = !(edit.continues && !accepted.continues);
@@ -56,7 +59,7 @@ function acceptedAfter(accepted: Edit, edit: Edit): ChangeSet {
   // The replaced text is unknown here. Spaces can stand in for it, because the accepted edit deletes it again.
   const takenBack = copies.map(({ from, to, made }) => ({ ...made, insert: ' '.repeat(to - from) }));
   const exchange = ChangeSet.of(takenBack, newLength).compose(afterRest);
-  // A copy that stays in its place is left alone, so that later edits can still change it.
+  // A copy that doesn't move is left alone, so that later edits can still change it.
   const unmoved = copies.map(({ made, insert }) => ({ ...made, insert }));
   return withoutCommonReplacements(exchange, ChangeSet.of(unmoved, newLength));
 }
@@ -68,7 +71,7 @@ interface Range {
 
 interface Replacement extends Range {
   readonly insert: Text;
-  /** The place of `insert` in the changed text. */
+  /** The range of `insert` in the resulting text. */
   readonly made: Range;
 }
 
@@ -92,14 +95,14 @@ function commonReplacements(changes: ChangeSet, others: ChangeSet): readonly Rep
 
 function deleteAtSamePlace(a: ChangeSet, b: ChangeSet): boolean {
   const places = new Set<number>();
-  // `desc` avoids that CodeMirror joins the inserted texts.
+  // Using `desc` stops CodeMirror from concatenating the inserted text.
   b.desc.iterChangedRanges((from, to) => void (from < to && places.add(from)), true);
   let found = false;
   if (places.size > 0) a.desc.iterChangedRanges((from, to) => (found ||= from < to && places.has(from)), true);
   return found;
 }
 
-/** Returns the changed places in order. A deletion followed by an insertion at the same place is one replacement. */
+/** Returns the changed ranges in order. A deletion followed by an insertion at the same position is one replacement. */
 function partsOf(changes: ChangeSet): readonly Replacement[] {
   const parts: Replacement[] = [];
   changes.iterChanges((from, to, fromB, toB, insert) => {
@@ -122,7 +125,7 @@ function isReplacement({ from, to, insert }: Replacement): boolean {
   return from < to && insert.length > 0;
 }
 
-/** Returns the positions of insertions that replace nothing. Only there, the order of two edits matters. */
+/** Returns the positions of pure insertions, the only places where the order of two edits matters. */
 export function insertionsOf(changes: ChangeSet): readonly number[] {
   const positions: number[] = [];
   changes.desc.iterChangedRanges((fromA, toA) => {

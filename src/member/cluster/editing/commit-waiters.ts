@@ -4,13 +4,13 @@ import type { ApiError } from '../../errors.ts';
 import { afterLimit, type TimeLimit } from '../../shared/time-limits.ts';
 
 interface CommitWaiter {
-  /** The number of the command in the session of its note. */
+  /** The command's number within its note's session. */
   readonly command: number;
-  /** `result`: the log index of the command; null: the time is over. */
+  /** `result` is the command's log index, an error, or null on timeout. */
   readonly settle: (result: number | ApiError | null) => void;
 }
 
-/** The callers that wait until a majority has their change of a note. */
+/** Tracks callers that are waiting for their change to a note to be committed. */
 export class CommitWaiters {
   readonly #clock: LaptopClock;
   readonly #waiters = new Map<NoteId, Set<CommitWaiter>>();

@@ -23,7 +23,7 @@ export interface LocalReportsOptions {
 /** Tells windows, scripts and the other parts of the member what happens to the local notes. */
 export class LocalReports {
   readonly waiters: CommitWaiters;
-  /** The draft or the waiting changes of a note may have changed. The windows already have the text. */
+  /** A note's draft or waiting changes may have changed. Clients have already received the text. */
   readonly noteChanged = new Emitter<NoteId>();
   readonly #options: LocalReportsOptions;
 
@@ -83,7 +83,7 @@ export class LocalReports {
     });
   }
 
-  /** Two versions matter more than a doubt, so their notice also leads to the doubted place. */
+  /** A conflict takes priority over a merge warning, so its notice also carries the warning's position. */
   #reportMerged({ note, title, hasTwoVersions, doubtAt: at }: Extract<LocalEvent, { type: 'merged' }>): void {
     const { events } = this.#options;
     if (hasTwoVersions) events.notice({ type: 'two-versions', note, title, ...(at === null ? {} : { at }) });

@@ -1,4 +1,4 @@
-/** The versions of a note that the log does not have yet: those of its draft, and of the waiting edits of this laptop. */
+/** A note's uncommitted versions, from its draft and this laptop's waiting edits. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { changeBetweenTexts } from '../../../notes/stamps/difference.ts';
 import { draftVersions } from '../../../notes/stamps/draft-versions.ts';
@@ -10,18 +10,18 @@ import { applyChanges } from '../../../notes/text/apply-changes.ts';
 import { authorsIn } from '../../../notes/text/edit-authors.ts';
 import type { LocalNote } from './documents.ts';
 
-/** Later changes of the note do not affect this object. */
+/** A snapshot, unaffected by later changes to the note. */
 export interface LocalPast {
-  /** Has the local text. Its stamps must not reach another laptop. */
+  /** The local text. Its stamps must never be sent to another laptop. */
   readonly local: StampedNote;
-  /** Null: the note is new. */
+  /** Null if the note is new. */
   readonly committed: StampedNote | null;
 }
 
 export interface LocalVersion {
-  /** Above all log indexes. Stays the same while people write on. */
+  /** Greater than any log index, and stable while people keep typing. */
   readonly index: number;
-  /** The first edit of each author, and the last edit of all. */
+  /** Each author's first edit, plus the last edit overall. */
   readonly edits: readonly EditName[];
   readonly before: Text;
   readonly after: Text;
@@ -30,7 +30,10 @@ export interface LocalVersion {
 export const firstLocalIndex = 2 ** 52;
 const localIndexes = 2 ** 48;
 
-/** Makes the waiting edits steps of a copy of the draft. At feature level 1, which has no stamps, the whole text gets one. */
+/**
+ * Applies the waiting edits as steps to a copy of the draft. Feature level 1 has no stamps, so there the whole text
+ * gets a single one.
+ */
 export function localPast(session: LocalNote, notes: Pick<NotesState, 'stamped' | 'past'>): LocalPast {
   const whole = (text: Text): StampedNote => stampWhole('', text, { writer: 'confirmed', step: 1 });
   const text = session.base?.text ?? notes.past(session.note)?.text;
@@ -45,7 +48,7 @@ export function localPast(session: LocalNote, notes: Pick<NotesState, 'stamped' 
   return { local, committed };
 }
 
-/** Returns the versions, newest first, as the log will get them. */
+/** Returns the versions as they will be committed, newest first. */
 export function localVersions({ local, committed }: LocalPast): LocalVersion[] {
   const versions: LocalVersion[] = [];
   const drafted = draftVersions(local, committed);

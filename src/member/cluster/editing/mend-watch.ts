@@ -23,12 +23,12 @@ interface Watched {
 }
 
 /**
- * Deletes the second copy of a text that this laptop and another one brought back at the same time. This is an ordinary edit, so
- * it needs no feature level, and one of the two laptops is enough.
+ * Removes the duplicate when this laptop and another restore the same text concurrently. The removal is an ordinary
+ * edit, so it needs no feature level, and only one of the two laptops has to support it.
  */
 export class MendWatch {
   readonly #options: MendWatchOptions;
-  /** An entry ends with the session of its note. */
+  /** Each entry lives as long as its note's session. */
   readonly #watched = new WeakMap<LocalNote, Watched>();
   readonly stop: () => void;
 
@@ -37,13 +37,13 @@ export class MendWatch {
     this.stop = options.memberEvents.documentChanged.listen((event) => this.#changed(event));
   }
 
-  /** Watches a note from its present text on. Otherwise, the watch begins after the first change. */
+  /** Starts watching a note from its current text. Without this call, watching starts after the first change. */
   watch(note: NoteId): void {
     const session = this.#options.documents.local(note);
     if (session !== null && !this.#watched.has(session)) this.#begin(session);
   }
 
-  /** The edit that `restore` makes before it returns brings a version back. The note must be in use. */
+  /** Treats the edit that `restore` makes synchronously as restoring a version. The note must be in use. */
   restoring<Result>(note: NoteId, restore: () => Result): Result {
     const session = this.#options.documents.local(note);
     const watched = session === null ? undefined : this.#watched.get(session);
@@ -73,7 +73,7 @@ export class MendWatch {
       const after = watched.version === session.position().version ? session.text : undefined;
       watched.mends.edited(ChangeSet.fromJSON(changes), source, this.#options.clock.dateMs(), after);
     }
-    // The notes must not be changed while they report a change.
+    // Deferred, because the notes must not be modified while they are reporting a change.
     queueMicrotask(() => void this.#deleteSecondCopies(event.note, session));
   }
 
@@ -85,7 +85,7 @@ export class MendWatch {
     try {
       if (splices.length > 0) await documents.edit(note, splices, null);
     } catch (error) {
-      // The disk is full, or the note is deleted. Both copies stay.
+      // The disk is full or the note was deleted, so both copies remain.
       if (!(error instanceof ApiError)) throw error;
     }
   }

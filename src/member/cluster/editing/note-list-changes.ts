@@ -7,11 +7,11 @@ const intervalMs = 250;
 const notesPerChange = 500;
 
 /**
- * Collects the notes whose line in the list changed, and reports them at most four times a second. A keystroke costs
- * the same with ten notes and with ten thousand.
+ * Batches changes to the note list and reports them at most four times a second, so that a keystroke costs the same
+ * with ten notes as with ten thousand.
  */
 export class NoteListChanges {
-  /** Ends with the cluster, unlike the event for clients. */
+  /** Lives only as long as the cluster, unlike the event sent to clients. */
   readonly reported = new Emitter<NoteListChange>();
   readonly #throttle: Throttle;
   readonly #binThrottle: Throttle;

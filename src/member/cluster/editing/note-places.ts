@@ -12,10 +12,13 @@ export interface NotePlacesOptions {
   readonly documents: Pick<Documents, 'local'>;
 }
 
-/** A position that refers to an older version stays where it is. */
+/** A position that is more than this many edits out of date is left unmapped. */
 const maxMissedEdits = 500;
 
-/** Converts between selections in the local text and places, which refer to a text that other members have too. */
+/**
+ * Converts between selections in the local text and `NotePlace`s, which refer to a version that other members also
+ * have.
+ */
 export class NotePlaces {
   readonly #options: NotePlacesOptions;
 
@@ -23,14 +26,16 @@ export class NotePlaces {
     this.#options = options;
   }
 
-  /** Moves a selection to the present local text. Null: not known until its editor has opened the note again. */
+  /**
+   * Maps a selection to the current local text. Returns null if that is impossible until its editor reopens the note.
+   */
   present({ note, epoch, version, ...range }: NoteSelection, visitor: string | null): NoteSelection | null {
     const local = this.#options.documents.local(note);
     const moved = local?.presentSelection(epoch, version, range, visitor) ?? null;
     return local === null || moved === null ? null : { note, ...local.position(), ...moved };
   }
 
-  /** Returns the place of a selection in the present local text. */
+  /** Converts a selection in the current local text to a `NotePlace`. */
   placeOf({ note, anchor, head }: NoteSelection): NotePlace {
     const { notes, documents } = this.#options;
     const local = documents.local(note);
@@ -44,11 +49,11 @@ export class NotePlaces {
     const { notes, documents } = this.#options;
     const local = documents.local(note);
     if (draft !== undefined) return (local?.draftStepsSince(draft) ?? null) === null;
-    // A laptop that is behind the log of its neighbour gets the newer text as a draft.
+    // A laptop whose log lags behind its neighbour's receives the newer text as a draft.
     return local?.hasDraft !== true && version > (notes.document(note)?.version ?? 0);
   }
 
-  /** The draft of a neighbour may be the committed note of this laptop. */
+  /** A neighbour's draft may be identical to this laptop's committed note. */
   asCommitted(place: NotePlace): NotePlace {
     const { note, draft, anchor, head } = place;
     if (draft === undefined || draft !== this.#committedId(note)) return place;
@@ -65,7 +70,7 @@ export class NotePlaces {
     return local.localSelection(since === null ? place : this.#upToDraft(owner, place, since));
   }
 
-  /** Moves a place through the edits since its version. */
+  /** Maps a place through the edits made since its version. */
   upToDate(member: MemberId, place: NotePlace): NotePlace {
     if (place.draft !== undefined) return this.#upToDraft(member, place, place.draft);
     const { notes } = this.#options;
@@ -79,7 +84,7 @@ export class NotePlaces {
     return { note: place.note, version, anchor, head };
   }
 
-  /** A place stays if the steps since its draft are unknown. Its owner then sends it again. */
+  /** Leaves the place unchanged if the steps since its draft are unknown. Its owner will resend it. */
   #upToDraft(member: MemberId | null, place: NotePlace, since: string): NotePlace {
     const local = this.#options.documents.local(place.note);
     const [draft, missed] = [local?.draftId ?? null, local?.draftStepsSince(since) ?? null];

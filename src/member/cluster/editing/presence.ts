@@ -36,13 +36,13 @@ interface LocalPerson {
   selection: NoteSelection;
 }
 
-/** The cursor of this laptop's window. `place` null: not known until the window has opened the note again. */
+/** The cursor in this laptop's window. `place` is null while it is unknown, until the window reopens the note. */
 interface WindowCursor {
   readonly note: string;
   readonly place: { readonly text: Text; readonly selection: TextSelection } | null;
 }
 
-/** The cursor of another person in the local text of a note. `selection` null: the place is not known. */
+/** Another person's cursor in a note's local text. `selection` is null if its position is unknown. */
 interface PersonCursor {
   readonly member: MemberId;
   readonly isVisitor: boolean;
@@ -50,41 +50,43 @@ interface PersonCursor {
 }
 
 const sendIntervalMs = 100;
-/** Limits the work that the messages of a malicious member or visitor cause. */
+/** Limits the work that a malicious member or visitor can cause by flooding messages. */
 const receiveIntervalMs = 50;
-/** Each list of cursors names everyone and goes to everyone, so a crowd of visitors gets fewer lists. */
+/**
+ * Every cursor list includes everyone and is sent to everyone, so updates are throttled when there are many visitors.
+ */
 export const crowd = { visitors: 8, pauseMsPerVisitor: 25 };
 
 /**
- * The notes that people look at, and their selections. Members send them directly to each other, outside the log. Each member also
- * speaks for its visitors.
+ * Tracks which notes people are viewing, and their selections. Members exchange this directly, outside the log, and
+ * each also reports for its visitors.
  *
- * Each selection refers to a committed version or a state of a draft, and every member moves it through later edits in the same way. A cursor
- * therefore follows the text that its owner types, and typing needs no messages.
+ * A selection refers to a committed version or a draft state, and every member maps it through later edits in the same
+ * way. A cursor therefore follows its owner's typing without any extra messages.
  */
 export class Presence {
-  /** The window of this laptop shows another selection. */
+  /** Emitted when the selection in this laptop's window changes. */
   readonly shown = new Emitter<void>();
   /** See `tagsOfOthers`. */
   readonly tagsChanged = new Emitter<void>();
   readonly #options: PresenceOptions;
   readonly #places: NotePlaces;
-  /** By `keyOf`. */
+  /** Keyed by `keyOf`. */
   readonly #others = new Map<string, RemotePerson>();
   /** Received places that are not in `#others` yet. */
   readonly #received = new Map<string, RemotePerson>();
   readonly #receiving: Throttle;
   readonly #sending: Throttle;
   readonly #announcing: Throttle;
-  /** The selection in the window of this laptop, and the connection of that window. */
+  /** The selection in this laptop's window, and that window's connection. */
   #shown: (LocalPerson & { readonly client: object }) | null = null;
   readonly #visitors = new Map<string, Required<LocalPerson>>();
   #ownTags: readonly string[] = [];
   /** An entry outlasts the connection, because the member's links do too. */
   readonly #tagsOfOthers = new Map<MemberId, readonly string[]>();
-  /** The presence of this laptop, as the other members know it. */
+  /** This laptop's presence, as last sent to the other members. */
   #sent: Required<PeerPresence> = { place: null, visitors: [], sharedTags: [] };
-  /** True if only the members in the same note got `#sent`. */
+  /** True if `#sent` only went to members viewing the same note. */
   #hasLeftOut = false;
 
   constructor(options: PresenceOptions) {
@@ -108,14 +110,14 @@ export class Presence {
     for (const throttle of [this.#receiving, this.#sending, this.#announcing]) throttle.stop();
   }
 
-  /** The time between two reports about people. 0: there are few visitors, at this laptop and at the others. */
+  /** The minimum interval between presence updates, or 0 if the group has few visitors in total. */
   get crowdPauseMs(): number {
     const visitors =
       this.#visitors.size + [...this.#others.values()].filter(({ visitor }) => visitor !== undefined).length;
     return visitors < crowd.visitors ? 0 : visitors * crowd.pauseMsPerVisitor;
   }
 
-  /** The window of `client` shows this selection, or no note. */
+  /** Records the selection in `client`'s window. Null means that no note is open. */
   show(client: object, selection: NoteSelection | null): void {
     if (selection === null && this.#shown?.client !== client) return; // another window shows a note
     const isOtherNote = this.#shown?.selection.note !== selection?.note;
@@ -127,7 +129,7 @@ export class Presence {
     else this.#options.memberEvents.ownCursorMoved.emit();
   }
 
-  /** A visitor of this laptop shows this selection, or no note. */
+  /** Records the selection of one of this laptop's visitors. Null means that no note is open. */
   showVisitor(visitor: NamedVisitor, selection: NoteSelection | null): void {
     if (selection !== null) this.#visitors.set(visitor.id, { visitor, selection });
     else if (!this.#visitors.delete(visitor.id)) return;
@@ -135,13 +137,13 @@ export class Presence {
     this.#announcing.ask();
   }
 
-  /** Tells members of release 1aaf3fc, which know no `SharingNews`, which tags the links of this laptop share. */
+  /** Announces the tags shared by this laptop's links to members running 0.4, which don't understand `SharingNews`. */
   announceSharedTags(tags: readonly string[]): void {
     this.#ownTags = tags;
     this.#sending.ask();
   }
 
-  /** The tags that the links of each member share, if this laptop has met the member since its start. */
+  /** The tags shared by each member's links, for the members seen since startup. */
   get tagsOfOthers(): ReadonlyMap<MemberId, readonly string[]> {
     return this.#tagsOfOthers;
   }
@@ -173,9 +175,8 @@ export class Presence {
   }
 
   /**
-   * The other people who look at a note. Contains selections only for notes in `open`.
-   *
-   * @param viewer the visitor who asks. Absent: the window of this laptop
+   * Lists the other people who are viewing a note, with selections only for the notes in `open`.
+   * @param viewer the visitor who is asking; omitted for this laptop's window
    */
   people(open: ReadonlySet<string>, viewer?: string): PersonLine[] {
     const visitors = [...this.#visitors.values()].filter(({ visitor }) => visitor.id !== viewer);
@@ -217,7 +218,7 @@ export class Presence {
     const hasOtherTags = sharedTags.join() !== (this.#tagsOfOthers.get(member) ?? []).join();
     this.#tagsOfOthers.set(member, sharedTags);
     if (hasOtherTags) this.tagsChanged.emit();
-    // Everyone whom the frame does not name has left.
+    // Anyone not listed in the frame has left.
     for (const key of keysOf(this.#received, member)) this.#received.delete(key);
     for (const key of keysOf(this.#others, member)) this.#received.set(key, { member, place: null });
     this.#received.set(member, { member, place: place && this.#places.asCommitted(place) });
