@@ -1,6 +1,7 @@
 <!-- The history beside a note. A selected version covers the editor, which keeps its cursor and its undo history. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import type { Difference } from '../../../../src/notes/text/word-diff.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
@@ -10,7 +11,6 @@
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { Steady } from '../../../ui/steady.svelte.ts';
-  import type { Difference } from '../../shared/differences/changes-of-others.ts';
   import { HistoryState } from './history-state.svelte.ts';
   import { changedSinceSeen } from './last-seen.svelte.ts';
   import { versionName } from './version-words.ts';
