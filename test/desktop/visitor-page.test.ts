@@ -223,6 +223,7 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
       await mia.get('show-returned').tap();
       expect(await mia.get('text-to-copy').inputValue()).toBe('#template tea');
       await mia.get('discard-text').tap();
+      await mia.tapBehind('Drinks');
     });
 
     await step('a false picture and a huge paste are refused with a sentence', async () => {
