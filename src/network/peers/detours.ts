@@ -11,20 +11,23 @@ import type { Host } from '../transport/host.ts';
 import { networkLimits, type PeerDirectory } from '../types.ts';
 import { spreadOfDialsMs } from './peer-link.ts';
 
-/** The time that a direct dial of either side has to itself. Where all reach each other, nothing else happens. */
+/** The head start that direct dials get before a relay is tried. On a fully connected network, none ever is. */
 const usualHeadStartMs = 1_250;
-/** The time in which the neighbours say whom they reach. */
+/** How long neighbours get to report which peers they can reach. */
 const askMs = 250;
 
 /**
- * Returns how long only direct dials are tried. While a class joins, handshakes are slow, and carried ones would double them. So a
- * laptop with 39 links waits 10 s, unless the peer is known to need a carrier.
+ * Returns how long to try only direct dials. Handshakes are slow while a whole class is joining, and relayed attempts
+ * would double their number, so a laptop with 39 links waits 10 s unless the peer is known to need a relay.
  */
 export function headStartMs(linkCount: number, wasCarried: boolean): number {
   return usualHeadStartMs + (wasCarried ? 0 : spreadOfDialsMs(linkCount));
 }
 
-/** Connects through a carrier to the members that no address reaches. `PeerLink` keeps dialing, and returns to a direct way. */
+/**
+ * Connects through a relay to members that cannot be dialled at any address. `PeerLink` keeps dialling, and switches
+ * back to a direct connection when it can.
+ */
 export class Detours {
   readonly #host: Host;
   readonly #neighbours: NeighboursProtocol;
@@ -48,7 +51,7 @@ export class Detours {
     await Promise.all([this.#neighbours.start(), this.#carry.start()]);
   }
 
-  /** An attempt to open the raft stream begins. Unless it succeeds soon, a carrier is tried. */
+  /** Called when an attempt to open the raft stream starts. Tries a relay unless it succeeds soon. */
   dialing(peer: MemberId, linkCount: number): void {
     this.#search(peer, async (signal) => {
       await delay(headStartMs(linkCount, this.#carried.has(peer)), undefined, { signal });
@@ -58,7 +61,10 @@ export class Detours {
     });
   }
 
-  /** The raft stream on `silent` is overdue. Its own carrier is not asked, because that would end a stream that may only be slow. */
+  /**
+   * Looks for a way around `silent`, whose raft stream is overdue. Skips its current relay, because asking that one
+   * would close a stream that may just be slow.
+   */
   bypass(peer: MemberId, silent: Connection): void {
     this.#search(peer, async (signal) => {
       const others = (await this.#askForCarriers(peer, signal)).filter((carrier) => carrier !== carrierOf(silent));
@@ -66,7 +72,7 @@ export class Detours {
     });
   }
 
-  /** The raft stream with `peer` is open on `connection`. No other connection needs a carrier any more. */
+  /** Called when the raft stream to `peer` opens on `connection`, making any other relayed connection redundant. */
   connected(peer: MemberId, connection: Connection): void {
     this.cancel(peer);
     if (connection.direct) {
@@ -92,7 +98,7 @@ export class Detours {
     this.#carry.membersChanged();
   }
 
-  /** Runs one search for each peer at a time. `PeerLinks` hears of the new connection from libp2p, at both ends. */
+  /** Runs at most one search per peer. At both ends, `PeerLinks` learns of the new connection from libp2p. */
   #search(peer: MemberId, connect: (signal: AbortSignal) => Promise<Connection | null>): void {
     if (this.#searches.has(peer)) return;
     const search = new AbortController();
@@ -111,7 +117,7 @@ export class Detours {
     return this.#neighbours.carriersTo(peer);
   }
 
-  /** On a new connection, the peer may only be slow. An older one may have been cut without a sign. */
+  /** On a new connection the peer may just be slow, whereas an older one may have been silently dropped. */
   #hasPromisingConnection(peer: MemberId): boolean {
     const connection = this.#host.connection(peer);
     if (connection === null) return false;

@@ -2,46 +2,48 @@ import { smallClusterSize } from '../../raft/small-cluster.ts';
 import type { FramedStream } from '../transport/framed-stream.ts';
 
 interface SilenceListener {
-  /** The stream may be cut. Repeats every second, until `onAnswered` or `onDead`. */
+  /** The stream may be broken. Called every second until `onAnswered` or `onDead`. */
   onOverdue(): void;
-  /** The stream was overdue, and works again. */
+  /** An overdue stream has recovered. */
   onAnswered(): void;
   onDead(): void;
-  /** Returns the last time at which the connection brought bytes for any of its streams. */
+  /** Returns when the connection last received data on any of its streams. */
   lastReadMs?(): number;
 }
 
 const keepAliveMs = 1_000;
-/** A stream is dead after this number of keep-alive intervals without a byte. */
+/** A stream is dead after this many keep-alive intervals without data. */
 const maxSilentIntervals = 5;
-/** The same for a resting stream, which has longer intervals. */
+/** The same limit for a resting (idle) stream, whose intervals are longer. */
 const maxRestingIntervals = 3;
-/** A peer that does not rest sends something within this number of intervals. */
+/** A peer that isn't resting sends something within this many intervals. */
 const usualSilentIntervals = 2;
 export const usualSilenceMs = usualSilentIntervals * keepAliveMs;
 /** A stream is busy when two frames follow each other within this time. */
 const busyGapMs = 1_000;
-/** A stream that was not busy for this time rests. */
+/** A stream starts resting once it hasn't been busy for this long. */
 const restAfterMs = 30_000;
 const restingKeepAliveMs = 5_000;
 
-/** A small cluster has at most this number of links on each laptop. */
+/** The maximum number of links per laptop in a small cluster. */
 export const fewLinks = smallClusterSize - 1;
-/** Replaces `restAfterMs` among many links. */
+/** Replaces `restAfterMs` in a large cluster. */
 const earlyRestAfterMs = 3_000;
 
 export const keepAliveFrame = new Uint8Array(0);
 const restingFrame = Uint8Array.of(1);
 
 /**
- * Notices that one raft stream is cut. Otherwise, only the TCP timeout would reveal a peer that lost power.
+ * The failure detector for one raft stream. Without it, only the TCP timeout would reveal that a peer has lost power.
  *
- * - **Keep-alive.** A quiet stream carries an empty frame every second. It is overdue after 2 s of silence, and dead after 5 s.
- * - **Resting.** To save batteries, a stream with little traffic sends keep-alive frames every 5 s. A frame of one byte
- *   announces the longer interval, and an empty frame ends it. The peer answers the end of a rest immediately, so a member
- *   can quickly test a resting stream.
- * - **Many links.** The streams of a large cluster rest sooner and longer, so that a laptop sends as few keep-alive frames as in
- *   a cluster of nine. They never become overdue, because the searches of a whole class would delay the next leader.
+ * - **Keep-alive.** A quiet stream sends an empty frame every second. It is overdue after 2 s of silence, and dead
+ *   after 5 s.
+ * - **Resting.** To save battery, a mostly idle stream sends keep-alives only every 5 s. A one-byte frame announces the
+ *   longer interval, and an empty frame wakes the stream again. The peer acknowledges a wake-up immediately, so a
+ *   resting stream can be probed quickly.
+ * - **Many links.** In a large cluster, streams rest sooner and for longer, so that a laptop sends no more keep-alives
+ *   than in a cluster of nine. They never become overdue, because a whole class searching for relays would delay the
+ *   next election.
  */
 export class KeepAlive {
   readonly #frames: Pick<FramedStream, 'send'>;
@@ -70,7 +72,7 @@ export class KeepAlive {
     clearTimeout(this.#timer);
   }
 
-  /** Call this before each frame with a message. */
+  /** Call this before sending each message frame. */
   sending(): void {
     const nowMs = performance.now();
     if (nowMs - this.#sentAtMs < busyGapMs) {
@@ -81,7 +83,7 @@ export class KeepAlive {
     this.#sentSinceTick = true;
   }
 
-  /** Bytes have arrived. A part of a frame counts too, because a large frame takes seconds on a slow link. */
+  /** Call this when data arrives. Partial frames count, because a large frame can take seconds on a slow link. */
   heard(): void {
     if (this.#isOverdue) this.#listener.onAnswered();
     this.#silentTicks = 0;
@@ -99,14 +101,14 @@ export class KeepAlive {
     return true;
   }
 
-  /** Ends the rest of both sides, so that a cut is noticed as soon as on a busy stream. */
+  /** Wakes both ends, so that a failure is detected as quickly as on a busy stream. */
   wake(): void {
-    // The peer answers the end of a rest, even of such a short one.
+    // Rest for an instant, because the peer always acknowledges a wake-up.
     if (this.#isPeerResting && !this.#isResting) this.#beginRest();
     this.#endRest();
   }
 
-  /** The stream is probably dead. It ends after the usual silence. */
+  /** Marks the stream as probably dead, so that it is closed after `usualSilenceMs` of silence. */
   suspect(): void {
     this.#isSuspect = true;
     this.#awaitsAnswer = true;
@@ -119,7 +121,7 @@ export class KeepAlive {
     this.#frames.send(restingFrame);
   }
 
-  /** The peer ends its rest too. The next rest waits for its answer. */
+  /** Wakes the peer too. The stream cannot rest again until the peer has replied. */
   #endRest(): void {
     if (!this.#isResting) return;
     this.#isResting = false;
@@ -131,7 +133,8 @@ export class KeepAlive {
     this.#timer = this.#nextTick();
   }
 
-  // Counts intervals, not time. A laptop that wakes up must first read the frames that wait in its sockets.
+  // Counts intervals rather than elapsed time, so that a laptop waking from sleep first reads the frames buffered in
+  // its sockets.
   #onTick(): void {
     this.#timer = this.#nextTick();
     if (this.#silentTicks > 0 && this.#isConnectionMoving) this.heard();
@@ -146,7 +149,7 @@ export class KeepAlive {
     this.#sentSinceTick = false;
   }
 
-  /** The frames of this stream may stand in a queue behind a file or a snapshot. */
+  /** This stream's frames may be queued behind a file or a snapshot. */
   get #isConnectionMoving(): boolean {
     return performance.now() - (this.#listener.lastReadMs?.() ?? -Infinity) < keepAliveMs;
   }

@@ -18,21 +18,21 @@ export interface PeerDialer {
 }
 
 interface PeerContact {
-  /** Null: no stream is open. */
+  /** Null if no stream is open. */
   readonly connection: Connection | null;
-  /** The time of the last bytes of any stream, on the clock of `performance`. */
+  /** When data last arrived on any stream, as a `performance.now()` time. */
   readonly heardAtMs: number;
 }
 
 export interface PeerLinkListener {
   onConnected(connection: Connection): void;
   onDisconnected(): void;
-  /** The stream on `connection` may be cut. Repeats every second, until the stream answers or ends. */
+  /** The stream on `connection` may be broken. Called every second until it responds or closes. */
   onOverdue(connection: Connection): void;
   onAnswered(): void;
   onFrame(frame: PeerFrame): void;
   onBadFrame(reason: string): void;
-  /** The peer runs another version of this protocol, although both are members. */
+  /** The peer is a member, but speaks a different version of this protocol. */
   onVersionMismatch(mismatch: VersionMismatch): void;
 }
 
@@ -49,7 +49,7 @@ const directRetryMs = 10_000;
 const failuresBeforeVersionCheck = 3;
 /** After a stream that lived this long, the next attempt starts immediately. */
 const stableAfterMs = 5_000;
-/** Each link above `fewLinks` spreads the attempts over this much more time. */
+/** Each link beyond `fewLinks` staggers the attempts over this much more time. */
 const turnMs = 300;
 
 export const spreadOfDialsMs = (linkCount: number): number => Math.max(0, linkCount - fewLinks) * turnMs;
@@ -88,7 +88,7 @@ export class PeerLink {
   #attemptedAtMs = -Infinity;
   #heardAtMs = -Infinity;
   #failures = 0;
-  /** The time of the next attempt if it did not wait for its turn among many links. null: it does not wait. */
+  /** When the next attempt would be due if it weren't staggered, or null if it isn't. */
   #dueAtMs: number | null = null;
   #retry: NodeJS.Timeout | null = null;
   #closed = false;
@@ -135,7 +135,7 @@ export class PeerLink {
     this.retryNow();
   }
 
-  /** The addresses of the peer or of this laptop changed, or this laptop slept. */
+  /** Called when the peer's or this laptop's addresses change, or this laptop wakes from sleep. */
   onAddressChange(): void {
     if (this.#closed) return;
     this.#failures = 0;
@@ -144,7 +144,7 @@ export class PeerLink {
     else this.#attempt?.abort();
   }
 
-  /** One of the two has opened a connection through a carrier. A silent stream gives way to it. */
+  /** Called when either side opens a relayed connection, which takes over if the current stream is silent. */
   onCarried(): void {
     const open = this.#open;
     if (open !== null && performance.now() - Math.max(open.openedAtMs, this.#heardAtMs) >= usualSilenceMs) drop(open);
@@ -158,12 +158,12 @@ export class PeerLink {
     if (this.#wantsAttempt) this.#scheduleSoon();
   }
 
-  /** True if no attempt runs, and the stream is missing or carried. */
+  /** True if no attempt is in progress and the stream is missing or relayed. */
   get #wantsAttempt(): boolean {
     return !this.#closed && this.#attempt === null && this.#open?.connection.direct !== true;
   }
 
-  /** Replaces an older stream, which the peer has given up. */
+  /** Replaces any older stream, which the peer has abandoned. */
   accept(stream: Stream, connection: Connection): void {
     if (this.#closed || this.#opensStream) {
       stream.abort(new ProtocolError('the smaller PeerId opens the stream'));
@@ -230,7 +230,7 @@ export class PeerLink {
       if (attempt.signal.aborted) stream.abort(new Error('no longer needed'));
       else this.#awaitFirstFrame(this.#adopt(stream, connection));
     } catch {
-      // The next attempt follows.
+      // The attempt is retried below.
     } finally {
       timed.clear();
       this.#attempt = null;

@@ -66,7 +66,7 @@ export class PeerLinks implements Reconnector {
     return connection === null ? null : carrierOf(connection);
   }
 
-  /** Null: the peer is no member. */
+  /** Returns null if the peer isn't a member. */
   contact(peer: MemberId): PeerLink['contact'] | null {
     return this.#links.get(peer)?.contact ?? null;
   }
@@ -118,7 +118,7 @@ export class PeerLinks implements Reconnector {
         },
         onOverdue: (connection) => {
           this.#detours.bypass(peer, connection);
-          // A cut rarely comes alone, and the carrier may be behind a link that rests or is carried itself.
+          // Links rarely fail alone, and the link to a potential relay may itself be resting or relayed.
           for (const link of this.#links.values()) link.check();
         },
         onAnswered: () => this.#detours.cancel(peer),

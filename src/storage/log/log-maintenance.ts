@@ -44,7 +44,7 @@ export class LogMaintenance {
     this.#timer ??= this.#clock
       .after(this.#sealAfterMs, () => {
         this.#timer = null;
-        // On a full disk, the previous seal remains valid.
+        // If the disk is full, the previous seal remains valid.
         void this.#enqueue(() => this.#writeSeal()).catch((error: unknown) => {
           if (!isDiskFull(error)) this.#log?.fail(error);
         });
@@ -57,11 +57,13 @@ export class LogMaintenance {
     this.#obsolete.push(...numbers);
   }
 
-  /** Seals the log and deletes obsolete segments, oldest first. After a rejection, the next call continues. */
+  /**
+   * Seals the log and deletes obsolete segments, oldest first. If it fails, the next call picks up where it left off.
+   */
   deleteObsolete(): Promise<void> {
     return this.#enqueue(async () => {
       try {
-        // The seal first: a missing segment counts as damage unless the seal names a later first segment.
+        // Seal first, because a missing segment counts as corruption unless the seal names a later first segment.
         await this.#writeSeal();
       } catch (error) {
         if (!isDiskFull(error)) this.#log?.fail(error);

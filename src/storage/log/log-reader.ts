@@ -23,7 +23,7 @@ export interface FoundLog {
   readonly seal: FoundSeal;
   /** The newest segment; null for a new log. */
   readonly last: FoundSegment | null;
-  /** The numbers of obsolete segments that a crash saved from deletion. */
+  /** The numbers of obsolete segments whose deletion was interrupted by a crash. */
   readonly obsolete: readonly number[];
 }
 export interface FoundSegment {
@@ -56,7 +56,7 @@ export async function readLog(directory: string, files: FileLayer, readHeader = 
     const path = segmentPath(directory, number);
     if (!present.includes(number)) throw reader.damage(path, 0, 'the segment is missing');
     const read = await reading;
-    // The disk reads the next segment while this one is processed.
+    // Prefetch the next segment while this one is being processed.
     reading = startReading(directory, number + 1, present, files);
     const image = imageOf(path, number, read, reader, readHeader);
     if (last !== null && image.header.previousCheck !== last.end.check) {

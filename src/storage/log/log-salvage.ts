@@ -23,7 +23,7 @@ export interface SalvagedLog {
   readonly problems: readonly string[];
 }
 
-/** Reads a damaged log, also after the damage. Changes nothing. */
+/** Reads as much as possible of a damaged log, including entries after the corruption. Doesn't modify it. */
 export async function salvageLog(
   directory: string,
   files: FileLayer = nodeFiles,

@@ -11,7 +11,7 @@ export interface Seal {
   readonly firstSegment: number;
   /** The last segment; 0 before the first seal. */
   readonly segment: number;
-  /** The end of the last frame in the segment, in bytes, and its check. */
+  /** The end offset and checksum of the segment's last frame. */
   readonly end: number;
   readonly check: number;
   /** The last entry, and the term of the member. A repair must restore at least these. */

@@ -3,8 +3,8 @@ import type { HardState, LogIndex, Term } from '../../raft/types.ts';
 import type { LogPosition, LogWrite } from '../types.ts';
 
 /**
- * Checks that log writes follow the rules of Raft. The log is checked before each write and again when it is read: an
- * error is a bug in the first case and damage in the second. After an error, do not use the object any more.
+ * Checks that log writes obey Raft's rules, both before each write, where a violation is a bug, and when the log is
+ * read back, where it is corruption. The object must not be used after it has thrown.
  */
 export class LogSequence {
   /** The first index of each term, oldest first: `truncate` needs the term of the new last entry. */

@@ -23,7 +23,7 @@ import type { LogContents, LogPosition, LogStore, LogWrite, SpaceState } from '.
 export interface LogStoreOptions {
   /** The size at which a new segment is started. */
   readonly segmentBytes?: number;
-  /** Disk space to reserve at a time. At least half of it remains for a full disk. */
+  /** How much disk space to preallocate at a time. At least half of it is still available when the disk fills up. */
   readonly spareBytes?: number;
   readonly files?: FileLayer;
   readonly clock?: LaptopClock;
@@ -31,7 +31,7 @@ export interface LogStoreOptions {
   readonly onSealed?: OnSealed | undefined;
   /** Time between a write and its seal. */
   readonly sealAfterMs?: number;
-  /** Time between two attempts to write to a full disk. */
+  /** The retry interval for writes to a full disk. */
   readonly retryAfterMs?: number;
   /** Treats a missing log as damage instead of creating one. */
   readonly mustExist?: boolean;
@@ -74,7 +74,7 @@ export async function openLogStore(directory: string, options: LogStoreOptions =
   return { store, restored: { base: sequence.base, hardState: sequence.hardState, entries } };
 }
 
-/** A waiting write, and the state of the log after it. */
+/** A queued write, and the state of the log after it. */
 interface PendingWrite {
   readonly write: LogWrite;
   readonly last: LogPosition;
@@ -92,7 +92,7 @@ class SegmentedLogStore implements LogStore {
   readonly #maintenance: LogMaintenance;
   readonly #segments: SegmentList;
   readonly #space: DiskSpace;
-  /** The state of the log after all waiting writes. */
+  /** The state of the log after all queued writes. */
   readonly #sequence: LogSequence;
   /** The state of the log on the disk. */
   #durable: { readonly last: LogPosition; readonly hardState: HardState };
@@ -124,7 +124,7 @@ class SegmentedLogStore implements LogStore {
       segments.add(number, sequence.last.index);
     } else {
       writer = await reopen(last, writerOptions);
-      // The name of a new segment may not be on the disk yet after the process was killed.
+      // If the process was killed, a new segment's directory entry may not be durable yet.
       await files.syncDirectory(directory);
     }
     const seal = await SealFile.open(sealPath(directory), found.seal, files, options.onSealed);
@@ -196,7 +196,7 @@ class SegmentedLogStore implements LogStore {
     const { last, hardState } = this.#sequence;
     if (base.index + entries.length !== last.index) throw new RangeError(`A rewrite must end with entry ${last.index}`);
     const write = { resetTo: base, truncateFrom: null, entries, hardState: null, mustSync: true };
-    // A rewrite gets a frame of its own, so its size does not count for the batch.
+    // A rewrite gets its own frame, so its size doesn't count towards the batch.
     await this.#group.submit({ write, last, hardState, isRewrite: true }, 0);
     if (this.#segments.baseIndex < base.index) throw new DiskFullError(this.#directory, null);
     await this.#maintenance.deleteObsolete();
@@ -215,7 +215,7 @@ class SegmentedLogStore implements LogStore {
   }
 
   async #commit(batch: readonly PendingWrite[]): Promise<void> {
-    // The core asks for a sync of the commit index without knowing that a late write has made it durable.
+    // The core may ask to sync a commit index that a delayed write has already made durable.
     if (batch.every(({ write }) => changesNothing(write, this.#durable.hardState))) return;
     for (const run of splitAtResets(batch)) {
       if (run[0]?.isRewrite) await this.#writeRun(run).catch(ignoreFullDisk);

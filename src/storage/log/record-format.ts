@@ -40,11 +40,11 @@ export const changeCodes = { create: 1, recover: 2, 'add-learner': 3, promote: 4
 export const demotionCodes = { resting: 7, silent: 8 } as const;
 
 /**
- * The rule for votes is stored under a name that no member can have: as the last demoted member of a configuration, and as the
- * promoted member of the change `set-votes`. With a new field or code, a release of feature level 1 would take the log for
- * damaged, instead of asking for an update.
+ * The voting rule is stored under a name that no member can have: as a configuration's last demoted member, and as the
+ * promoted member of a `set-votes` change. A new field or code would make a feature level 1 release report the log as
+ * damaged instead of asking for an update.
  */
 export const voteRuleNames = { keep: asMemberId('votes=keep'), shrink: asMemberId('votes=shrink') } as const;
 
-/** For the same reason, observers are stored among the demoted members, after this name and before the rule for votes. */
+/** For the same reason, observers are stored among the demoted members, after this name and before the voting rule. */
 export const observersName = asMemberId('observers=');

@@ -29,7 +29,7 @@ export interface RecordReader {
   position(lastIndex: LogIndex): void;
   truncate(from: LogIndex): void;
   hardState(hardState: HardState): void;
-  /** Receives the place of the next entry, for `readEntry`. */
+  /** Receives the location of the next entry, for `readEntry`. */
   entry(image: SegmentImage, at: number, term: Term): void;
 }
 
@@ -100,7 +100,7 @@ export function readRecords(image: SegmentImage, { start, end }: Frame, reader: 
   if (at !== end) throw new Error('a record exceeds its frame');
 }
 
-/** Returns the entry at a place that `readRecords` has reported. */
+/** Returns the entry at a location reported by `readRecords`. */
 export function readEntry(image: SegmentImage, at: number, index: LogIndex): LogEntry {
   switch (image.view.getUint8(at)) {
     case recordKinds.command:
@@ -193,7 +193,7 @@ function readConfiguration(
   return { entry: { kind: 'configuration', index, term, configuration, changes, requestedBy }, next };
 }
 
-/** The last list of a configuration contains the demoted members, the observers and the rule for votes. */
+/** A configuration's last list holds the demoted members, the observers and the voting rule. */
 function splitLastList(names: readonly MemberId[]): Pick<Configuration, 'demoted' | 'observers' | 'votes'> {
   const votes = voteRuleNamed(names.at(-1));
   const members = votes === undefined ? names : names.slice(0, -1);

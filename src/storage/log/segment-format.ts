@@ -30,7 +30,7 @@ const magic = 'RAFTLOG\n';
 export interface SegmentHeader {
   readonly number: number;
   readonly salt: number;
-  /** The check of the last frame in the previous segment, or 0. */
+  /** The checksum of the previous segment's last frame, or 0. */
   readonly previousCheck: number;
 }
 

@@ -32,11 +32,11 @@ export class SegmentImage {
   readonly header: SegmentHeader;
   readonly bytes: Uint8Array;
   readonly view: DataView;
-  /** The members by their numbers in this segment, as far as it was read. */
+  /** Maps this segment's member numbers to IDs, for the part read so far. */
   readonly members = new Map<number, MemberId>();
   readonly #pad: Pad;
 
-  /** @param bytes become part of this object and are changed; must start at a multiple of 4 in their buffer */
+  /** @param bytes owned and modified by this object; must be 4-byte aligned within their buffer */
   constructor(header: SegmentHeader, bytes: Uint8Array) {
     this.header = header;
     this.bytes = bytes;
@@ -70,7 +70,8 @@ export class SegmentImage {
       return { type: 'damaged', reason: 'a write is unreadable, and later writes follow' };
     }
     const length = this.#payloadLengthAt(at);
-    // Without a valid header, only the place of the header is known. Its sectors are then checked up to their ends.
+    // Without a valid header the frame's length is unknown, so check the sectors that the header occupies, to their
+    // ends.
     const end = at + frameHeaderBytes + (length ?? 0);
     if (end > size) return { type: 'torn', reason: 'the file ends within a write' };
     for (let from = at; from < end;) {

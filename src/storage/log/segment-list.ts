@@ -51,7 +51,9 @@ export class SegmentList {
     return this.#segments[0]?.previousIndex ?? 0;
   }
 
-  /** Returns the first segment needed if entries up to `through` are not; null if no segment can be deleted. */
+  /**
+   * Returns the first segment still needed once entries up to `through` are discarded, or null if none can be deleted.
+   */
   firstNeededAfter(through: LogIndex): number | null {
     let first: number | null = null;
     for (const { number, previousIndex, truncatesEarlier } of this.#segments.slice(1)) {

@@ -14,7 +14,7 @@ export interface SegmentWriterOptions {
   readonly onReserve: (hasSpace: boolean) => void;
 }
 
-/** The end of the last frame in bytes, and its check. */
+/** The end offset and checksum of the last frame. */
 export interface SegmentEnd {
   readonly end: number;
   readonly check: number;
@@ -37,7 +37,7 @@ export class SegmentWriter {
   #check: number;
   /** The length of the file, with zeros after `#end`. */
   #length: number;
-  /** The running change of the file length. Never rejects. */
+  /** The resize in progress. Never rejects. */
   #resizing: Promise<void> | null = null;
   /** The error of the last attempt to reserve space, if it failed. */
   #growthFailure: Error | null = null;
@@ -111,7 +111,7 @@ export class SegmentWriter {
     if (this.#growthFailure === null) this.reserveSpace();
   }
 
-  /** Starts to reserve space if little is left, or `always`. */
+  /** Starts preallocating space if little is left, or if `always` is set. */
   reserveSpace({ always = false }: { readonly always?: boolean } = {}): void {
     const { spareBytes } = this.#options;
     if (this.#resizing !== null || this.#closed !== null) return;
@@ -146,7 +146,7 @@ export class SegmentWriter {
     return done;
   }
 
-  /** Can be called repeatedly. `isComplete`: frees the reserved space, because no more frames follow. */
+  /** Idempotent. Set `isComplete` if no more frames will follow, to free the reserved space. */
   close({ isComplete = false }: { readonly isComplete?: boolean } = {}): Promise<void> {
     this.#closed ??= this.#finish(isComplete);
     return this.#closed;
@@ -167,7 +167,7 @@ export class SegmentWriter {
       this.#growthFailure = null;
     } catch (error) {
       this.#growthFailure = error instanceof Error ? error : new Error(String(error));
-      // A nearly full disk may have accepted a part of the zeros.
+      // A nearly full disk may have accepted some of the zeros.
       if (isDiskFull(error)) this.#length = Math.max(this.#length, await this.#file.size().catch(() => 0));
     }
     this.#options.onReserve(this.#growthFailure === null);

@@ -3,7 +3,7 @@ import type { EntryRun, LogEntry } from '../../raft/types.ts';
 import { readEntry } from './record-reader.ts';
 import type { SegmentImage } from './segment-image.ts';
 
-/** The places of consecutive entries in one segment. */
+/** The locations of consecutive entries in one segment. */
 interface Part {
   readonly image: SegmentImage;
   /** The offsets of the first `count` entries, and unused capacity. */
@@ -22,7 +22,7 @@ export class StoredEntries implements EntryRun {
   readonly #parts: Part[];
   #indexBefore: number;
   #length: number;
-  /** The part of the last access, because most callers read consecutive entries. */
+  /** Caches the most recently used part, because most callers read sequentially. */
   #lastUsed = 0;
 
   /** @param indexBefore the index before the first entry */

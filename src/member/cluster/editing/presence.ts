@@ -230,7 +230,7 @@ export class Presence {
     this.#receiving.ask();
   }
 
-  /** An edit of the note was applied, and the windows have its text. */
+  /** Called after an edit to the note has been applied and sent to clients. */
   edited(note: string): void {
     const hasVisitors = [...this.#visitors.values()].some(({ selection }) => selection.note === note);
     if (this.#shown?.selection.note === note || hasVisitors) this.#sending.ask();
@@ -267,7 +267,7 @@ export class Presence {
     return { member: this.#options.self, ...(visitor && { visitor }), note, selection: isKnown ? selection : null };
   }
 
-  /** Moves the person's selection to the present text. Returns false if that is not possible. */
+  /** Maps the person's selection to the current text. Returns false if that isn't possible. */
   #catchUp(person: LocalPerson): boolean {
     const selection = this.#places.present(person.selection, person.visitor?.id ?? null);
     if (selection !== null) person.selection = selection;
@@ -307,7 +307,8 @@ export class Presence {
       isSameVisitors(own.visitors, known.visitors) && own.sharedTags.join() === known.sharedTags.join();
     this.#sent = own;
     if (hasSameVisits && isSamePlace(own.place, known.place)) return;
-    // Among many laptops, a selection goes only to those that show its note. The others get it when they open the note.
+    // In a large group, a selection is only sent to laptops showing that note. The others get it when they open the
+    // note.
     this.#hasLeftOut = connected.areMany && hasSameVisits && own.place?.note === known.place?.note;
     connected.broadcast(frameOf(own), (peer) => !this.#hasLeftOut || this.#isInOwnNote(peer));
   }
@@ -336,7 +337,7 @@ export class Presence {
     return { place: this.#shown && (placeOf(this.#shown) ?? known.place), visitors, sharedTags: this.#ownTags };
   }
 
-  /** Returns true if the member or one of its visitors shows the same note as the window of this laptop. */
+  /** Returns true if the member or one of its visitors is viewing the same note as this laptop's user. */
   #isInOwnNote(member: MemberId): boolean {
     const note = this.#sent.place?.note;
     const keys = [...keysOf(this.#others, member), ...keysOf(this.#received, member)];

@@ -10,7 +10,7 @@ import { shareAttachments } from '../../disk/share-attachments.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 
-/** The folder `found/`, and the data directory around it. */
+/** The `found/` folder and the data directory that contains it. */
 export interface FoundFolder {
   readonly texts: Pick<FoundTextStore, 'put' | 'size' | 'has' | 'remove'>;
   readonly directory: Pick<DataDirectory, 'path' | 'foundPath' | 'files'>;
@@ -25,7 +25,9 @@ export interface RejectedTextsOptions {
 
 const retryMs = 1_000;
 
-/** Keeps acknowledged text that the cluster rejected, with its images, until the person decides about it. */
+/**
+ * Keeps acknowledged text that the cluster rejected, along with its images, until the user decides what to do with it.
+ */
 export class RejectedTexts {
   readonly #options: RejectedTextsOptions;
 

@@ -1,4 +1,4 @@
-/** The edits of scripts, which do not follow the text while other people change it. */
+/** Edits made by scripts, which don't track concurrent changes to the text. */
 import { createHash } from 'node:crypto';
 import type { Text } from '@codemirror/state';
 import type { Splice } from '../../../notes/text/splices.ts';
@@ -16,10 +16,11 @@ export function requireTextHash(text: Text, expected: string): void {
 }
 
 /**
- * Adds whole lines to the end: `Monday` and `Monday⏎` both become `Monday⏎Tuesday⏎`.
+ * Appends whole lines: `Monday` and `Monday⏎` both become `Monday⏎Tuesday⏎`.
  *
- * The insertion begins with a line break, at the end of the last line. A cursor in that line, or in the empty line below it,
- * so stays outside of the new lines. After an insertion at the very end, a person would go on typing in front of `Tuesday`.
+ * The insertion goes at the end of the last line and starts with a line break, so that a cursor on that line, or on the
+ * empty line below, stays outside the new text. Inserting at the very end would leave the user typing in front of
+ * `Tuesday`.
  */
 export function appendingSplice(text: Text, added: string): Splice {
   const lines = added.replace(/(\r\n?|\n)$/, '');

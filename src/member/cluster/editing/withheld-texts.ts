@@ -13,20 +13,20 @@ export interface WithheldTextsOptions {
   readonly events: Pick<ClusterEvents, 'notice' | 'updateStatus'>;
 }
 
-/** Other members must not use up the places for the texts that only this laptop has. */
+/** Stops other members from using up the slots for recovered text that only this laptop has. */
 const mostOffers = 200;
 
-/** Tells the person about lines of removed laptops that a member has kept out of a note, and offers them as a found text. */
+/** Tells the user when a member has kept a removed laptop's lines out of a note, and offers them as recovered text. */
 export class WithheldTexts {
   readonly #options: WithheldTextsOptions;
-  /** Several laptops can bring the same draft, and each of them several times. Oldest first. */
+  /** Deduplicates notices, since several laptops may each propose the same draft repeatedly. Oldest first. */
   readonly #told = new Set<string>();
 
   constructor(options: WithheldTextsOptions) {
     this.#options = options;
   }
 
-  /** The log has applied the message. */
+  /** Called when a `withhold-lines` command is applied. */
   announced({ note, title, names, text }: WithheldLines): void {
     const { notes, texts, rejectedTexts, events } = this.#options;
     const id = foundIdOf(note, text);
@@ -39,7 +39,10 @@ export class WithheldTexts {
     events.notice({ type: 'lines-withheld', note, title, names, isOffered });
   }
 
-  /** A found text becomes a note with its ID. Once one person has added it, the offer ends for all. */
+  /**
+   * Recovered text becomes a note with the same ID, so once one person has added it, the offer is withdrawn for
+   * everyone.
+   */
   edited(note: NoteId): void {
     const { texts, events } = this.#options;
     if (texts.has(note)) texts.remove(note).then(() => events.updateStatus(), logFailure);

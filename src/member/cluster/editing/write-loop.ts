@@ -18,11 +18,14 @@ export interface WriteLoopOptions {
 
 type Writes = Pick<LocalNotes, 'takeWrite' | 'written'>;
 
-/** Persists the waiting changes and drafts of all notes, one write at a time. Changes during a write share the next one. */
+/**
+ * Persists all notes' waiting changes and drafts, one write at a time. Changes made during a write are batched into the
+ * next.
+ */
 export class WriteLoop {
   readonly #options: WriteLoopOptions;
   readonly #writes: Writes;
-  /** The callers that `diskFull` ends. */
+  /** The callers to reject in `diskFull`. */
   readonly #impatient = new Set<(reason: Error) => void>();
   #last: Promise<void> = Promise.resolve();
   /** The write that has not begun yet. */
@@ -39,7 +42,7 @@ export class WriteLoop {
     if (this.#next !== null) return this.#next;
     this.#next = this.#last = this.#last.then(() => this.#write());
     this.#next.catch((error: unknown) => {
-      // A failed disk has halted the member. Any other error is a fault, which must end the process.
+      // A disk failure has already halted the member. Any other error is a bug, and must crash the process.
       if (!(error instanceof ApiError)) throw error;
     });
     return this.#next;
