@@ -1,10 +1,10 @@
-/** The durations on the way of an edit. Each has one meaning, also where two are equally long. */
+/** The timeouts and intervals on an edit's path. Each has a single purpose, even where two values are equal. */
 export const editTiming = {
   // The log
 
-  /** An edit without an answer is late after this time: its author no longer sees what the others write. */
+  /** An unacknowledged edit is late after this long: its author is no longer seeing what others write. */
   lateAnswerMs: 3_000,
-  /** Edits that are held up this long are checked against those of other laptops. It takes as long again to notice a break. */
+  /** Edits delayed this long are checked against other laptops' edits. Detecting an outage takes as long again. */
   apartMs: 1_500,
   /** An ordinary election is over after this time. */
   electionMs: 3_000,
@@ -12,9 +12,9 @@ export const editTiming = {
   slowElectionMs: 30_000,
   /** A member that has not run for this long has slept. */
   sleepMs: 3_000,
-  /** After this time, the edits of a break are a version of their own, with their time in the history. */
+  /** After this long, the edits made during an outage become a separate version, with their own time in the history. */
   longBreakMs: 10 * 60_000,
-  /** A laptop that has not caught up asks again. */
+  /** How often a catch-up request is retried. */
   catchUpAgainMs: 3_000,
 
   // The outbox
@@ -26,32 +26,44 @@ export const editTiming = {
 
   // Neighbours
 
-  /** A laptop without a leader tells its neighbours so. */
+  /** How often a leaderless laptop announces itself to its neighbours. */
   announceMs: 1_000,
-  /** A longer gap between two announcements is a break. */
+  /** A longer gap between two announcements counts as an interruption. */
   longestGapMs: 2_000,
-  /** A neighbour that is silent for this long is gone. A closed lid keeps its connections much longer. */
+  /** A neighbour that is silent for this long is considered gone. Connections outlive a closed lid by much longer. */
   silentNeighbourMs: 3_500,
-  /** A neighbour must stay this long to get a private draft. Laptops that return together have a leader by then. */
+  /**
+   * A neighbour must be present this long before it gets a private draft. Laptops that reconnect together have a leader
+   * by then.
+   */
   companyMs: 3_000,
-  /** After a long break, a neighbour must have had a leader this long to relay drafts. Mostly, this laptop hears that leader sooner. */
+  /**
+   * After a long outage, a neighbour must have had a leader this long before it forwards drafts. This laptop usually
+   * hears from that leader sooner.
+   */
   relayAfterMs: 500,
-  /** Changes are sent at once. A comparison of all notes only repairs what a change of roles has dropped. */
+  /**
+   * The anti-entropy interval. Changes are sent immediately, so comparing all notes only repairs what a role change
+   * dropped.
+   */
   compareMs: 5_000,
   /** The same request for a note is not repeated within this time. */
   askAgainMs: 1_000,
-  /** Edits behind an offered version become steps, so that a stand-in that waits for a pause sees the typing. */
+  /**
+   * Edits queued after an offered version become steps this soon, so that a sequencer waiting for a pause sees the
+   * typing.
+   */
   behindOfferMs: 1_000,
   /** A laptop whose leader is back waits at most this long for the stand-in to answer its last edit. */
   lastAnswerMs: 2_000,
-  /** A stand-in refuses an edit that has missed a step of this age. */
+  /** A sequencer rejects an edit that missed a step this old. */
   missedStepMs: 3_000,
 
   // Merges
 
-  /** People who have taken turns within this time write together. */
+  /** People who take turns within this time count as writing together. */
   turnsWithinMs: 30_000,
-  /** Nobody types if a note stays unchanged for this long. */
+  /** Typing has paused once a note is unchanged for this long. */
   typingPauseMs: 2_000,
   /** A merge waits at most this long for a pause. New lines in one gap do not harm each other, and wait only to recognise equal ones. */
   longestWaitMs: { 'same-text': 20_000, 'same-gap': 4_000 },
@@ -59,6 +71,6 @@ export const editTiming = {
   forgetWaitMs: 20_000,
   /** The others wait for a merge twice as long as its last attempt took, within these limits. */
   rightOfWayMs: { shortest: 1_000, longest: 10_000 },
-  /** Further merges of a note within this time give no notice. */
+  /** Further merges of a note within this time don't trigger another notice. */
   sameReturnMs: 5_000,
 } as const;

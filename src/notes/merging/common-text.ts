@@ -1,4 +1,4 @@
-/** Rebuilds the text from which two versions parted, out of the earlier lines that drafts keep. */
+/** Reconstructs the common ancestor of two versions from the earlier lines that drafts keep. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { acrossLines } from '../stamps/across-lines.ts';
 import { hasSeen, isLogWriter, sameStamp, type Stamp } from '../stamps/clock.ts';
@@ -11,7 +11,7 @@ import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { asSides } from './gate/gate.ts';
 
-/** The present and the earlier lines of both versions. */
+/** The current and earlier lines of both versions. */
 interface KnownLines {
   readonly present: readonly StampedLine[];
   readonly earlier: readonly EarlierLine[];
@@ -19,10 +19,10 @@ interface KnownLines {
 }
 
 /**
- * Returns null if two texts of one line could be the common one. A line whose text is forgotten is missing. Both sides then seem to
- * have written at its place, so that no merge by position follows.
+ * Returns null if a line's common text is ambiguous. A line whose text has been forgotten is omitted; both sides then
+ * appear to have written there, which rules out a merge by position.
  *
- * @param arrived edits that `own` has made again, and that `theirs` has got too. They are part of the common text
+ * @param arrived edits that `own` repeated but that `theirs` also received, which makes them part of the common text
  */
 export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditName[]): Text | null {
   const [first, second] = asSides(theirs, own);
@@ -31,7 +31,8 @@ export function commonText(theirs: StampedNote, own: StampedNote, arrived: reado
   const known = { present: [...firstLines, ...secondLines], earlier, order: orderOf(firstLines, earlier, secondLines) };
   const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp);
   const lines = linesAfter(known, isCommon);
-  // The other side has a copy of an edit that was made again. Unless the common text gets it below, it would apply twice.
+  // The other side has a copy of a repeated edit, which would be applied twice unless it is added to the common text
+  // below.
   const hasCopy = (others: readonly StampedLine[], { repeated }: StampedNote): boolean =>
     others.some(
       (line) =>
@@ -73,7 +74,7 @@ function linesAfter(known: KnownLines, isCommon: (stamp: Stamp) => boolean, furt
   return known.order.flatMap((id) => chosen.get(id) ?? []);
 }
 
-/** Two laptops can have left the log at different steps. Each then keeps its own text of a line. */
+/** Two laptops may have diverged from the log at different steps, each keeping its own text for a line. */
 function isLaterInLog(a: Stamp, b: Stamp): boolean {
   const [first, second] = [a.logged ?? a, b.logged ?? b];
   return isLogWriter(first.writer) && first.writer === second.writer && first.step > second.step;

@@ -1,4 +1,7 @@
-/** Decides if two changes of one text may simply both apply, each at its position. Otherwise they need the rules of `mergeFinely`. */
+/**
+ * Decides whether two concurrent changes can simply both be applied at their positions, or need the rules of
+ * `mergeFinely`.
+ */
 import { ChangeSet, Text } from '@codemirror/state';
 import type { VersionWithFindings } from '../stamps/findings.ts';
 import { sharedEnds } from '../stamps/pair-lines.ts';
@@ -14,11 +17,11 @@ import { mergeFinely } from './merge-finely.ts';
 import { isRow } from './words/line-syntax.ts';
 
 /**
- * Says how closely the authors worked together before they lost sight of each other. They may both add plain words to:
+ * How closely the authors were collaborating before they lost contact, which determines where both may add plain words:
  *
- * - `apart`: different sentences.
- * - `same-note`: one sentence, because they were typing in this note in turn.
- * - `same-place`: even one word, because they were typing there in turn.
+ * - `apart`: only in different sentences.
+ * - `same-note`: in the same sentence, because they were taking turns in this note.
+ * - `same-place`: even in the same word, because they were taking turns there.
  */
 export type Closeness = 'apart' | 'same-note' | 'same-place';
 
@@ -27,13 +30,13 @@ interface ChangedSpot extends Splice {
 }
 
 const sentenceEnd = /[.!?;]\s|[。！？；]./;
-/** A tick or a value belongs to all words of its task or row. */
+/** A tick or a value applies to its whole task or row. */
 const taskOrRow = /^\s*(?:\||(?:[-*+]|\d+[.)]) \[.?\])/;
 const markdownMark = /[*_~`=[\]{}|$]/;
 const letters = /^\p{L}+$/u;
 const longestSlip = 2;
 
-/** Like `mayBothApply`, and the result needs no doubt. */
+/** Like `mayBothApply`, but also requires that the result needs no merge warning. */
 export function fitByPosition(base: Text, theirs: ChangeSet, own: Edit, closeness: Closeness): boolean {
   if (!mayBothApply(base, theirs, own, closeness)) return false;
   return !needsPositions(base, theirs, own.changes) || !repeatsText(base, theirs, own.changes);
@@ -48,12 +51,12 @@ export function mayBothApply(base: Text, theirs: ChangeSet, own: Edit, closeness
   return sentences.flat().every(mayShare) && lineRulesAgree(base, spots);
 }
 
-/** Returns true if the changes have a part that a merge by line can get wrong. */
+/** Returns true if a line-by-line merge could get part of the changes wrong. */
 export function needsPositions(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
   return !theirs.empty && !own.empty && spotsWithinLines(base, spotsOf(theirs, own)).size > 0;
 }
 
-/** Returns true if Enter has moved a part of a line to another one. */
+/** Returns true if pressing Enter moved part of a line onto another. */
 export function splitsLine(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
   return spotsOf(theirs, own).some((spot) => isSplit(spot, base));
 }
@@ -86,7 +89,7 @@ function spotsOf(theirs: ChangeSet, own: ChangeSet): ChangedSpot[] {
   return spots.sort((a, b) => a.from - b.from);
 }
 
-/** Groups spots for which the text between them belongs together, and returns the groups with spots of both sides. */
+/** Groups spots that are in the same unit of text, and returns the groups that both sides changed. */
 function sharedGroups(
   spots: readonly ChangedSpot[],
   belongsTogether: (from: number, to: number) => boolean,
@@ -142,8 +145,8 @@ function isOfWholeLines({ from, to, insert }: Splice, base: Text): boolean {
 }
 
 /**
- * Asks the rules about whole lines, such as equal items or a new column. They see only the changes that they can judge, and agree if
- * they doubt nothing and give the same lines. Only positions know the order of new lines.
+ * Consults the whole-line rules, such as those for identical items and new columns. They see only the changes they can
+ * judge, and agree if they produce the same lines without a warning. The order of new lines is left to the positions.
  */
 function lineRulesAgree(base: Text, spots: readonly ChangedSpot[]): boolean {
   const withinLines = spotsWithinLines(base, spots);
@@ -161,7 +164,7 @@ function lineRulesAgree(base: Text, spots: readonly ChangedSpot[]): boolean {
   return findings.length === 0 && sortedLines(note.text) === sortedLines(byPosition);
 }
 
-/** Returns what the rules would make of two changes of one text. */
+/** Returns what the merge rules would produce for two concurrent changes. */
 export function mergeByRules(base: Text, theirs: ChangeSet, own: ChangeSet): VersionWithFindings {
   const start = stampWhole('', base, { writer: 'base', step: 1 });
   const versionAfter = (changes: ChangeSet, writer: string): typeof start =>

@@ -35,7 +35,7 @@ export function mergeIgnoringComments(
   const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString());
   const text = correction.apply(commented.note.text);
 
-  // The last edit of a line tells the inbox who has commented.
+  // A line's last edit tells the inbox who commented.
   const commentedLines = new Map(linesOf(commented.note).map((line) => [line.id, line]));
   const lines = linesOf({ text, runs: uncommented.note.runs }).map((line) => {
     const twin = commentedLines.get(line.id);
@@ -74,7 +74,7 @@ function bareByLine(text: Text): BareText {
   return new BareText(text.toString(), marks);
 }
 
-/** Returns the change that gives `source` the text `wanted`, and keeps its comments. */
+/** Returns a change that turns `source` into `wanted` while keeping its comments. */
 function changeAroundComments(source: Text, wanted: string): ChangeSet {
   const bare = bareByLine(source);
   if (bare.text === wanted) return ChangeSet.empty(source.length);

@@ -25,16 +25,16 @@ export interface RebasedEdits {
   readonly base: Text;
   readonly own: Edit;
   readonly theirs: ChangeSet;
-  /** Leads to the present text. */
+  /** Produces the current text. */
   readonly rebased: ChangeSet;
   readonly closeness: Closeness;
   readonly self: EditorId;
-  /** The single edits of `theirs`. */
+  /** The individual edits in `theirs`. */
   readonly authors: readonly AuthoredChange[];
 }
 
 export interface AuthoredChange {
-  /** Null: a merge of drafts. */
+  /** Null for a merge of drafts. */
   readonly editor: EditorId | null;
   readonly changes: ChangeSet;
 }

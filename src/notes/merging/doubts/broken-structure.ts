@@ -1,4 +1,4 @@
-/** Code and labels are exact, so two changes that fit as text may not work together. */
+/** Code and labels must be exact, so two changes that merge cleanly as text may not work together. */
 import { criticMarksOf } from '../../markdown/note-comments.ts';
 import { ParsedNote } from '../../markdown/parsed-note.ts';
 import { criticMarksIn } from '../../text/critic-marks.ts';
@@ -8,7 +8,7 @@ import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import { definedLabel } from '../words/line-syntax.ts';
 import { sides, type Both } from '../words/sides.ts';
 
-/** Doubts different changes of both sides in one line of code, or in neighbouring lines. One finding is enough for a block. */
+/** Warns when the two sides changed the same or adjacent lines of code differently. Reports once per block. */
 export function doubtNeighboursInCode(places: readonly LinePlace[], parents: Both<Parents>): void {
   const lines = places.filter((place) => place.lines.some((line) => line !== null));
   const isSameChange = (place: LinePlace): boolean => place.lines[0]?.text === place.lines[1]?.text;
@@ -55,7 +55,7 @@ export function doubtCommentsInCode({ places, notes }: AlignedLines): void {
   for (const { source, place } of hidden) if (!known.has(source)) doubtStructure(place, 'comment');
 }
 
-/** Doubts a label of a footnote or link that the result defines more often than either side. */
+/** Warns about a footnote or link label that the result defines more often than either side does. */
 export function doubtRepeatedDefinitions({ places, notes }: AlignedLines): void {
   const definitions = groupBy(resultLines(places), ({ line }) => definedLabel(line.text));
   const repeated = [...definitions].filter(([label, lines]) => label !== undefined && lines.length > 1);

@@ -1,4 +1,4 @@
-/** Asks people to read a line of one side whose surroundings the other side has changed. */
+/** Warns about a line whose surroundings the other side has changed. */
 import { isTelling } from '../lines/blocks.ts';
 import { plainItems } from '../lines/new-lines.ts';
 import { groupBy } from '../places/group-by.ts';
@@ -10,8 +10,9 @@ import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.
 import { WordBag } from '../words/word-bag.ts';
 
 /**
- * Doubts a changed line that the other side has deleted, and a new line that has got another parent: `- stove` was added under
- * `# Gear`, the other side deleted that section, and now it stands under `# Food`. `settled`: these places need no doubt.
+ * Warns about a changed line that the other side deleted, and about a new line that ends up under a different parent:
+ * `- stove` was added under `# Gear`, the other side deleted that section, and now it appears under `# Food`. Places in
+ * `settled` need no warning.
  */
 export function doubtDisplacedLines(
   { places, orders }: AlignedLines,
@@ -39,7 +40,10 @@ export function doubtDisplacedLines(
   }
 }
 
-/** Tells the authors about the first line of a gap that both have added and that stays twice: a long one, or an item like `- bus 3`. */
+/**
+ * Notifies the authors of the first line in a gap that both added and that is kept twice: a long line, or an item like
+ * `- bus 3`.
+ */
 export function doubtEqualLines({ places }: AlignedLines, parents: Both<Parents>): void {
   const telling = (run: LinePlace[]): LinePlace[] => [
     ...plainItems(run).filter((place) => !isHeading(resultText(place))),
@@ -59,7 +63,10 @@ export function doubtEqualLines({ places }: AlignedLines, parents: Both<Parents>
   }
 }
 
-/** If a side has split a line that the other side has deleted, each part has outlasted the deletion. So the new parts get its base. */
+/**
+ * If one side split a line that the other deleted, every part has survived the deletion, so the new parts inherit its
+ * base.
+ */
 function findSplitSurvivors(order: readonly LinePlace[], side: Side): void {
   for (const lines of [order, [...order].reverse()]) {
     let survivor: { readonly base: string; readonly lost: WordBag } | null = null;
@@ -76,7 +83,10 @@ function findSplitSurvivors(order: readonly LinePlace[], side: Side): void {
   }
 }
 
-/** Backspace over the section `## Party` can leave its first line with the text of the next heading, `## Tasks`. That is no rename. */
+/**
+ * Backspacing over the `## Party` section can leave its first line holding the next heading, `## Tasks`. That isn't a
+ * rename.
+ */
 export function takenOverHeadings(orders: AlignedLines['orders']): ReadonlySet<LinePlace | undefined> {
   const takenOver = sides.flatMap((side) => {
     const headings = orders[side].filter((place) => isHeading(textOn(place, side)));
@@ -88,7 +98,7 @@ export function takenOverHeadings(orders: AlignedLines['orders']): ReadonlySet<L
 
 function isSameParent(before: LinePlace | undefined, now: LinePlace | undefined, side: Side): boolean {
   if (now === undefined) return before === undefined;
-  // A first heading above everything changes the meaning of no line.
+  // Adding a first heading above everything doesn't change the meaning of any line.
   if (before === undefined) return isHeading(resultText(now));
   const text = textOn(before, side);
   if (before !== now) return resultText(now) === text;

@@ -1,4 +1,4 @@
-/** Collects what each side had written at the places that the rules have doubted. */
+/** Collects what each side had written wherever the merge rules raised a warning. */
 import { textOf } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
 import { textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
@@ -9,7 +9,7 @@ import { WordBag } from '../words/word-bag.ts';
 export interface DoubtedPlace {
   readonly place: LinePlace;
   readonly base: string | null;
-  /** Several lines after a split or a join. Null: the side has no such line. */
+  /** Several lines after a split or join. Null if the side has no such line. */
   readonly texts: Both<string | null>;
 }
 

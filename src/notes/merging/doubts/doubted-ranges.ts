@@ -1,4 +1,4 @@
-/** Chooses the text that a doubt covers, so that one choice settles one question. */
+/** Chooses the range that a merge warning covers, so that a single choice resolves it. */
 import type { Text } from '@codemirror/state';
 import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
 import type { DoubtReason } from '../../text/doubt-reasons.ts';
@@ -14,11 +14,11 @@ export interface DoubtedRange extends TextSpan {
   readonly reason: DoubtReason;
   /** The places that name the author of each side. */
   readonly places: Both<LinePlace>;
-  /** The text that takes the place of the range if a person chooses that side. */
+  /** The text that replaces the range if the user picks that side. */
   readonly texts: Both<string | null>;
 }
 
-/** Two copies share a card if no more characters than these stand between them. */
+/** Two copies share a card if they are at most this many characters apart. */
 const mostBetweenCopies = 200;
 
 export class DoubtedRanges {
@@ -37,7 +37,7 @@ export class DoubtedRanges {
     this.#indexes = new Map(lines.map(({ id }, i) => [id, i]));
   }
 
-  /** Null: an earlier range has the place, or the note does not. */
+  /** Returns null if an earlier range already covers the place, or the note doesn't contain it. */
   ofPlace({ place, texts }: DoubtedPlace): DoubtedRange | null {
     const index = this.#indexes.get(place.result[0]?.id ?? -1);
     if (index === undefined || this.#covered.has(place)) return null;
@@ -59,8 +59,8 @@ export class DoubtedRanges {
   }
 
   /**
-   * Covers all that `author` has changed or added in a block that the other side has deleted. If that side has written other lines
-   * among them, these are its text.
+   * Covers everything that `author` changed or added in a block that the other side deleted. Any lines that the other
+   * side wrote in between become that side's text.
    */
   #ofBlock(place: LinePlace, index: number, author: Side): DoubtedRange {
     const [first, last] = [this.#endOfBlock(index, -1, author), this.#endOfBlock(index, 1, author)];
@@ -80,7 +80,7 @@ export class DoubtedRanges {
     };
   }
 
-  /** A block ends at words that both sides have, at two versions, and at a new section of its author. */
+  /** A block ends at text that both sides have, at a conflict, or where its author starts a new section. */
   #endOfBlock(start: number, step: 1 | -1, author: Side): number {
     let end = start;
     for (let i = start + step; ; i += step) {
@@ -95,7 +95,10 @@ export class DoubtedRanges {
   }
 }
 
-/** Covers both copies, and each side has the text without the other copy. Of two distant copies, covers only the lower one. */
+/**
+ * Covers both copies, giving each side the text without the other's copy. If they are far apart, covers only the later
+ * one.
+ */
 export function repeatedRange(merged: Text, copies: Both<TextSpan>): Omit<DoubtedRange, 'places'> {
   const upperSide = copies[0].from < copies[1].from ? 0 : 1;
   const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];

@@ -1,5 +1,6 @@
 /**
- * Narrows a doubt to the sentences that nobody wrote, so that taking one side leaves the other changes of the paragraph alone.
+ * Narrows a merge warning to the sentences that neither side wrote, so that picking a side leaves the paragraph's other
+ * changes alone.
  *
  *     side 0    We go at ten. The gate may be kept shut. Bring tea.
  *     side 1    We go at nine. The gate may not be opened. Bring tea.
@@ -17,7 +18,7 @@ interface DoubtedSentences {
   readonly versions: Both<string | null>;
 }
 
-/** Behind the end of a sentence, or in front of a line. The `1. ` of a list ends no sentence. */
+/** Matches after the end of a sentence or at the start of a line. A list's `1. ` doesn't end a sentence. */
 const sentenceStart = /(?<=[.!?] )(?<!^[ \t>]{0,40}\d{1,9}\. )(?! )|(?<=[。！？\n])/m;
 
 export function doubtedSentences(result: string, texts: Both<string | null>): DoubtedSentences {
@@ -27,7 +28,7 @@ export function doubtedSentences(result: string, texts: Both<string | null>): Do
   const merged = sentencesOf(result);
   const written = [sentencesOf(first), sentencesOf(second)] as const;
   const writersAt = (i: number): number => written.filter((sentences) => sentences.at(i) === merged.at(i)).length;
-  // Only in texts that go in step, a sentence can be matched with its counterpart on a side that has changed it.
+  // A changed sentence can only be matched with its counterpart if the texts have the same number of sentences.
   const isInStep = written.every(({ length }) => length === merged.length);
   const neededWriters = isInStep && merged.some((_, i) => writersAt(i) === 0) ? 1 : 2;
   const most = Math.min(merged.length, written[0].length, written[1].length) - 1;
@@ -45,7 +46,7 @@ export function doubtedSentences(result: string, texts: Both<string | null>): Do
   };
 }
 
-/** Joined, the sentences give the text again. */
+/** Concatenating the sentences reproduces the text. */
 export function sentencesOf(text: string): string[] {
   return text.split(sentenceStart);
 }

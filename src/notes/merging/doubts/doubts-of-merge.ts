@@ -1,4 +1,4 @@
-/** Turns doubted places and repeated text into doubts that stay with the note, with the text and the author of each side. */
+/** Turns suspect places and repeated text into persistent merge warnings, which record each side's text and author. */
 import type { Stamp } from '../../stamps/clock.ts';
 import { derivedId, type EditName, type LineId } from '../../stamps/lines.ts';
 import type { DraftDoubt, StampedNote } from '../../stamps/stamped-note.ts';
@@ -59,7 +59,7 @@ export function doubtOf(
   return withinLimit({ id: doubtId(reason, hash), from, text, sides, isCut: false, stamp });
 }
 
-/** Returns the change of a side at a place, or else its nearest change. Null: the side has only deleted lines in the log. */
+/** Returns a side's edit at a place, or else its nearest edit. Null if the side only deleted lines in the log. */
 function nearestEdit(place: LinePlace, side: Side, { places, histories }: AlignedLines): EditName | null {
   const editAt = (each: LinePlace | undefined): EditName | null => {
     if (each === undefined) return null;

@@ -1,4 +1,7 @@
-/** Two changes of one sentence can say something that nobody wrote. This file has the pairs that cannot. */
+/**
+ * Two changes to one sentence can combine to say something that nobody wrote. This file recognises the pairs that
+ * cannot.
+ */
 import { sharedEnds } from '../../stamps/pair-lines.ts';
 import { hasWords, tokensOf, wordsOf } from '../../text/tokens.ts';
 import type { Effort } from '../words/effort.ts';
@@ -6,7 +9,7 @@ import { splitMarker } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { smallestChanges } from '../words/word-changes.ts';
 
-/** One change of a side, as words. */
+/** One side's change, as words. */
 export interface Rewording {
   readonly removed: string;
   readonly added: string;
@@ -39,7 +42,7 @@ export function areHarmless(base: string, texts: Both<string>, isEverywhere: IsE
   });
 }
 
-/** Leaves out the marker of the line, and changes of marks and spaces. */
+/** Ignores the line's marker, and changes to formatting marks and spaces. */
 export function rewordingsOf(base: string, text: string, effort: Effort): Rewording[] {
   const tokens = tokensOf(splitMarker(base).body);
   const wordsEnd = tokens.map(hasWords).lastIndexOf(true) + 1;
@@ -58,8 +61,8 @@ function isItem({ removed, added }: Rewording): boolean {
 }
 
 /**
- * Returns true for “teh” and “the”, or “libary” and “library”. One letter makes another word of “now” and “not”, “hire” and “fire”,
- * “Meier” and “Meyer”, or “Eric” and “Erica”.
+ * Returns true for “teh” and “the”, or “libary” and “library”, but not where one letter makes a different word, as in
+ * “now” and “not”, “hire” and “fire”, “Meier” and “Meyer”, or “Eric” and “Erica”.
  */
 function isCorrection({ removed, added }: Rewording): boolean {
   const [[before, ...moreBefore], [after, ...moreAfter]] = [wordsOf(removed), wordsOf(added)];

@@ -1,5 +1,5 @@
 /**
- * Tells one statement in two wordings from two statements of one pattern.
+ * Distinguishes two wordings of the same statement from two statements that merely share a pattern.
  *
  *     The bus leaves at nine from the gate.    The bus leaves from the gate at ten.    nearly equal
  *     - 用Python写脚本,再测试                    - 用 Python 写脚本，再测试                nearly equal
@@ -18,16 +18,16 @@ export interface Wording extends NoteStatement {
   readonly bag: WordBag;
 }
 
-/** The part of their words that two wordings have in common. */
+/** The fraction of their words that two wordings must share. */
 const leastShare = 0.7;
-/** Shorter statements, such as `Agreed.`, can be right twice, and more so under different headings. */
+/** Shorter statements, such as `Agreed.`, can legitimately appear twice, especially under different headings. */
 const leastWords = { together: 2.5, apart: 7 } as const;
-/** From this length on, a few other words make no other thing. */
+/** At this length or more, a few different words don't make it a different statement. */
 const longWords = { together: 5, apart: 14 } as const;
 const spacesAtChinese = /(?<=\p{sc=Han}\p{P}?) |(?<=\w) (?=\p{sc=Han})/gu;
 const article = /^(?:an?|the|[的了])$/;
 
-/** Case, spaces, punctuation and the width of characters are no difference. */
+/** Ignores case, spaces, punctuation and character width. */
 export function wordingOf(statement: NoteStatement): Wording {
   return { ...statement, bag: bagOf(statement.text) };
 }
@@ -53,9 +53,9 @@ function isRespaced(a: Wording, b: Wording): boolean {
   return hasSameWords && bodyOf(a) !== bodyOf(b);
 }
 
-/** The entries of a list often follow one pattern, so another name, number or heading makes another entry. */
+/** List entries often share a pattern, so a different name, number or heading means a different entry. */
 function areOneEntry(a: Wording, b: Wording, length: number): boolean {
-  // Equal entries that stay twice are two expenses, or parts of two forms (lines/equal-lines.ts).
+  // Identical entries that were both kept are two expenses, or belong to two forms (lines/equal-lines.ts).
   if (a.text === b.text && (hasNumber(a.text) || length < leastWords.apart)) return false;
   if (length < longWords.apart || isRow(a.text)) return a.context === b.context && onlyAddsWords(a.bag, b.bag);
   return ![a.bag.without(b.bag), b.bag.without(a.bag)].every(({ words }) => hasNumber(words.join(' ')));
@@ -67,7 +67,7 @@ function areOneSection(a: Wording, b: Wording): boolean {
   return onlyAddsWords(bagOf(a.context), bagOf(b.context)) && !areFilledDifferently(linesOf(a), linesOf(b));
 }
 
-/** Returns true if the longer text has all words of the other one in their order, but for articles and typing errors. */
+/** Returns true if the longer text contains all the other's words in order, apart from articles and typos. */
 function onlyAddsWords(a: WordBag, b: WordBag): boolean {
   const [short = [], long = []] = [a, b]
     .map(({ words }) => words.filter((word, i) => i === words.length - 1 || !article.test(word)))
@@ -80,7 +80,7 @@ function onlyAddsWords(a: WordBag, b: WordBag): boolean {
   return found === short.length;
 }
 
-/** An address stays one word, so that two links to one site are not alike. */
+/** A URL counts as one word, so that two links to the same site don't look alike. */
 function bagOf(text: string): WordBag {
   const { body } = splitMarker(withoutCriticMarks(text));
   const withAddresses = body.replace(/https?:\/\/[!-~]+/g, (address) => address.replace(/\W/g, ''));

@@ -1,6 +1,6 @@
 /**
- * A notice passes, but a mark stays until somebody acts. So a doubted place gets a mark only if its result may be false. Any place is
- * a real doubt, unless one of these rules knows it to be harmless.
+ * A notice disappears by itself, but a merge warning remains until someone resolves it, so one is only stored if the
+ * result may be wrong. Every suspect place qualifies unless one of these rules shows it to be harmless.
  */
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
 import { textOf } from '../passages/merge-passage.ts';
@@ -15,7 +15,7 @@ import { hasMostOf, type DoubtedPlace } from './doubted-places.ts';
 import { sentencesOf } from './doubted-sentences.ts';
 import { areHarmless, rewordingsOf, type Rewording } from './harmless-changes.ts';
 
-/** A word that a side has replaced in so many lines is a new name for the same thing. */
+/** A word that one side replaced in this many lines is taken to be a rename. */
 const linesOfRenaming = 3;
 
 export class RealDoubts {
@@ -45,7 +45,7 @@ export class RealDoubts {
     const parent = this.#parentsNow.get(place);
     if (place.breaksStructure !== undefined) return true;
     if (first === second) return false;
-    // A program has no harmless changes.
+    // No change to code is assumed to be harmless.
     if (parent !== undefined && isFence(resultText(parent))) return true;
     if (first !== null && second !== null) return !this.#isHarmlessMerge(place, base, [first, second]);
     const side = first === null ? 1 : 0;
@@ -65,8 +65,9 @@ export class RealDoubts {
   }
 
   /**
-   * A line is harmless if its section is gone and it stands in no other one, if the other side has added an equal line, or if it was
-   * deleted and written again in one section. But a line that the other side has moved and changed stands twice, and is a doubt.
+   * A new line is harmless if its section is gone and it hasn't ended up in another, if the other side added an
+   * identical line, or if it was deleted and retyped in the same section. A line that the other side moved and changed
+   * appears twice, and needs a warning.
    */
   #isHarmlessNewLine(place: LinePlace, side: Side): boolean {
     const [text, parent] = [textOn(place, side), this.#parentsNow.get(place)];
@@ -78,8 +79,8 @@ export class RealDoubts {
   }
 
   /**
-   * A change wins over a deletion. That is harmless unless the line now stands under another parent, is a fragment of a deleted or rewritten
-   * paragraph, or repeats words that the other side has taken elsewhere.
+   * A change wins over a deletion. That is harmless unless the line ends up under a different parent, is a fragment of
+   * a deleted or rewritten paragraph, or repeats words that the other side moved elsewhere.
    */
   #isHarmlessSurvivor(place: LinePlace, base: string, side: Side): boolean {
     const [before, now] = [this.#parentsBefore[side].get(place), this.#parentsNow.get(place)];
@@ -87,7 +88,7 @@ export class RealDoubts {
     return !this.#isFragment(place, side) && !this.#wasTakenElsewhere(base, otherSide(side));
   }
 
-  /** Returns true for a line of a paragraph next to which the other side has deleted or written more of that paragraph. */
+  /** Returns true if the other side deleted or added adjacent lines of the same paragraph. */
   #isFragment(place: LinePlace, side: Side): boolean {
     const isProse = (text: string): boolean => saysSomething(text) && !isListItem(text) && !isRow(text);
     const other = otherSide(side);

@@ -1,4 +1,7 @@
-/** Finds a sentence or section that a merged text has more often than either side, in nearly the same words. Reads only the three texts. */
+/**
+ * Finds near-duplicate sentences and sections that occur more often in the merged text than on either side. Looks only
+ * at the three texts.
+ */
 import type { Text } from '@codemirror/state';
 import { groupBy } from '../places/group-by.ts';
 import { Effort } from '../words/effort.ts';
@@ -10,7 +13,7 @@ import { paragraphsIn, sectionsOf, sentencesIn, type NoteStatement, type TextSpa
 /** The statements of side 0, of side 1, and of the merged text. */
 type Readings = readonly (readonly NoteStatement[])[];
 
-/** Reading a character takes as long as so many comparisons. */
+/** The cost of reading one character, in comparisons. */
 const effortOfCharacter = 20;
 /** A statement is compared only with the first few that have one of its rarest words. */
 const [rareWords, mostCandidates] = [4, 16];
@@ -28,7 +31,7 @@ export function overlap(a: TextSpan, b: TextSpan): boolean {
   return a.from < b.to && b.from < a.to;
 }
 
-/** Leaves out the statements that all three texts have equally often. */
+/** Drops the statements that occur equally often in all three texts. */
 function differing(readings: Readings): Readings {
   const counts = new Map<string, number[]>();
   for (const [i, list] of readings.entries())
@@ -40,7 +43,10 @@ function differing(readings: Readings): Readings {
   return readings.map((list) => list.filter(({ text }) => counts.get(text)?.some((count, _, all) => count !== all[0])));
 }
 
-/** Leaves out the sections whose heading shares no word with another one, so that most merges read no section word by word. */
+/**
+ * Drops sections whose heading shares no word with another heading, so that most merges never compare sections word by
+ * word.
+ */
 function withSimilarHeadings(sections: Readings): Readings {
   const wordsOf = ({ context }: NoteStatement): string[] => [...new Set(WordBag.of(context).words)];
   const byWord = groupBy(sections.at(-1)?.flatMap(wordsOf) ?? [], String);
@@ -59,7 +65,7 @@ function twinsIn([first = [], second = [], merged = []]: Readings): Both<TextSpa
   return result.wordings.flatMap((one): Both<TextSpan>[] => {
     const [other, ...more] = result.like(one);
     if (other === undefined || paired.has(one) || paired.has(other)) return [];
-    // A side that has the statement twice has meant that, or has seen it.
+    // If a side already has the statement twice, its author intended that or has at least seen it.
     const counts = forBoth((side) => new Set([one, other].flatMap((each) => written[side].like(each))).size);
     if (counts.some((count) => count === 0 || count >= 2 + more.length) || effort.remaining === 0) return [];
     const fit = (a: Wording, b: Wording): number => Number(written[0].has(a)) + Number(written[1].has(b));

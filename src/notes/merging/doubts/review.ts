@@ -1,4 +1,7 @@
-/** Reads a finished merge, and finds the places that a person should read again. The note is complete by then, so no rule here can change it. */
+/**
+ * Reviews a finished merge for passages that someone should check. The note is final by then, so no rule here can
+ * change it.
+ */
 import type { Stamp } from '../../stamps/clock.ts';
 import type { MergeFinding } from '../../stamps/findings.ts';
 import type { EditName } from '../../stamps/lines.ts';
@@ -25,7 +28,7 @@ export interface MergeRecord {
 }
 
 export interface Review {
-  /** The marks that stay. */
+  /** The merge warnings to store with the note. */
   readonly doubts: readonly DraftDoubt[];
   /** The reasons for a notice. */
   readonly findings: readonly MergeFinding[];
@@ -42,7 +45,10 @@ export function review(alignment: AlignedLines, record: MergeRecord, merged: Sta
   return { doubts, findings: alignment.places.flatMap(findingsAt) };
 }
 
-/** A merge by position has guessed nothing, but both sides may have written nearly the same. `edits`: the last one of each side. */
+/**
+ * A merge by position involves no guesswork, but the two sides may have written nearly the same thing. `edits` holds
+ * each side's last edit.
+ */
 export function reviewRepetitions(
   notes: Both<StampedNote>,
   edits: Both<EditName | null>,

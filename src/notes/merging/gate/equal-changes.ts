@@ -1,6 +1,6 @@
 /**
- * The exceptions for text that both sides have written, and that stands once. `dueWords` has the usual case, in which both sides have
- * a word more often than the base.
+ * The gate's exceptions for text that both sides wrote and that was deduplicated. `dueWords` handles the usual case, in
+ * which both sides have more copies of a word than the base.
  */
 import { sameStamp } from '../../stamps/clock.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
@@ -18,7 +18,8 @@ export function equalLines(missing: WordCounts, result: readonly StampedLine[], 
 }
 
 /**
- * Returns the old words that both sides have also written next to the same word. Their counts hide that, if a side deletes another one:
+ * Returns existing words that both sides also inserted next to the same word. Word counts alone miss this if one side
+ * deletes another copy:
  *
  *     base      Take bus. Bring a tea.
  *     side 0    Take a bus. Bring a tea.
@@ -46,7 +47,7 @@ function newPairs(places: readonly LinePlace[], deleted: readonly string[] = [])
   return forBoth((side) => pairsIn(places.map((place) => textOn(place, side))).without(old));
 }
 
-/** A pair ends with its clause, so a join of two sentences or items writes none. */
+/** Word pairs don't cross clauses, so joining two sentences or items creates none. */
 function pairsIn(lines: readonly string[]): WordCounts {
   const pairs = new WordCounts();
   for (const words of lines.flatMap((line) => line.split(/[.,!?] |[。，！？]/)).map(countedWords))

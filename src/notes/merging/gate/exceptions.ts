@@ -1,4 +1,4 @@
-/** The documented changes for which a merge may drop a word. One more is in `countedWords`: a footnote may get a new number. */
+/** The documented cases in which a merge may drop a word. `countedWords` has one more: a footnote may be renumbered. */
 import { hasSeen, sameStamp } from '../../stamps/clock.ts';
 import { isMechanical, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { isRepeated } from '../../stamps/repeated-edits.ts';
@@ -44,7 +44,7 @@ export function knownWords(places: readonly LinePlace[], side: Side, plain: Plai
   return known;
 }
 
-/** Leaves out the words that an exception allows to be missing. */
+/** Removes the missing words that an exception accounts for. */
 export function withoutExcused(missing: WordCounts, touched: TouchedLines, plain: PlainMerge): WordCounts {
   if (missing.size === 0) return missing;
   const { places } = touched;
@@ -58,14 +58,17 @@ export function withoutExcused(missing: WordCounts, touched: TouchedLines, plain
   return new WordCounts([...missing.without(equalWords(touched, plain))].filter(([word]) => !excused.has(word)));
 }
 
-/** A side that changes `#trip` to `trip` takes the tag, but keeps the word. */
+/** Changing `#trip` to `trip` removes the tag but keeps the word. */
 function isStillText(tag: string, { places, words: { kept } }: TouchedLines): boolean {
   const isOnBothSides = (word: string): boolean =>
     places.some((place) => sides.every((side) => countedWords(textOn(place, side)).includes(word)));
   return countedWords(tag).every((word) => !kept.has(word) && isOnBothSides(word));
 }
 
-/** A rename gives way to a deletion and to a later rename. But a line that has grown also has a word or tag of a person. */
+/**
+ * A rename loses to a deletion or a later rename. But if the line has grown, it also contains a word or tag that
+ * someone typed.
+ */
 function renamedTags(places: readonly LinePlace[], { tags }: PlainMerge): string[] {
   const lengthOf = (text: string): number => text.trim().split(/[\s,，、]+/).length;
   return places.flatMap(({ id, base, lines, isChanged }) =>
@@ -77,7 +80,10 @@ function renamedTags(places: readonly LinePlace[], { tags }: PlainMerge): string
   );
 }
 
-/** Returns the old tags that one side has renamed or removed, with their children. They also leave the lines of the other side. */
+/**
+ * Returns the tags that one side renamed or removed, with their children. They are removed from the other side's lines
+ * too.
+ */
 export function takenTags({ lines, notes, histories, tags: byLine }: PlainMerge): string[] {
   const tags = forBoth((side) => [...new Set([...byLine[side].values()].flat().map(tagKey))]);
   if (tags.flat().length === 0) return [];
@@ -91,7 +97,10 @@ export function takenTags({ lines, notes, histories, tags: byLine }: PlainMerge)
   return tags.flat().filter((tag) => [...withParentTags([tag])].some(isTaken));
 }
 
-/** The log has changed `[[Plan]]` to `[[Trip]]`. A person's change of that link, or a deletion of its line, wins. */
+/**
+ * The state machine updated `[[Plan]]` to `[[Trip]]`. A user's change to that link, or deletion of its line, takes
+ * precedence.
+ */
 function updatedLinks(place: LinePlace): string[] {
   return place.linkUpdate === null ? [] : (textOn(place, place.linkUpdate).match(/\[\[[^[\]|]*/g) ?? []);
 }
@@ -112,7 +121,7 @@ function finishedOnBothSides(place: LinePlace, missing: WordCounts): string[] {
   if (!place.isChanged.every(Boolean)) return [];
   const [base, words] = [WordCounts.in([place.base ?? '']), forBoth((side) => WordCounts.in([textOn(place, side)]))];
   const added = forBoth((side) => [...words[side].without(base).keys()]);
-  // A key in flight can be one of the copies, which the base then lacks.
+  // One of the copies may be a keystroke in flight, which the base doesn't have.
   const hasKeyInFlight = place.baseDoubts.unanswered !== null;
   const hasFinished = (side: Side, word: string): boolean =>
     (hasKeyInFlight || words[side].of(word) < base.of(word)) &&

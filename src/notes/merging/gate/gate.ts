@@ -25,7 +25,10 @@ export interface CheckedMerge extends VersionWithFindings {
   readonly isMended: boolean;
 }
 
-/** Longer notes get the plain merge. The rules take about three times as long, and block the member meanwhile. */
+/**
+ * Longer notes get the plain merge, because the rules take about three times as long and block the member while they
+ * run.
+ */
 const mostLines = 50_000;
 
 export function mergeChecked(
@@ -68,7 +71,7 @@ export function restampedVersion(
   return completed(mergedVersion(theirs, own, withStamps(lines, plain), plain.stamp), doubts, plain);
 }
 
-/** Adds the doubts of this merge, and the earlier texts that the next one needs. */
+/** Adds this merge's warnings, and the earlier texts that the next merge will need. */
 function completed(note: StampedNote, doubts: readonly DraftDoubt[], { histories }: PlainMerge): StampedNote {
   const replacedInLog = sides.flatMap((side) => histories.replacedInLog(side));
   const earlier = replacedInLog.length === 0 ? note.earlier : joinEarlier(replacedInLog, note.earlier);
@@ -81,8 +84,9 @@ export function needsRules(a: StampedNote, b: StampedNote): boolean {
 }
 
 /**
- * The first side breaks ties and gives the order of the common lines, so the choice must not depend on who merges. The side with more
- * of the log comes first: if committed lines changed places, a keystroke on its way to the log would miss its line.
+ * The first side breaks ties and determines the order of common lines, so the choice must not depend on who merges. The
+ * side that has seen more of the log goes first, because reordering committed lines would make an in-flight keystroke
+ * miss its line.
  */
 export function asSides(a: StampedNote, b: StampedNote): Both<StampedNote> {
   const logSteps = (clock: Clock): number =>

@@ -1,4 +1,4 @@
-/** The gate's invariants about the order of lines. A line that a person has moved has a new ID, so they never undo a move. */
+/** The gate's line-order invariants. A line that a user moved has a new ID, so enforcing them never undoes a move. */
 import { derivedId, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { equalKeys, pairInTurn, type Pairing } from '../../stamps/pair-lines.ts';
 import { textOf } from '../passages/merge-passage.ts';
@@ -12,7 +12,7 @@ export class LineOrder {
   readonly #plain: PlainMerge;
   /** The lines that both sides have in the same order. */
   readonly #agreed: ReadonlySet<LineId>;
-  /** Two earlier merges can have arranged the same new lines differently. The order of the first side wins then. */
+  /** Two earlier merges may have ordered the same new lines differently, in which case the first side's order wins. */
   readonly #sidesDisagree: boolean;
 
   constructor(plain: PlainMerge) {
@@ -22,7 +22,10 @@ export class LineOrder {
     this.#sidesDisagree = this.#agreed.size < first.length + second.length - plain.aligned.size;
   }
 
-  /** Moves back the lines that a proposal has taken out of the agreed order, whatever IDs it gave them. Null: there are none. */
+  /**
+   * Moves lines back into the agreed order, whatever IDs the proposal gave them. Returns null if none were out of
+   * order.
+   */
   restore(lines: readonly StampedLine[]): StampedLine[] | null {
     const expected = this.#recognizedIn(lines);
     const inPlace = new Set(equalKeys(expected, lines).map(([i]) => expected[i]));
@@ -35,8 +38,8 @@ export class LineOrder {
   }
 
   /**
-   * Returns a new ID for each line that has left the order of a side. A later merge takes the order of common IDs from one version, so
-   * it would move such a line back. Under a new ID, the line counts as cut and pasted.
+   * Returns a new ID for each line that is out of order relative to either side. A later merge takes the order of
+   * shared IDs from one version and would move the line back, whereas a new ID makes it count as cut and pasted.
    */
   newIds(lines: readonly StampedLine[]): ReadonlyMap<LineId, LineId> {
     const agreedFirst: Pairing<LineId> = (before, after) =>
@@ -57,7 +60,7 @@ export class LineOrder {
   /** Finds the agreed lines in a proposal by their text, in the agreed order. Only a unique text identifies a line. */
   #recognizedIn(lines: readonly StampedLine[]): StampedLine[] {
     const written = groupBy(this.#plain.lines.flat(), ({ text }) => text);
-    // The order of properties means nothing, and the versions of a conflict must stay together.
+    // Property order doesn't matter, and the versions in a conflict must stay together.
     const inConflicts = new Set(quotesIn(lines, ({ text }) => text).flatMap(({ first, all }) => [...first, ...all]));
     const movable = lines.slice(lineCountOfProperties(textOf(lines))).filter((line) => !inConflicts.has(line));
     const proposed = groupBy(movable, ({ text }) => text);

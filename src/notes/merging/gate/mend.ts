@@ -1,5 +1,5 @@
 /**
- * Gives two versions to a passage in which the rules have lost a word. The second one is the line as a side has it:
+ * Turns a passage in which the rules lost a word into a conflict, whose second version is one side's original line:
  *
  *     side 0               side 1                proposed      result
  *     Bring tea. Go on.    Bring tea. Go now.    Go on now.    Go on now.
@@ -32,17 +32,17 @@ interface MendedLines {
 /** A line of one side that has lost words in the merge. */
 interface HarmedLine {
   readonly side: Side;
-  /** Without the mark of a quote. */
+  /** Without the blockquote marker. */
   readonly line: StampedLine;
-  /** The line of the result that has the rest of it. */
+  /** The result line that contains what is left of it. */
   readonly heir: StampedLine | undefined;
   readonly editors: MergeFinding['editors'];
 }
 
-/** In a larger merge, a line finds its heir only by its ID. */
+/** In larger merges, a line's heir is looked up by ID only. */
 const mostComparedLines = 200;
 
-/** Returns null if the proposed lines lose and invent nothing. */
+/** Returns null if the proposed lines neither lose nor invent anything. */
 export function mend(proposed: readonly StampedLine[], plain: PlainMerge, sign: Signer): MendedLines | null {
   const findings: MergeFinding[] = [];
   let [lines, touched] = [proposed, touchedIn(proposed, plain)];
@@ -64,7 +64,10 @@ export function mend(proposed: readonly StampedLine[], plain: PlainMerge, sign: 
   return lines === proposed ? null : { lines: withoutTakenTags(lines, proposed, plain), findings };
 }
 
-/** An invented line gets the text of a side, and an invented second version leaves. The count of words then finds what is missing. */
+/**
+ * Replaces an invented line with one side's text, and drops an invented second version. The word count then finds what
+ * is missing.
+ */
 function withoutInventions(
   lines: readonly StampedLine[],
   invented: ReadonlySet<StampedLine>,
@@ -79,7 +82,10 @@ function withoutInventions(
     .map((line) => (invented.has(line) ? { ...line, text: textOfSide(line) } : line));
 }
 
-/** Returns few lines that have all lost words, in the order of the note. Many lines have a lost “the”, but only one heir lacks it. */
+/**
+ * Returns a small set of lines that contain all the lost words, in document order. Many lines may contain a lost “the”,
+ * but only one line's heir lacks it.
+ */
 function harmedLines(lost: WordCounts, { places, result }: TouchedLines, plain: PlainMerge): HarmedLine[] {
   const heirOf = heirsIn(result);
   const candidates = places.flatMap(({ id, lines }) =>
@@ -105,7 +111,7 @@ function harmedLines(lost: WordCounts, { places, result }: TouchedLines, plain: 
   return candidates.filter((candidate) => chosen.has(candidate));
 }
 
-/** The heir of a line has its ID, or else most of its words. */
+/** A line's heir is the result line with the same ID or, failing that, most of its words. */
 function heirsIn(result: readonly StampedLine[]): (line: StampedLine, words: WordCounts) => StampedLine | undefined {
   const byId = new Map(result.map((line) => [line.id, line]));
   const compared = result.slice(0, mostComparedLines).map((line) => ({ line, words: WordCounts.in([line.text]) }));
@@ -139,8 +145,9 @@ function withSecondVersions(
 }
 
 /**
- * A quote follows its heir, or else the line that its side has above it. But it never stands within other versions or the properties.
- * Two copies of a line do not share an heir, because a later merge keeps only one of its equal quotes.
+ * A quote goes after its heir, or else after the line that precedes it on its side, but never inside another conflict
+ * or the properties. Two copies of a line don't share an heir, because a later merge would deduplicate their identical
+ * quotes.
  */
 function positionsIn(
   lines: readonly StampedLine[],
@@ -179,7 +186,7 @@ function positionsIn(
   };
 }
 
-/** A tag can share its note with visitors. So a tag that a side has taken from the note never returns with a mended line. */
+/** A tag can share its note with visitors, so repairing a line must never reintroduce a tag that one side removed. */
 function withoutTakenTags(
   lines: readonly StampedLine[],
   proposed: readonly StampedLine[],

@@ -1,4 +1,4 @@
-/** The gate's own reading of two versions, by their stamps. No rule can change it. */
+/** The gate's independent view of the two versions, based only on their stamps. No merge rule can affect it. */
 import { taggedLines } from '../../markdown/tags/tagged-lines.ts';
 import type { Stamp } from '../../stamps/clock.ts';
 import type { LineId, StampedLine } from '../../stamps/lines.ts';
@@ -40,7 +40,7 @@ export class PlainMerge {
     return this.#tags;
   }
 
-  /** Undefined: the line is deleted, or both sides have changed it. */
+  /** Returns undefined if the line was deleted, or changed by both sides. */
   keptLine(id: LineId): StampedLine | undefined {
     const aligned = this.aligned.get(id);
     return aligned?.type === 'common' || aligned?.type === 'unseen' ? aligned.line : undefined;

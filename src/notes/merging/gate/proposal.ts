@@ -1,4 +1,4 @@
-/** The rules of a merge only propose. Their lines have no stamps, so nothing but the gate can make a version of them. */
+/** The merge rules only make a proposal. Its lines have no stamps, so only the gate can turn them into a version. */
 import { sameStamp, type Stamp } from '../../stamps/clock.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import type { StampedNote } from '../../stamps/stamped-note.ts';

@@ -15,7 +15,7 @@ export interface TouchedScopes {
   readonly byAnyone: TouchedLines;
 }
 
-/** Some lines on both sides, and the lines that a merge has made of them. */
+/** A set of lines on both sides, and what the merge turned them into. */
 export interface TouchedLines {
   readonly places: readonly LinePlace[];
   readonly result: readonly StampedLine[];

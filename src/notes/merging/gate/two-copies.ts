@@ -1,6 +1,6 @@
 /**
- * A word that both sides have may go for only one reason: the base has it twice, and each side has deleted another copy. That is usual
- * for “the”. This file has the two cases in which it is a loss.
+ * A word that both sides have may only be dropped if the base has it twice and each side deleted a different copy, as
+ * often happens with “the”. This file detects the two cases in which that is still a loss.
  */
 import { stampKey } from '../../stamps/clock.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
@@ -34,7 +34,10 @@ function deletedByPeople({ notes: [, { earlier }], lines, histories }: PlainMerg
   return WordCounts.in(replaced).without(WordCounts.in([...typed.values()]));
 }
 
-/** A list has `- milk` twice, and two people each delete another one. Both want to keep the milk. Under two headings, they do not. */
+/**
+ * If a list has `- milk` twice and two people each delete a different copy, both mean to keep one. That doesn't apply
+ * if the copies are under different headings.
+ */
 function lastCopies(missing: WordCounts, { places }: TouchedLines, { lines }: PlainMerge): WordCounts {
   const deletions = forBoth((side) => groupBy(places, (place) => deletedSentences(place, side)));
   const twice = [...deletions[0].keys()].filter((text) => text !== '' && deletions[1].has(text));

@@ -17,13 +17,16 @@ import type { TouchedLines, TouchedScopes } from './touched-lines.ts';
 import { lostCopies } from './two-copies.ts';
 import { countedWords, WordCounts } from './word-counts.ts';
 
-/** Counts in the lines that the merge has rewritten or dropped. This is the sharper count. */
+/** Counts lost words in the lines that the merge rewrote or dropped. This is the stricter check. */
 export function lostByRules({ byMerge, byAnyone }: TouchedScopes, plain: PlainMerge): WordCounts {
   const missing = missingWords(byMerge, plain);
   return withoutExcused(missing.without(equalLines(missing, byAnyone.result, plain)), byMerge, plain);
 }
 
-/** Counts in all touched lines. The plain merge can lose words too, if earlier merges have each dropped another copy. */
+/**
+ * Counts lost words in all touched lines. Even the plain merge can lose words, if earlier merges each dropped a
+ * different copy.
+ */
 export function lostInAll({ byAnyone }: TouchedScopes, plain: PlainMerge): WordCounts {
   const { words } = byAnyone;
   const [first, second] = words.ofSides;
@@ -48,7 +51,7 @@ export function inventedLines({ byMerge }: TouchedScopes, plain: PlainMerge): re
   return byMerge.result.filter(({ text }) => countedWords(text).some((word) => !written.has(word)));
 }
 
-/** Returns how often the result must have each word. */
+/** Returns how many times each word must appear in the result. */
 function dueWords(base: WordCounts, ofSides: Both<WordCounts>, added: Both<WordCounts>): WordCounts {
   const due = new WordCounts();
   for (const word of new Set([...ofSides[0].keys(), ...ofSides[1].keys()])) {

@@ -1,4 +1,4 @@
-/** The gate counts words by itself, so that a fault in the tokens of the rules cannot hide a loss. */
+/** The gate has its own tokeniser, so that a bug in the rules' tokeniser cannot hide a loss. */
 import { isVersionHeading } from '../../text/second-version.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 
@@ -8,7 +8,7 @@ const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
 /** The new words of a suggestion count from the moment it is accepted. In the base, they would make a rejection look like their deletion. */
 const suggestedWords = /→ "[^→{}]*"<<\}/g;
 
-/** Leaves out the parts that a merge writes itself: the heading of a version, the marker of a line, and the label of a footnote. */
+/** Ignores what a merge generates itself: conflict headings, line markers and footnote labels. */
 export function countedWords(line: string): string[] {
   if (isVersionHeading(line)) return [];
   return (
@@ -27,7 +27,7 @@ export class WordCounts extends Map<string, number> {
     return this.get(each) ?? 0;
   }
 
-  /** Returns the words that `other` has less often. */
+  /** Returns the multiset difference: the words in excess of those in `other`. */
   without(other: WordCounts): WordCounts {
     const rest = new WordCounts();
     for (const [each, count] of this) if (count > other.of(each)) rest.set(each, count - other.of(each));

@@ -2,7 +2,7 @@
 import { cellsOf, isBlank, isHeading, isListItem, isRow, parentsOf, splitMarker } from '../words/line-syntax.ts';
 import { WordBag } from '../words/word-bag.ts';
 
-/** A shorter line, such as `Agreed.`, can be right at two places. */
+/** A shorter line, such as `Agreed.`, can legitimately appear twice. */
 const tellingWords = 8;
 
 export function isTelling(line: string): boolean {
@@ -38,7 +38,7 @@ export function blockEnds(lines: readonly string[]): Set<number> {
 }
 
 /**
- * Returns true if two texts look like one form with different answers: both have a field, but not the same line for it.
+ * Returns true if two texts look like the same form filled in differently: they share a field, but its lines differ.
  *
  *     Name: Meier         Name:
  *     | Name | Meier |    | Name | Okafor |

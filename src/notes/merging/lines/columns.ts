@@ -51,8 +51,8 @@ function changedLayout(head: LinePlace, rows: readonly LinePlace[]): Layout | nu
 }
 
 /**
- * Gives the merged columns to the base of a row, and to its text on the sides that changed it. A row that does not fit them is
- * doubted. A row that one side deleted stays deleted if the other side only changed the columns.
+ * Reshapes a row's base, and its text on the sides that changed it, to the merged columns. A row that doesn't fit gets
+ * a warning. A row that one side deleted stays deleted if the other only changed the columns.
  */
 function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, stamp: Stamp): void {
   const oldBase = row.base;
@@ -74,13 +74,13 @@ function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, sta
   }
 }
 
-/** An empty cell in a new column is no change that keeps a deleted row. */
+/** An empty cell in a new column isn't enough of a change to keep a deleted row. */
 function hasOnlyNewColumns(row: LinePlace, side: Side, { base, ofSides }: Layout): boolean {
   if (isSame(ofSides[side], base) || row.baseDoubts.isOutdated) return false;
   return isSame(cellsOf(textOn(row, side)), cellsOf(row.base ?? ''));
 }
 
-/** Returns the rows of each table of one side, by its head. The head is the first row. */
+/** Returns the rows of each table on one side, keyed by header row. */
 function tablesOf(order: readonly LinePlace[], side: Side): Map<LinePlace, LinePlace[]> {
   const tables = new Map<LinePlace, LinePlace[]>();
   let rows: LinePlace[] | null = null;
@@ -113,7 +113,7 @@ function columnsOf(head: LinePlace, rows: readonly LinePlace[], side: Side): Col
   for (const isSameColumn of rules)
     for (const j of names.keys())
       columns[j] ??= [...old.keys()].find((i) => !columns.includes(i) && isSameColumn(i, j)) ?? null;
-  // Two new columns without a name are different columns. Their made-up names begin with a bar, as no real name does.
+  // Two unnamed new columns are distinct. Their placeholder names start with a pipe, which no real name can.
   const nameOf = (j: number): string =>
     names[j] === '' || names.indexOf(names[j] ?? '') < j ? `|${side} ${j}` : (names[j] ?? '');
   return columns.map((column, j) => column ?? nameOf(j));

@@ -1,6 +1,6 @@
 /**
- * Two edits on their way to the log can stand in one order there, and in the other order in a draft. The log's order wins, and each
- * person's further lines must not pass their own earlier ones:
+ * Two in-flight edits can be ordered one way in the log and the other way in a draft. The log's order wins, and each
+ * author's later lines must not overtake their earlier ones:
  *
  *     the log     the draft     result
  *     Bo 1        Ana 1         Bo 1

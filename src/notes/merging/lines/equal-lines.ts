@@ -1,6 +1,7 @@
 /**
- * Two people who each add `- milk` to one list mostly mean the same milk, but the merge cannot know. So equal new lines become one
- * with a notice. Entries with a number, such as `| bus ticket | 3 |`, are often two expenses: both stay, also with a notice.
+ * Two people who each add `- milk` to a list usually mean the same milk, but the merge can't be sure, so identical new
+ * lines are deduplicated with a notice. Entries with a number, such as `| bus ticket | 3 |`, are often separate
+ * expenses, so both are kept, again with a notice.
  */
 import type { Stamp } from '../../stamps/clock.ts';
 import { sameEdit } from '../../stamps/lines.ts';
@@ -24,10 +25,12 @@ export function keepOnce(kept: LinePlace, twin: LinePlace, side: Side, stamp: St
   twin.finding = null;
 }
 
-/** Returns true if two equal new lines must both stay. */
+/** Returns true if two identical new lines must both be kept. */
 export type AmountTest = (a: LinePlace, b: LinePlace) => boolean;
 
-/** A line with a number is no entry of its own if both sides have brought it back, or have put it in the place of one old line. */
+/**
+ * A line with a number isn't a separate entry if both sides restored it, or both used it to replace the same old line.
+ */
 export function amountTest(alignment: AlignedLines, parents: Both<Parents>, effort: Effort): AmountTest {
   const { deletedByBoth, wasDeleted } = alignment;
   const isCorrection = (text: string): boolean =>

@@ -1,6 +1,6 @@
 /**
- * A line that a side has joined to another line, its *holder*, stands exactly once. A passage has this effect for most joins of
- * neighbours. This rule has it for all others, such as a line that was moved first. The holder gets a notice.
+ * A line that one side joined to another line, its *holder*, must appear exactly once. Passages take care of most joins
+ * between adjacent lines; this rule handles the rest, such as a line that was moved first. The holder gets a notice.
  *
  *     the other side has            the words of the line
  *     changed the line              stay in the holder, with that change
@@ -23,7 +23,7 @@ import { isAgreed } from '../words/merged-text.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 
-/** A single word is in another line by chance. */
+/** A single word could appear in another line by chance. */
 const fewestWords = 2;
 
 interface Context {
@@ -69,7 +69,10 @@ function holderOf(old: string, candidates: readonly LinePlace[], side: Side, eff
   return more.length === 0 ? holder : undefined;
 }
 
-/** Returns true if an old line has kept its own words, and has got the whole text. Any other holder may be merely similar. */
+/**
+ * Returns true if an existing line kept its own words and gained the whole text. Any other holder may be merely
+ * similar.
+ */
 function isJoinedTo(holder: LinePlace, old: string, side: Side): boolean {
   const base = holder.base ?? '';
   return saysSomething(base) && !isReplaced(base, textOn(holder, side)) && resultText(holder).includes(bodyOf(old));
@@ -88,7 +91,7 @@ function carryChange(place: LinePlace, holder: LinePlace, context: Context): voi
   const { stamp, effort } = context;
   const [[changed], [target], base] = [place.result, holder.result, place.base ?? ''];
   if (changed === undefined || target === undefined) return;
-  // A tick stays with its own task, and a line without any old word is another line.
+  // A tick stays with its own task, and a line that keeps none of its words is a different line.
   const hasOtherBox = splitMarker(changed.text).marker[2] !== splitMarker(base).marker[2];
   if (hasOtherBox || WordBag.of(base).shared(WordBag.of(changed.text)) === 0) return;
   const { marker, body } = splitMarker(target.text);
@@ -106,8 +109,8 @@ function carryChange(place: LinePlace, holder: LinePlace, context: Context): voi
 }
 
 /**
- * Both sides took a line away, and at least one joined it to an old line. It stays there, and leaves the other place.
- * If it was also reworded, its copy from a line of its own becomes a second version.
+ * Both sides moved a line, and at least one joined it to an existing line. It is kept there and removed from the other
+ * place. If it was also reworded, the standalone copy becomes the second version of a conflict.
  */
 function keepOneCopy(body: string, holders: Both<LinePlace>, context: Context): void {
   const { stamp } = context;

@@ -51,7 +51,10 @@ export function pairMoves(alignment: AlignedLines, effort: Effort): Set<LinePlac
   return applyMoves([...ofOneSide, ...ofBothSides], alignment);
 }
 
-/** Returns true if the base has left a line on one side: the line is deleted, emptied by a cut, or holds something else now. */
+/**
+ * Returns true if a line no longer holds its base text on one side, because it was deleted, emptied by a cut or
+ * overwritten.
+ */
 function hasLeft(place: LinePlace, side: Side): boolean {
   const { base, lines } = place;
   if (base === null || lines[side]?.text === base || !saysSomething(base)) return false;
@@ -60,7 +63,7 @@ function hasLeft(place: LinePlace, side: Side): boolean {
   return !saysSomething(text) || (place.isChanged[otherSide(side)] && isReplaced(base, text));
 }
 
-/** Returns null if the new line is rather another line with the same words. Then both lines stay. */
+/** Returns null if the new line is more likely a different line with the same words, in which case both are kept. */
 function moveOfOneSide(
   from: LinePlace,
   to: LinePlace | undefined,
@@ -72,7 +75,7 @@ function moveOfOneSide(
   const [base, changed] = [from.base ?? '', textOn(from, otherSide(mover))];
   const move = { old: from, from, to, mover, base, isDoubtful: false };
   if (!from.isChanged[otherSide(mover)]) return move;
-  // The other side's `- beer` in the place of `- milk` must not take a `- milk` that was written anew.
+  // If the other side replaced `- milk` with `- beer`, that must not overwrite a newly written `- milk`.
   if (isReplaced(base, changed)) return null;
   const hasSameParent = haveSameParent(mover === 0 ? [to, from] : [from, to], parents);
   const changesTick = boxOf(changed) !== boxOf(base);
@@ -93,8 +96,8 @@ function hasReplacedParent(from: LinePlace, to: LinePlace, mover: Side, parents:
 }
 
 /**
- * A line that both sides moved stands once, where side 0 put it. If one side typed it again under another heading, it is a line of
- * its own.
+ * A line that both sides moved is kept once, where side 0 put it. If one side retyped it under another heading, it is a
+ * separate line.
  */
 function moveOfBothSides(
   { place: old, text: base }: DeletedLine,

@@ -18,7 +18,7 @@ interface Gap {
 
 /** The lines that one side has in a gap. */
 type Run = LinePlace[];
-/** Returns true if a line of each side count as one. */
+/** Returns true if two lines, one from each side, count as the same line. */
 type TwinTest = (a: LinePlace, b: LinePlace) => boolean;
 
 /** Orders the lines that both sides added in one gap, and handles equal ones. */
@@ -108,7 +108,10 @@ function arrange(gap: Gap, stamp: Stamp, areTwoAmounts: AmountTest): LinePlace[]
   return [...new Set([quotes, start, ofAbove, between, ofBelow].flat())];
 }
 
-/** A person who has changed the line above has written on from there (-1). One who has changed the line below has written up to it (1). */
+/**
+ * Returns -1 if the author changed the line above, and so continued from it, or 1 if they changed the line below, and
+ * so led up to it.
+ */
 function leaningOf(run: Run, { above, below }: Gap): number {
   const side = run[0]?.owner ?? null;
   return side === null ? 0 : Number(below?.isChanged[side] ?? false) - Number(above?.isChanged[side] ?? false);

@@ -1,7 +1,8 @@
 /**
- * Two people bring back the same deleted text, by undo, from the history or by pasting. They get it once, with a notice. The sign is a
- * *block*: the lines that one edit wrote. Two blocks are one text if they have mostly equal lines under the same parent, and if the note
- * has lost these lines. Other blocks are one text only if they do not differ, because two people may have filled in the same form.
+ * When two people restore the same deleted text, by undo, from the history or by pasting, it is kept once, with a
+ * notice. The rule compares *blocks*: the lines written by a single edit. Two blocks are the same text if their lines
+ * mostly match, have the same parent, and were previously deleted from the note. Other blocks must not differ, because
+ * two people may have filled in the same form.
  *
  *     side 0 pastes    side 1 pastes, and types on    result
  *     ## Food          ## Food                        ## Food
@@ -22,7 +23,7 @@ import { WordBag } from '../words/word-bag.ts';
 import { areFilledDifferently, isEntry, isTelling } from './blocks.ts';
 import { keepOnce, type AmountTest } from './equal-lines.ts';
 
-/** With the lines that were changed or added within it later. */
+/** Includes lines that were later changed or added within it. */
 type Block = readonly LinePlace[];
 type Twins = Both<LinePlace>;
 
@@ -74,7 +75,7 @@ function blocksOf(order: readonly LinePlace[], side: Side): Block[] {
   return blocks.filter((block) => !block.some((place) => isVersionHeading(textOn(place, side))));
 }
 
-/** Pairs the lines with equal words, and then each line in which a side has only typed on. */
+/** Pairs lines with identical words, then lines that one side has merely extended. */
 function twinsIn(blocks: Both<Block>, parents: Both<Parents>): Twins[] {
   const lines = forBoth((side) => blocks[side].filter((place) => saysSomething(textOn(place, side))));
   const texts = forBoth((side) => lines[side].map((place) => textOn(place, side)));

@@ -15,7 +15,8 @@ import type { Both } from '../words/sides.ts';
 const mostThreads = 200;
 
 /**
- * Adds the suggestions that both sides have accepted to the base. Otherwise their words would stand twice if each side writes on:
+ * Applies the suggestions that both sides accepted to the base. Otherwise their words would be duplicated if both sides
+ * kept typing:
  *
  *     base      at nine, with the suggestion “nine sharp”
  *     side 0    at nine sharp today

@@ -1,7 +1,7 @@
 /**
- * Comments take no part in the merge of words, so they never cause two versions. Their marks are taken out of the texts, merged as a
- * set, and put into each version of the result. If one side comments on “nine” and the other changes it to “ten”, the result
- * has the comment on “ten”.
+ * Comments are excluded from the word merge, so they never cause a conflict. Their marks are stripped from the texts,
+ * merged as a set, and reinserted into each version of the result. If one side comments on “nine” and the other changes
+ * it to “ten”, the comment ends up on “ten”.
  */
 import { numbering, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
@@ -62,7 +62,10 @@ function placedMarks(text: string): PlacedMark[] {
   });
 }
 
-/** Returns a function that finds the place of a mark in `after`. A commented range takes in the words that replace its edge. */
+/**
+ * Returns a function that maps a mark's position into `after`. A commented range grows to include words that replace
+ * its edge.
+ */
 function positionsIn(after: string, before: string, effort: Effort): (mark: PlacedMark) => number {
   const tokens = tokensOf(before);
   const offsets = [0];
@@ -81,7 +84,7 @@ function positionsIn(after: string, before: string, effort: Effort): (mark: Plac
   };
 }
 
-/** A mark before a bullet, or before the first bar of a row, would make text of it. */
+/** A mark before a bullet, or before a row's first pipe, would turn it into plain text. */
 function behindMarker(text: string, position: number): number {
   const start = position === 0 ? 0 : text.lastIndexOf('\n', position - 1) + 1;
   const { marker, body } = splitMarker(text.slice(start));

@@ -17,7 +17,7 @@ import { guardEntries } from './replaced-entries.ts';
 
 export function mergePassage(passage: Passage, isTableHead: boolean, effort: Effort): MergedText {
   const texts = forBoth((side) => textOf(passage.lines[side]));
-  // Two laptops in different time zones give one second version different headings.
+  // Laptops in different time zones generate different headings for the same conflict.
   if (texts.every(isVersionHeading)) return agreed(texts[0] < texts[1] ? texts[0] : texts[1]);
   const bare = forBoth((side) => withoutCriticMarks(texts[side]));
   const base = passage.base === null ? null : withoutCriticMarks(withAcceptedByBoth(passage.base, texts, effort));
@@ -55,7 +55,7 @@ function mergeFromBase(
   return isTableHead ? merged : guardEntries(base, texts, merged);
 }
 
-/** Adds the keystrokes to the base that reached the other side before the connection broke. */
+/** Extends the base with the keystrokes that reached the other side before the connection dropped. */
 function latestBase(base: string, { host, places }: Passage, texts: Both<string>, effort: Effort): string {
   const { unanswered, typedOnBy } = host.baseDoubts;
   if (unanswered !== null && places.length === 1) {
@@ -70,7 +70,10 @@ function latestBase(base: string, { host, places }: Passage, texts: Both<string>
   return typedOnBy === null ? base : withTypedBeginnings(base, texts[typedOnBy], texts[otherSide(typedOnBy)], effort);
 }
 
-/** A comment that the other side has got before the connection broke is old. Otherwise it would return after its author has removed it. */
+/**
+ * A comment that reached the other side before the connection dropped belongs to the base. Otherwise it would reappear
+ * after its author removed it.
+ */
 function baseOfComments({ base, host, places }: Passage, texts: Both<string>): string | null {
   const { unanswered } = host.baseDoubts;
   if (base === null || unanswered === null || places.length > 1) return base;
@@ -114,7 +117,10 @@ function fromMergedBases(
   return unchanged === undefined ? null : agreed(texts[otherSide(unchanged)]);
 }
 
-/** Two people who write `- bus ticket` into one empty item may mean two tickets. With a number, they mostly do. */
+/**
+ * Two people who type `- bus ticket` into the same empty item may mean two tickets. If it includes a number, they
+ * usually do.
+ */
 function isSameEntryOfTwoPeople(base: string, { lines }: Passage, texts: Both<string>): boolean {
   const isOneEdit = sameEdit(lines[0][0]?.edit ?? null, lines[1][0]?.edit ?? null);
   return texts[0] === texts[1] && !saysSomething(base) && saysSomething(texts[0]) && !isOneEdit;

@@ -21,7 +21,7 @@ type Paragraph = readonly LinePlace[];
 /** Whole paragraphs of the base and of both sides, with the lines between them. */
 export interface ParagraphSpan {
   readonly places: readonly LinePlace[];
-  /** Null: a side has written another paragraph in the place of the old one, however similar it is. */
+  /** Null if a side replaced the old paragraph with a new one, however similar. */
   readonly base: string | null;
 }
 
@@ -52,7 +52,7 @@ export class Paragraphs {
     );
   }
 
-  /** Returns an old paragraph with all that the sides have made of it. */
+  /** Returns an old paragraph together with whatever each side turned it into. */
   around(old: Paragraph): ParagraphSpan | null {
     const places = new Set([...old, ...sides.flatMap((side) => this.#replacementOf(old, side))]);
     for (let size = 0; size < places.size;) {
@@ -90,7 +90,7 @@ export class Paragraphs {
     return this.#indexesOfSides;
   }
 
-  /** Small changes within their lines need no paragraph. */
+  /** Small changes confined to their own lines don't need a paragraph-level merge. */
   #isContested(old: Paragraph, index: number): boolean {
     const [place, neighbours] = [old[index], [old[index - 1], old[index + 1]].filter((each) => each !== undefined)];
     if (place === undefined) return false;
@@ -108,7 +108,9 @@ export class Paragraphs {
     });
   }
 
-  /** Returns the new paragraphs nearby that have got words of the old one, or else the only one that stands in its place. */
+  /**
+   * Returns the nearby new paragraphs that received words from the old one, or else the only one that took its place.
+   */
   #replacementOf(old: Paragraph, side: Side): LinePlace[] {
     const touched = old.filter((place) => differs(place, side));
     if (touched.length === 0) return [];

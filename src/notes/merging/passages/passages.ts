@@ -1,6 +1,6 @@
 /**
- * A *passage* is a text that both sides changed. Mostly, it is one line. If words have gone from one line to another, in a split
- * or a join, these lines are one passage, so that no sentence is repeated:
+ * A *passage* is a stretch of text that both sides changed, usually a single line. If a split or join moved words
+ * between lines, those lines form one passage, so that no sentence is duplicated:
  *
  *     base                     side 0            side 1                   result
  *     We leave. We eat soup.   We leave.         We leave. We eat rice.   We leave.
@@ -20,7 +20,7 @@ export interface Passage {
   readonly host: LinePlace;
   readonly places: readonly LinePlace[];
   readonly base: string | null;
-  /** Only a paragraph can be without lines on one side. */
+  /** One side can only be empty if the passage is a paragraph. */
   readonly lines: Both<readonly StampedLine[]>;
   /** The lines are whole paragraphs, whose line breaks count as spaces. */
   readonly areParagraphs?: true;
@@ -63,7 +63,7 @@ function passageOfLine(host: LinePlace): Passage | null {
   return first && second && { host, places: [host], base: host.base, lines: [[first], [second]] };
 }
 
-/** Returns null if a side has deleted all these lines, or if they do not stand together. */
+/** Returns null if a side deleted all these lines, or if they aren't contiguous. */
 function passageOfLines(linked: readonly LinePlace[], flows: WordFlows): Passage | null {
   const places = withLinesBetween(linked, flows);
   if (places === null) return null;

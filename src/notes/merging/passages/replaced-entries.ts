@@ -13,7 +13,7 @@ import { cellsOf, isListItem, isProse, isRow, isTicked, saysSomething, splitMark
 import { unmerged, type MergedText } from '../words/merged-text.ts';
 import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
 
-/** Returns `merged`, or a more careful result. The head of a table is no entry, so callers leave it out. */
+/** Returns `merged`, or a more cautious result. A table header isn't an entry, so callers skip it. */
 export function guardEntries(base: string, texts: Both<string>, merged: MergedText): MergedText {
   if (texts[0] === texts[1] || texts.includes(base) || ![base, ...texts].every(saysSomething)) return merged;
   const risks = sides.map((side) => (isRow(base) ? riskInRow : riskInLine)(base, texts, side));
@@ -32,15 +32,15 @@ function riskInLine(base: string, texts: Both<string>, side: Side): Risk {
   if (words[0].join(' ') === words[1].join(' ')) return null;
   const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
   if (changesState) return isReplaced(base, own) && !isReplaced(base, other) ? 'two-entries' : 'doubt';
-  // A person who deletes a line and types another one writes a new line. The same holds if the deletion and the typing arrive as one edit.
-  // But whole sentences are a paragraph, which the person has rewritten.
+  // Deleting a line and typing another creates a new line, even if both arrive as one edit. Full sentences, however,
+  // count as a rewritten paragraph.
   if (isWrittenAnew(base, own, words) && !isReplaced(base, other) && !hasSameWords(own, other))
     return isProse(base) ? 'two-versions' : 'two-entries';
   const changesBody = splitMarker(other).body !== splitMarker(base).body;
   return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'doubt' : null;
 }
 
-/** The first cell with letters names a row. A number before it only counts the rows. */
+/** The first cell containing letters identifies a row. A number before it is just a row counter. */
 function riskInRow(base: string, texts: Both<string>, side: Side): Risk {
   const [old, own, other] = [cellsOf(base), cellsOf(texts[side]), cellsOf(texts[otherSide(side)])];
   const nameAt = Math.max(

@@ -1,4 +1,4 @@
-/** Turns the merged texts of each passage into lines: one text, two entries, or two versions. */
+/** Turns each passage's merged texts into lines: a single text, two entries or a conflict. */
 import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
 import { derivedId, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { quoteMark, quoteVersion, type VersionAuthor } from '../../text/second-version.ts';
@@ -33,7 +33,10 @@ interface Context {
   readonly isQuoted: (place: LinePlace, side: Side) => boolean;
 }
 
-/** Returns the passages. The host of each has its result afterwards. `properties`: these lines are never a paragraph, a split or a join. */
+/**
+ * Stores each passage's result in its host, and returns the passages. Lines in `properties` are never treated as a
+ * paragraph, split or join.
+ */
 export function settlePassages(
   alignment: AlignedLines,
   properties: readonly LinePlace[],
@@ -162,7 +165,10 @@ function keptIds(
   return ids;
 }
 
-/** Quotes only the lines that differ, each below its counterpart. The other lines of a split paragraph stand once. Wrapped paragraphs stay whole. */
+/**
+ * Quotes only the lines that differ, each below its counterpart, so the rest of a split paragraph appears once. Wrapped
+ * paragraphs are kept whole.
+ */
 function withQuotes(
   lines: readonly StampedLine[],
   others: readonly string[],
@@ -187,8 +193,8 @@ function withQuotes(
 }
 
 /**
- * A new quote must not stand within a version. If the passage lies in a quote, or in a first version of several lines, returns that
- * quote, and that whole version with `texts` for the passage.
+ * Conflicts must not nest. If the passage is inside a quote or a multi-line first version, returns that quote, and the
+ * whole version with `texts` substituted for the passage.
  */
 function versionAround(
   { host, places }: Passage,
@@ -210,8 +216,8 @@ function versionAround(
 }
 
 /**
- * Chen changed “We” to “All”, and did not know that the line has two versions, “at ten” and “at eight”. The quote gets this change
- * too, so that no choice drops it.
+ * Chen changed “We” to “All” without knowing that the line has a conflict between “at ten” and “at eight”. The change
+ * is applied to the quote too, so that it survives either choice.
  */
 function updateUnseenQuotes(passage: Passage, { quotesAt, isQuoted, effort, stamp }: Context): void {
   const { host, places, lines } = passage;

@@ -1,6 +1,6 @@
 /**
- * Finds splits and joins. Two lines are *linked* if, on one side, one of them lost words that the other gained, and no unchanged
- * line with words stands between them. In a split, a new line gains the words. In a join, a deleted line loses them.
+ * Finds splits and joins. Two lines are *linked* if, on one side, one lost words that the other gained, with no
+ * unchanged line of text between them. In a split, a new line gains the words; in a join, a deleted line loses them.
  */
 import { groupBy } from '../places/group-by.ts';
 import { isTouchedBy, textOn, type AlignedLines, type DeletedLine, type LinePlace } from '../places/places.ts';
@@ -11,7 +11,7 @@ import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.
 import { sentencesOf, WordBag } from '../words/word-bag.ts';
 
 export const mostLinesInPassage = 100;
-/** Fewer words are often equal by chance, unless they are most of a line. */
+/** Fewer words than this often match by chance, unless they make up most of a line. */
 const tellingWords = 3;
 
 /** The words that a side has taken out of a line, and put into it. */
@@ -119,7 +119,7 @@ export class WordFlows {
     return this.#isGivenUp(from, side) && isWrittenOver(to, side) ? this.#isLiteral(from, to, side) : true;
   }
 
-  /** Returns true if a side has deleted or emptied a line, or has put other words in the place of nearly all. */
+  /** Returns true if a side deleted or emptied a line, or replaced nearly all its words. */
   #isGivenUp(place: LinePlace, side: Side): boolean {
     const { lost, gained } = this.#flowOf(place, side);
     const losesNearlyAll = 4 * lost.size > 3 * WordBag.of(place.base ?? '').size;

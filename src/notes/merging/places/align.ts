@@ -1,4 +1,7 @@
-/** Makes the places of a merge. The stamps say which side has changed or deleted each line, and the earlier texts give its base. */
+/**
+ * Aligns the two sides into places. Stamps show which side changed or deleted each line, and the earlier texts supply
+ * its base.
+ */
 import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
 import { orderOf } from '../../stamps/draft-versions.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
@@ -56,7 +59,7 @@ export function align(
   };
 }
 
-/** A line that brings no news counts as one that the other side has seen. */
+/** A line that contributes nothing new is treated as already seen by the other side. */
 function withoutRepeatedMerge(aligned: AlignedLine, lines: Lines, hasNoNews: Both<boolean>): AlignedLine {
   if (hasNoNews[0] === hasNoNews[1]) return aligned;
   if (aligned.type === 'unseen') return { ...aligned, type: 'deleted' };
@@ -93,7 +96,7 @@ export function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, historie
   const isChanged = changedSides(aligned);
   const unchanged = unchangedLine(lines, isChanged, histories);
   const base = unchanged === null ? earlierBase(id, lines, histories) : certainBase(unchanged);
-  // A change wins over a deletion, but an updated link is no change of a person, and an undone change is none at all.
+  // A change wins over a deletion, but automatic link updates and undone changes don't count.
   const isDeleted =
     aligned.type === 'deleted' ||
     (aligned.type === 'unseen' && (base.linkUpdate !== null || isUndone(lines, base, histories)));
@@ -109,7 +112,10 @@ export function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, historie
   };
 }
 
-/** Bo has typed a word into the line, and deleted it again. A merge that has chosen a line also leaves its text as it was, but means it to stay. */
+/**
+ * Bo typed a word into the line and deleted it again. This differs from a merge choosing the line, which also leaves
+ * the text unchanged but is meant to keep it.
+ */
 function isUndone(lines: Lines, { base, baseDoubts }: Base, histories: LineHistories): boolean {
   return sides.some((side) => {
     const line = lines[side];
@@ -136,7 +142,7 @@ function ownerOf([first, second]: Lines): Side | null {
 function unchangedLine(lines: Lines, isChanged: Both<boolean>, histories: LineHistories): StampedLine | null {
   const unchanged = sides.find((side) => lines[side] !== null && !isChanged[side]);
   if (unchanged !== undefined) return lines[unchanged];
-  // Two laptops that make the same merge give the same text different stamps. One of them may have written on from that text.
+  // Two laptops that perform the same merge give the same text different stamps. One may have edited that text since.
   const [outdated, ...more] = sides.flatMap((side) => {
     const line = lines[side];
     return line !== null && !lines.includes(null) && histories.hasMovedOnFrom(line, otherSide(side)) ? [line] : [];
@@ -176,9 +182,10 @@ function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
 }
 
 /**
- * Bo's “l” in `Bring the mil` got no answer, so he made it again and typed on to `Bring the milk`. The edit has arrived if it
- * created the line, or if the other side has a trace of it. Then `Bring the mil` is the base, and the word ends once and whole.
- * The trace may be in another line: the two copies of a split can leave the old ID to different halves.
+ * Bo's “l” in `Bring the mil` was never acknowledged, so his laptop repeated it, and he continued to `Bring the milk`.
+ * The edit did arrive if it created the line or the other side has a trace of it. `Bring the mil` is then the base, and
+ * the word appears once, complete. The trace may be in another line, because two copies of a split can give the old ID
+ * to different halves.
  */
 function unansweredEdit(
   lines: Lines,
@@ -190,13 +197,15 @@ function unansweredEdit(
     const line = own === null ? undefined : histories.unansweredText(own, side, base);
     if (line === undefined || other === null) continue;
     const hasArrived = base === undefined || (line.edit !== null && histories.hasTraceOf(line.edit, otherSide(side)));
-    // Exactly this text from another edit is another person's entry.
+    // The same text from a different edit is another person's entry.
     if (hasArrived || other.text !== line.text) return { side, line, hasArrived };
   }
   return null;
 }
 
-/** Returns the line of a side if it still names the edit that created it, and the other side has typed on from its text. */
+/**
+ * Returns a side's line if it is unchanged since the edit that created it, and the other side has extended its text.
+ */
 function firstText([a, b]: Lines): StampedLine | null {
   if (a === null || b === null) return null;
   const [short, long] = a.text.length < b.text.length ? [a, b] : [b, a];

@@ -38,7 +38,7 @@ export class LineHistories {
     return this.#notes.every(({ clock }) => hasSeen(clock, stamp));
   }
 
-  /** A merge can append an old text to the list, so the order alone does not tell the newest one. */
+  /** A merge can append an old text to the list, so the last entry isn't necessarily the newest. */
   baseOf(id: LineId): EarlierLine | undefined {
     return newest(this.#latestCommonTexts(id)) ?? newest(this.#commonTexts(id));
   }
@@ -64,7 +64,10 @@ export class LineHistories {
     return this.textsOf(line.id, side).some(({ text, edit }) => text === line.text && sameEdit(edit, line.edit));
   }
 
-  /** Returns the text that `side` made of the base with an edit that it sent, and then made again because no answer came. */
+  /**
+   * Returns the text that `side` produced from the base with an edit that it sent and then repeated for lack of an
+   * acknowledgement.
+   */
   unansweredText(line: StampedLine, side: Side, base: EarlierLine | undefined): StampedLine | undefined {
     const { repeated } = this.#notes[side];
     if (repeated.length === 0) return undefined;

@@ -3,8 +3,8 @@ import { firstIdOf, type EditName, type LineId, type StampedLine } from '../../s
 import { limits } from '../../types.ts';
 
 /**
- * Returns true if one edit created a line with its present text: a paste, an undo, or a version from the history. A typed line
- * is created by its first key, and last changed by another one.
+ * Returns true if a single edit created the line with its current text: a paste, an undo or a restored version. A typed
+ * line is created by one keystroke and last changed by another.
  */
 export function isPasted({ id, edit }: StampedLine): boolean {
   return edit !== null && isCreatedBy(id, edit);

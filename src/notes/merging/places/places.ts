@@ -21,14 +21,14 @@ export interface LinePlace {
   readonly id: LineId;
   /** The only side that has a line at this position, or null if both have one. */
   owner: Side | null;
-  /** Null: the side has deleted the line, or never had it. */
+  /** Null if the side deleted the line or never had it. */
   readonly lines: [StampedLine | null, StampedLine | null];
-  /** True if the other side has not seen the line of this side. */
+  /** True if the other side hasn't seen this side's line. */
   readonly isChanged: [boolean, boolean];
-  /** The newest text that both sides have seen. Null: the line is new, or that text is forgotten. */
+  /** The newest text that both sides have seen. Null if the line is new or that text has been forgotten. */
   base: string | null;
   baseDoubts: BaseDoubts;
-  /** The side on which only the titles in links were updated. Such a change gives way to every change of a person. */
+  /** The side whose only change is an automatic update of link titles, which loses to any change by a user. */
   readonly linkUpdate: Side | null;
   /** Begins as the result of the state machine's merge, except that it is empty if both sides changed the line. */
   result: readonly StampedLine[];
@@ -40,13 +40,16 @@ export interface LinePlace {
   breaksStructure?: DoubtReason;
 }
 
-/** Reasons why the sides may have parted at another text than the base. */
+/** Reasons why the base may not be the true common ancestor. */
 export interface BaseDoubts {
   /** Both sides have seen a later text, which no side has kept. */
   readonly isOutdated: boolean;
-  /** The side between whose keystrokes that later text was. It has typed on. */
+  /** The side that was in the middle of typing that later text, and has continued since. */
   readonly typedOnBy: Side | null;
-  /** The text after an edit that a side sent and made again. The edit may have reached the other side, and has if `isInLog`. */
+  /**
+   * The text after an edit that a side sent and then repeated. It may have reached the other side, and certainly did if
+   * `isInLog`.
+   */
   readonly unanswered: { readonly side: Side; readonly text: string; readonly isInLog: boolean } | null;
   /** Other texts that could be the base just as well. */
   readonly rivals: readonly string[];
@@ -71,7 +74,7 @@ export interface AlignedLines {
   places: LinePlace[];
   /** The places of each side's lines, in the order of that side. */
   readonly orders: Both<LinePlace[]>;
-  /** The places that have a base, in the order of the note before the sides parted. */
+  /** The places that have a base, in their order before the sides diverged. */
   readonly oldOrder: LinePlace[];
   readonly deletedByBoth: readonly DeletedLine[];
   readonly wasDeleted: DeletionTest;
@@ -82,7 +85,7 @@ export interface DeletedLine extends EarlierLine {
   readonly place: LinePlace;
 }
 
-/** Returns true if the note had a line with this text, and lost it. Two people who paste that text bring it back. */
+/** Returns true if a line with this text was deleted from the note, so that pasting it counts as restoring it. */
 export type DeletionTest = (text: string) => boolean;
 
 /** Returns true if a side has changed, added or deleted the line. */

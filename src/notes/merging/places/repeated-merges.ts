@@ -1,6 +1,6 @@
 /**
- * Two rooms can merge the same two changes. Each result has a stamp that the other room has not seen, but it is no news there: that
- * room has its own result, or a person has changed or deleted it since.
+ * Two partitions (“rooms”) can each merge the same two changes. Each result has a stamp that the other room hasn't
+ * seen, but adds nothing new: that room has its own result, or someone there has since changed or deleted it.
  *
  *     both rooms merged    a person in room 1    room 2       result
  *     We meet at ten.      We meet at noon.      no change    We meet at noon.
@@ -29,7 +29,7 @@ interface MergedRun {
   readonly inputs: EarlierLine[];
 }
 
-/** Returns the IDs of the lines of each side that are unseen, but bring no news. */
+/** Returns the IDs of each side's lines that are unseen but add nothing new. */
 export function repeatedMerges(
   notes: Both<StampedNote>,
   lines: Both<ReadonlyMap<LineId, StampedLine>>,
@@ -53,9 +53,12 @@ export function repeatedMerges(
   });
 }
 
-/** A committed note does not tell the inputs of its merges. But a draft knows that a person has changed or deleted this very line. */
+/**
+ * A committed note doesn't record the inputs of its merges, but a draft knows if someone changed or deleted this exact
+ * line.
+ */
 function wasSettled(line: StampedLine, side: Side, histories: LineHistories): boolean {
-  // Two laptops in different time zones give one second version different headings.
+  // Laptops in different time zones generate different headings for the same conflict.
   const isSameText = (text: string): boolean => text === line.text || [text, line.text].every(isVersionHeading);
   const isSettled = ({ text, edit, replacedBy, until }: EarlierLine): boolean =>
     replacedBy !== null && !histories.isCommon(until) && isSameText(text) && sameEdit(edit, line.edit);
@@ -69,7 +72,8 @@ function mergedRuns(note: StampedNote, lines: readonly StampedLine[], histories:
   if (byMerge.size === 0) return [];
   const keyOf = (id: LineId, merge: Stamp): string => `${stampKey(merge)} ${id}`;
   const written = new Set([...lines, ...note.earlier].map(({ id, stamp }) => keyOf(id, stamp)));
-  // An input belongs to the line that the merge has made of it. The lines that a merge has dropped stand under its stamp alone.
+  // Each input is keyed by the line that the merge produced from it. Dropped lines are keyed by the merge's stamp
+  // alone.
   const inputsOf = groupBy([...byMerge.values()].flat(), ({ id, until }) =>
     written.has(keyOf(id, until)) ? keyOf(id, until) : stampKey(until),
   );

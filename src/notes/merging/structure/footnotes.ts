@@ -34,7 +34,7 @@ export function renumberFootnotes({ places, orders, stamp }: AlignedLines): void
     const [first = '', second = ''] = forBoth((side) => written[side].get(label)?.[0]);
     if (old.has(label) || first === second) continue;
     while (used.has(`[^${number}]`)) number += 1;
-    // The alphabet decides, because the order of the sides depends on the order of return.
+    // Decide alphabetically, because the order of the sides depends on who reconnects first.
     newLabels[first < second ? 1 : 0].set(label, `[^${number++}]`);
   }
   for (const side of sides) {

@@ -26,7 +26,7 @@ export function putPropertiesFirst(alignment: AlignedLines, { blocks }: PairedPr
   alignment.places = [...joined, ...alignment.places.filter((place) => !moved.has(place))];
 }
 
-/** Judges what the rules for lines have made of each property, and mends it as a whole. */
+/** Checks what the line rules did to each property, and repairs it as a whole. */
 export function keepPropertiesValid(alignment: AlignedLines, properties: PairedProperties, sign: Signer): void {
   const { blocks, contested } = properties;
   const ends = blocks.map((block) => block.at(-1));
@@ -35,7 +35,10 @@ export function keepPropertiesValid(alignment: AlignedLines, properties: PairedP
   doubtLinesOutside(alignment, properties);
 }
 
-/** If one side deletes a property, or all of them, a change of the other side keeps its name above it and the dashes around it. */
+/**
+ * If one side deletes a property (or all of them) that the other side changed, keeps the property's name and the
+ * surrounding dashes too.
+ */
 export function keepChangedProperties(alignment: AlignedLines, properties: PairedProperties): void {
   for (const side of sides) keepChangedOn(alignment, properties, side);
 }
@@ -94,13 +97,13 @@ function settleProperty(alignment: AlignedLines, property: ContestedProperty, cl
   const second = texts[otherSide(first)].split('\n');
   if (isQuoted(second, alignment)) return;
   const quote = other.edit === null ? second : quoteVersion(second, sign(other.edit), kept.name);
-  // With the IDs of any other quote, an early merge can be taken back.
+  // Using the same IDs as any other quote allows an early merge to be undone.
   closing.appended.push(
     ...quote.map((text, i) => ({ id: firstAddedId(other) + 1 + i, text, stamp, edit: other.edit })),
   );
 }
 
-/** A flaw that a side had already is no fault of the merge. */
+/** The merge isn't to blame for a flaw that one side already had. */
 function isOneProperty(text: string, { versions }: ContestedProperty): boolean {
   const wasValid = versions.every(({ lines }) => propertiesInYaml(textOf(lines)) !== null);
   const [only, ...more] = (wasValid ? propertiesInYaml(text) : propertiesByLine(text)) ?? [];
@@ -136,7 +139,7 @@ function replaceResult(places: readonly LinePlace[], lines: readonly StampedLine
   }
 }
 
-/** Doubts a changed line that is no property any more. */
+/** Warns about a changed line that is no longer a property. */
 function doubtLinesOutside({ places }: AlignedLines, { blocks }: PairedProperties): void {
   const changed = sides.flatMap((side) =>
     blocks[side].filter((place) => place.isChanged[side] && place.result.length > 0),

@@ -11,7 +11,7 @@ export interface SideProperty {
   readonly lines: readonly StampedLine[];
 }
 
-/** A property of which both sides have changed something. */
+/** A property that both sides changed. */
 export interface ContestedProperty {
   readonly versions: Both<SideProperty>;
   readonly places: ReadonlySet<LinePlace>;
@@ -26,7 +26,7 @@ export interface PairedProperties {
   readonly single: Both<readonly SideProperty[]>;
 }
 
-/** Pairs by name, and else by the first line, whose name a side has changed. */
+/** Pairs properties by name or, if a side renamed one, by their first line. */
 export function pairProperties(alignment: AlignedLines): PairedProperties {
   const blocks = forBoth((side) => blockOn(alignment, side));
   const single = forBoth((side) => propertiesIn(blocks[side], side));

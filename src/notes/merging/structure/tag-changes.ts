@@ -1,4 +1,4 @@
-/** Reads from the texts of a line which tags a side has renamed or removed. */
+/** Infers from a line's texts which tags a side renamed or removed. */
 import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
 import { isWithin, renamedTag } from '../../markdown/tags/tag-names.ts';
 import { taggedLines, tagsOnlyIn, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
@@ -8,14 +8,14 @@ import { groupBy } from '../places/group-by.ts';
 import type { AlignedLines } from '../places/places.ts';
 import type { Side } from '../words/sides.ts';
 
-/** Each change reads the whole note again. */
+/** Limited because each change rescans the whole note. */
 export const mostChanges = 32;
 
 /** A renamed or removed tag, which must apply to the lines of the other side too. */
 export interface SideTagEdit {
   readonly edit: TagEdit;
   readonly side: Side;
-  /** Null: a person has taken the tag, by any change or deletion. */
+  /** Null if a user removed the tag through an ordinary edit or deletion. */
   readonly by: EditName | null;
 }
 
@@ -27,7 +27,7 @@ interface TagRename {
   readonly to: string;
 }
 
-/** Returns true for one tag, and for a parent and its child. */
+/** Returns true if the tags are the same, or one is nested under the other. */
 export function areRelated(a: string, b: string): boolean {
   return isWithin(a, b) || isWithin(b, a);
 }

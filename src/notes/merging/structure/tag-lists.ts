@@ -12,7 +12,7 @@ import type { Both } from '../words/sides.ts';
 /** The items of a list as they are written, by their keys. */
 type TagItems = ReadonlyMap<string, string>;
 
-/** A comment, a link or a variable would not survive a new spelling of the list. */
+/** A comment, link or variable wouldn't survive reformatting the list. */
 const moreThanTags = /(?:^|\s)#\s|\[\[|[{|>]/;
 
 export const isPlainTagList = (property: string): boolean => !moreThanTags.test(property);

@@ -1,6 +1,7 @@
 /**
- * A mechanical edit is not a person's writing. So the merge sets it aside wherever the other side has touched the line, and makes it
- * again in the result. And a tag that a side took from the note stays away, because a tag can share the note with visitors.
+ * A mechanical edit (a tag rename or removal) isn't something a user wrote, so the merge sets it aside wherever the
+ * other side touched the line, and reapplies it to the result. A tag that one side removed stays removed, because a tag
+ * can share the note with visitors.
  *
  *     base            side 0                    side 1               result
  *     - idea #work    renames work to office    deletes the line
@@ -49,7 +50,7 @@ export function setAsideTagEdits(alignment: AlignedLines): SideTagEdit[] {
       if (!isMechanical(line.edit) || !differOnlyInTags(before, after)) continue;
       const edits = editsBetween(before, after, counts[side]);
       for (const edit of edits ?? []) mechanical.push({ edit, side, by: line.edit });
-      // A `#` that an undo has put back merges like a word, but keeps no deleted line either. A new tag does.
+      // A `#` restored by undo merges like a word but, unlike a new tag, doesn't keep a deleted line alive.
       const isUndo = before.text.replaceAll('#', '') === after.text.replaceAll('#', '');
       if (isContested && (edits !== null || (isUndo && place.lines.includes(null)))) setAside(place, side, stamp);
     }
@@ -64,7 +65,7 @@ export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes:
       lines.map(({ line }) => line.text),
       edit,
     );
-    // The lines of the side itself are done: `#work/old` must not become `#work/old/old`.
+    // The side's own lines are already renamed: `#work/old` must not become `#work/old/old`.
     const own = new Set(notes[side].text.iterLines());
     for (const [i, { line, place }] of lines.entries()) {
       const text = texts[i] ?? null;
@@ -77,7 +78,7 @@ export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes:
   }
 }
 
-/** Gives a side the base again, as if it had not changed the line. */
+/** Resets a side to the base, as if it hadn't changed the line. */
 function setAside(place: LinePlace, side: Side, stamp: Stamp): void {
   const [line, other] = [place.lines[side], place.lines[otherSide(side)]];
   place.lines[side] = line && { ...line, text: place.base ?? '' };

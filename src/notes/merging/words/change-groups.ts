@@ -1,4 +1,4 @@
-/** Changes that overlap or touch form a group. Either all changes of a group fit together, or a person must choose. */
+/** Changes that overlap or touch form a group, which either merges cleanly as a whole or is a conflict. */
 import { endsSentence, hasWords, isPairedMark, tokensOf, wouldGlue } from '../../text/tokens.ts';
 import type { Both } from './sides.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
@@ -23,7 +23,7 @@ export function groupsOf(changes: SideChange[]): ChangeGroup[] {
   return groups;
 }
 
-/** Returns the new text of the group's range, or null if a person must choose. */
+/** Returns the new text for the group's range, or null on a conflict. */
 export function mergeGroup(base: readonly string[], { from, to, changes }: ChangeGroup): string | null {
   const pieces: WordChange[] = [];
   for (const change of changes) {
@@ -58,7 +58,8 @@ function sideBySide(left: WordChange, right: WordChange): WordChange[] | null {
 const punctuation = /^(?:\.+|[!?,;:。！？，；：、])$/;
 
 /**
- * Returns the tokens of `second` as they stand directly behind `first`, or null if the two cannot be read that way.
+ * Returns the tokens of `second` as they should appear directly after `first`, or null if the two can't be read that
+ * way.
  *
  *     “ and cups.” and “. Go.”    “ and cups. Go.”
  *     “ and cups.” and “?”        null
@@ -73,11 +74,14 @@ function continuation(first: readonly string[], second: readonly string[]): read
 function fitsNextTo({ insert }: WordChange, other: WordChange): boolean {
   // The `**` of a bold word has no place if the other side deleted that word.
   if (other.insert.length === 0 && insert.some(isPairedMark) && !insert.includes('\n')) return false;
-  // “ for 14” behind `Book the bus` has no place behind `Call the farm`. A whole new sentence has.
+  // “ for 14” makes sense after `Book the bus` but not after `Call the farm`. A whole new sentence fits either.
   return other.isRewrite !== true || !insert.some(hasWords) || insert.some(endsSentence);
 }
 
-/** Returns one text for two changes that overlap or insert at one place. Different words for the same old words give null. */
+/**
+ * Combines two changes that overlap or insert at the same position. Returns null if they replace the same words
+ * differently.
+ */
 function combinedText(base: readonly string[], a: WordChange, b: WordChange): string | null {
   const texts = [a.insert.join(''), b.insert.join('')] as const;
   const areDeletions = texts.every((text) => text === '');
@@ -124,7 +128,9 @@ function endsAtEntry(start: string, rest: string): boolean {
 /** The parts of a text around the end of a sentence, in the order in which they are read. */
 const readingOrder = ['closing-mark', 'words', 'last-words', 'stop', 'next-words', 'opening-mark'] as const;
 
-/** Behind `Bring tea`, “. Then go.” and “ and cups” give `Bring tea and cups. Then go.` Equal parts go by the alphabet. */
+/**
+ * After `Bring tea`, “. Then go.” and “ and cups” give `Bring tea and cups. Then go.` Ties are broken alphabetically.
+ */
 function inReadingOrder(previous: string, [a, b]: Both<string>): Both<string> {
   const rank = (text: string): number => readingOrder.indexOf(partOfSentence(previous, text));
   const isInOrder = rank(a) === rank(b) ? a < b : rank(a) < rank(b);
@@ -136,7 +142,7 @@ function partOfSentence(previous: string, insertion: string): (typeof readingOrd
   const tokens = tokensOf(insertion);
   if (tokens.every(isPairedMark)) return followsSpace ? 'opening-mark' : 'closing-mark';
   const hasEnd = tokens.some(endsSentence);
-  // Behind a space, words without an end belong to the text that follows.
+  // After a space, words that don't end a sentence belong to the text that follows.
   if (followsSpace) return hasEnd ? 'last-words' : 'next-words';
   if (endsSentence(tokens[0] ?? '')) return 'stop';
   return hasEnd ? 'last-words' : 'words';

@@ -1,6 +1,6 @@
 /**
- * Limits the comparisons of one merge by counting, not by a clock, so the result is deterministic. Beyond the limit, a merge
- * offers two versions more often, and loses nothing.
+ * Limits the work of one merge by counting comparisons rather than time, so that the result is deterministic. Once the
+ * budget is spent, the merge reports more conflicts but loses nothing.
  */
 export class Effort {
   #remaining = 3_000_000;

@@ -1,13 +1,13 @@
 /**
- * A connection can break in the middle of a word. Then one side has the beginning, and the typist's side has the whole word.
- * If the beginning counted as a change of its own, the word would be repeated. So the beginning becomes part of the base.
- * Callers need a proof that the other side got keystrokes of the typist: similar text alone is none.
+ * A connection can drop mid-word, leaving one side with a prefix and the typist's side with the whole word. Treating
+ * the prefix as a separate change would duplicate it, so it becomes part of the base. Callers need proof that the other
+ * side received the typist's keystrokes; similar text isn't enough.
  */
 import { hasWords, tokensOf } from '../../text/tokens.ts';
 import type { Effort } from './effort.ts';
 import { applied, smallestChanges, type WordChange } from './word-changes.ts';
 
-/** A shorter beginning, such as the “a” of “apples”, can be a word of another person by chance. */
+/** A shorter prefix, such as the “a” of “apples”, could happen to be someone else's word. */
 const shortestTellingText = 4;
 
 /** Returns true if `other` has each change from `base` to `typed`, possibly with further words behind it. */

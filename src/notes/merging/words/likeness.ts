@@ -1,4 +1,4 @@
-/** Tells a changed text from another text in its place. */
+/** Distinguishes an edited text from a replacement. */
 import { sharedEnds } from '../../stamps/pair-lines.ts';
 import { weightOf } from '../../text/tokens.ts';
 import { WordBag } from './word-bag.ts';

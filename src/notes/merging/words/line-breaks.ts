@@ -4,7 +4,7 @@ import { isBlank, saysSomething } from './line-syntax.ts';
 import { forBoth, otherSide, type Both } from './sides.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 
-/** Adjusts the changes of both sides, so that no person must choose between two ways to break a line. */
+/** Adjusts both sides' changes so that two ways of breaking a line never conflict. */
 export function reconcileLineBreaks(base: readonly string[], changes: Both<SideChange[]>): Both<SideChange[]> {
   const whole = forBoth((side) => changes[side].map((change) => withSpaceOfMarker(base, change)));
   const kept = forBoth((side) => whole[side].filter((change) => !givesWayToAny(base, change, whole[otherSide(side)])));
@@ -14,7 +14,9 @@ export function reconcileLineBreaks(base: readonly string[], changes: Both<SideC
   });
 }
 
-/** A comparison takes the space behind a new bullet for the old space between two sentences. But it belongs to the bullet. */
+/**
+ * The diff mistakes the space after a new bullet for the old space between two sentences, but it belongs to the bullet.
+ */
 function withSpaceOfMarker(base: readonly string[], change: SideChange): SideChange {
   const { to, insert } = change;
   const endsWithMarker = isSplit(base, change) && !isBlank(insert.at(-1) ?? '');

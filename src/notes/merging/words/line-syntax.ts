@@ -1,6 +1,6 @@
 /**
- * The little Markdown that a merge needs to know. It reads single lines, because half a merge is no valid document. A property test
- * compares the results with the grammar.
+ * The minimum of Markdown that a merge needs. It works on single lines, because a half-merged note isn't a valid
+ * document. A property test checks it against the grammar.
  */
 import { barsIn } from '../../markdown/grammar/tables.ts';
 import { hasWords } from '../../text/tokens.ts';
@@ -9,7 +9,7 @@ import { hasWords } from '../../text/tokens.ts';
 export type Marker = readonly [indent: string, bullet: string, box: string];
 
 const markerPattern = /^([ \t>]*)(?:((?:[-+*]|\d{1,9}[.)])(?: +|$))(\[[ xX]\](?: |$))?|(#{1,6} +))?/;
-/** `* * *` is no item. */
+/** `* * *` is a horizontal rule, not a list item. */
 const rule = /^[ \t>]*([-*]) +\1 +\1[ *-]*$/;
 
 export function splitMarker(line: string): { readonly marker: Marker; readonly body: string } {
@@ -57,7 +57,7 @@ export function definedLabel(line: string): string | undefined {
   return /^ {0,3}(\[\^[^\s[\]]{1,100}\](?=:)|\[[^[\]]{1,100}\](?=: *\S*[/:#]))/.exec(line)?.[1]?.toLowerCase();
 }
 
-/** A row of a table. `start` and `end` contain the outer bars, and the cells contain their spaces. */
+/** A table row. `start` and `end` hold the outer pipes, and the cells include their padding. */
 export interface TableRow {
   readonly start: string;
   readonly cells: readonly string[];
@@ -78,7 +78,7 @@ export function rowOf(line: string): TableRow | null {
   return { start, cells, end };
 }
 
-/** Returns true for a row with both outer bars. */
+/** Returns true for a row with both outer pipes. */
 export function isRow(line: string): boolean {
   const text = line.trim();
   return text.startsWith('|') && text.endsWith('|');
@@ -93,7 +93,7 @@ export function rowText({ start, cells, end }: TableRow): string {
   return start + cells.join('|') + end;
 }
 
-/** Returns true for the row of dashes below the head of a table. */
+/** Returns true for the delimiter row below a table's header. */
 export function isRuler(line: string): boolean {
   return line.includes('-') && rowOf(line)?.cells.every((cell) => /^:?-+:?$/.test(cell.trim())) === true;
 }

@@ -21,7 +21,7 @@ export function mergeLine(base: string, texts: Both<string>, effort: Effort): Me
   if (texts[0] === base) return agreed(texts[1]);
   const merged = mergeRow(base, texts, effort) ?? mergeText(base, texts, effort);
   if (!saysSomething(base)) return texts.every(saysSomething) ? filledByBoth(base, texts, merged) : merged;
-  // To empty a line is to delete it, and a change wins over a deletion: `- ` and `- Pay 1250` give `- Pay 1250`.
+  // Emptying a line counts as deleting it, and a change wins over a deletion: `- ` and `- Pay 1250` give `- Pay 1250`.
   const [kept, ...more] = texts.filter(saysSomething);
   return kept !== undefined && more.length === 0 ? agreed(kept) : merged;
 }
@@ -46,8 +46,8 @@ function mergeText(base: string, texts: Both<string>, effort: Effort): MergedTex
 }
 
 /**
- * Merges indent, bullet and box, each by itself. Returns null for `# Plan` and `- Plan`. Two numbers, indents or kinds of bullets are
- * not worth a question: the later one in the alphabet wins.
+ * Merges the indent, bullet and checkbox separately. Returns null for `# Plan` and `- Plan`. Differing numbers, indents
+ * or bullet styles aren't worth a conflict, so the one that sorts last wins.
  */
 function mergeMarker(base: Marker, [a, b]: Both<Marker>): string | null {
   const kindOf = (part: string): string =>
@@ -85,7 +85,7 @@ function mergeRow(base: string, texts: Both<string>, effort: Effort): MergedText
   return { versions: forBoth(versionOf), needsReading: cells.some((cell) => cell.needsReading) };
 }
 
-/** Spaces that only align the columns are no change. Two values for an empty cell, such as “Dan” and “Daniela”, are a choice. */
+/** Alignment padding isn't a change. Two values for an empty cell, such as “Dan” and “Daniela”, conflict. */
 function mergeCell(base: string, cells: Both<string>, effort: Effort): MergedText {
   const [old, a, b] = [base.trim(), cells[0].trim(), cells[1].trim()];
   if (a === b) return agreed(changedOne(base, cells));
@@ -95,7 +95,7 @@ function mergeCell(base: string, cells: Both<string>, effort: Effort): MergedTex
   return { versions: [` ${versions[0]} `, ` ${versions[1]} `], needsReading };
 }
 
-/** Two versions of the ruler would destroy the table, so one alignment wins. */
+/** A conflict in the delimiter row would break the table, so one alignment wins. */
 function mergeRulerCell(base: string, cells: Both<string>): MergedText {
   const alignmentOf = (cell: string): string => cell.trim().replace(/-+/, '-');
   const [realigned] = cells.filter((cell) => alignmentOf(cell) !== alignmentOf(base)).sort();

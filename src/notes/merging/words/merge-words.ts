@@ -53,8 +53,8 @@ function withoutCommonChanges(changes: Both<SideChange[]>): Both<SideChange[]> {
 }
 
 /**
- * The two changes that add or remove a pair of marks apply together or not at all. A pair never crosses another pair or a new line
- * break: `**one two** three` and `one _two three_` stay two versions.
+ * The two changes that add or remove a pair of marks apply together or not at all. A pair never crosses another pair or
+ * a new line break, so `**one two** three` and `one _two three_` conflict.
  */
 function contestBrokenPairs(base: readonly string[], changes: Both<SideChange[]>, contested: Set<SideChange>): void {
   const isHalfOfPair = ({ from, to, insert }: WordChange): boolean =>
@@ -92,7 +92,7 @@ function changeOneSentence(base: readonly string[], changes: Both<SideChange[]>)
   return second.some((sentence) => changedByFirst.has(sentence));
 }
 
-/** Returns false for marks, and for whole sentences or lines that come or go. */
+/** Returns false for formatting marks, and for whole sentences or lines that are added or removed. */
 function changesSentence(base: readonly string[], { from, to, insert }: WordChange): boolean {
   const removed = base.slice(from, to);
   const tokens = [...removed, ...insert];

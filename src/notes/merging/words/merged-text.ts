@@ -1,12 +1,12 @@
 import type { Both } from './sides.ts';
 
-/** The result of merging two changes of one text. */
+/** The result of merging two concurrent changes to a text. */
 export interface MergedText {
-  /** For each side, its text with the changes of the other side that fit. Equal if all changes fit. */
+  /** Each side's text plus the other side's non-conflicting changes. The two are equal if nothing conflicts. */
   readonly versions: Both<string>;
   /** The result says something that neither author has read, so both get a notice. */
   readonly needsReading: boolean;
-  /** The versions are no choice, but two entries of a list. Each gets a line of its own. */
+  /** The versions are two list entries rather than a conflict, so each gets its own line. */
   readonly areTwoEntries?: true;
 }
 

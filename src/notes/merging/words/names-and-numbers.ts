@@ -1,5 +1,6 @@
 /**
- * A name or a number can consist of several words. Changes of different parts would give a third one, so they are a choice.
+ * A name or number can span several words. Merging changes to different parts would invent a third one, so they
+ * conflict.
  *
  *     base          side 0         side 1        never
  *     王小明         李小明          王小红         李小红
@@ -15,7 +16,7 @@ import type { SideChange, WordChange } from './word-changes.ts';
 const number =
   /^(?:\d.*|[〇零一二两三四五六七八九十百千万亿]+|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|(?:thir|four|fif|six|seven|eigh|nine)teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred|thousand|million)$/i;
 const numberSeparator = /^[\s–:：年月点时]$/;
-/** Digits in an HTML tag, a footnote or an address are no amount. */
+/** Digits in an HTML tag, footnote or URL aren't an amount. */
 const references = /<[^<>]{1,500}>|\[\^[^\s[\]]{1,100}\]|\]\([^()]{1,1000}\)|https?:\/\/\S+/g;
 const chineseUnit = /^[元块个张份杯瓶斤次人]$/;
 const mostTokensBetween = 5;

@@ -2,7 +2,7 @@ import { withoutCriticMarks } from '../../text/critic-marks.ts';
 import { endsSentence, hasWords, tokensOf, wordsOf } from '../../text/tokens.ts';
 import { splitMarker } from './line-syntax.ts';
 
-/** The words of a line, without their order, their case, comments and the line's marker. */
+/** A line's words as a multiset, ignoring case, comments and the line's marker. */
 export class WordBag {
   readonly #counts = new Map<string, number>();
   readonly words: readonly string[];

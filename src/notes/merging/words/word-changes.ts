@@ -18,7 +18,7 @@ export interface SideChange extends WordChange {
 }
 
 const maximumChangedTokens = 1_000;
-/** A few changes in a line are found even without any effort left. This takes linear time. */
+/** This many changes in a line are found even when the budget is exhausted, since that takes linear time. */
 const freeChangedTokens = 8;
 
 /** From `We take the red bus` to `We take the blue train`, there is one change: “red bus” becomes “blue train”. */
@@ -34,7 +34,7 @@ export function wordChanges(base: readonly string[], changed: readonly string[],
   return joinWhere(base, withRewrites, (last, next) => next.from <= last.to);
 }
 
-/** Like `wordChanges`, but makes neither phrases nor sentences of neighbouring changes. */
+/** Like `wordChanges`, but doesn't combine adjacent changes into phrases or sentences. */
 export function smallestChanges(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
   return joinWhere(base, differences(base, changed, effort), (last, next) => next.from <= last.to);
 }
@@ -49,7 +49,10 @@ export function applied(base: readonly string[], changes: readonly WordChange[])
   return text + base.slice(done).join('');
 }
 
-/** Returns the fewest changes of tokens. If the search takes too long, returns one change from the first difference to the last. */
+/**
+ * Returns a minimal token diff. If that is too expensive, returns a single change from the first difference to the
+ * last.
+ */
 function differences(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
   const shorter = Math.min(base.length, changed.length);
   let [start, end] = [0, 0];
@@ -76,7 +79,7 @@ function differences(base: readonly string[], changed: readonly string[], effort
   });
 }
 
-/** A space or a single character between two changes is equal by chance. */
+/** A space or single character between two changes only matches by chance. */
 function isCoincidence(kept: readonly string[]): boolean {
   return kept.length <= 1 && kept.every((token) => /^[^\S\n]/.test(token) || isUnspaced(token));
 }

@@ -25,7 +25,7 @@ import { smallestChanges } from './word-changes.ts';
 /** No editor wraps at fewer columns. */
 const leastWidth = 30;
 
-/** A text in which each paragraph is one line, and the line breaks, with the spaces around them, that stood at its positions. */
+/** A text with each paragraph on one line, plus the removed line breaks (and surrounding spaces) by position. */
 interface Unwrapped {
   readonly text: string;
   readonly breaks: LineBreaks;
@@ -130,7 +130,7 @@ function needsSpace(left: string, right: string): boolean {
   );
 }
 
-/** Returns the breaks at their positions in a changed text. A break behind a changed word stays behind it. */
+/** Maps the line breaks into a changed text. A break that followed a changed word still follows it. */
 function movedBreaks({ text, breaks }: Unwrapped, after: string, effort: Effort): LineBreaks {
   const tokens = tokensOf(text);
   const offsets = [0];
@@ -148,7 +148,7 @@ function movedBreaks({ text, breaks }: Unwrapped, after: string, effort: Effort)
   return new Map(Array.from(breaks, ([at, source]) => [positionOf(at), source]));
 }
 
-/** Leaves out a break that has no space left to stand for, or that would give an empty line or a list. */
+/** Skips a break whose space has gone, or that would create an empty line or a list. */
 function wrap(text: string, breaks: LineBreaks): string {
   let [result, done] = ['', 0];
   for (const [position, source] of [...breaks].sort(([a], [b]) => a - b)) {
