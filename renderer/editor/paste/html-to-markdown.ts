@@ -1,7 +1,8 @@
 /** Converts the HTML of a clipboard to Markdown. */
-import type { Block, Content, Loss, Picture } from './html/content.ts';
-import { openableAddress, readHtml } from './html/read-html.ts';
-import { writeCell, writeMarkdown } from './html/write-markdown.ts';
+import type { Block, Content, Loss, Picture } from '../../../src/notes/markdown/writing/content.ts';
+import { openableAddress } from '../../../src/notes/markdown/writing/content.ts';
+import { writeCell, writeMarkdown } from '../../../src/notes/markdown/writing/write-markdown.ts';
+import { readHtml } from './html/read-html.ts';
 
 export interface Pasted {
   readonly markdown: string;

@@ -7,7 +7,7 @@ import { canLink, linkTo } from '../commands/link-commands.ts';
 import { dropSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
 import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
-import type { Content, Loss, Picture } from './html/content.ts';
+import type { Content, Loss, Picture } from '../../../src/notes/markdown/writing/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
 import { insertPasted, insertText } from './insertion.ts';
 import { KeptPlace, keptPlaces } from './kept-places.ts';

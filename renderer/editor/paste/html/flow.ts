@@ -1,4 +1,4 @@
-import { lineBreak, type Block, type Look, type Run } from './content.ts';
+import { lineBreak, type Block, type Look, type Run } from '../../../../src/notes/markdown/writing/content.ts';
 
 /** Mail programs write each line as a `div`. Such lines form one paragraph. */
 export type Border = 'paragraph' | 'line';

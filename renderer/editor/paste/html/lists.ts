@@ -1,5 +1,5 @@
 /** Reads the marks of list items, which each program writes in its own way. */
-import type { Block, Item } from './content.ts';
+import type { Item } from '../../../../src/notes/markdown/writing/content.ts';
 import { attribute, childrenOf, classesOf, find, integer, textOf, type HtmlElement } from './elements.ts';
 import type { Style } from './styles.ts';
 
@@ -67,22 +67,3 @@ export class WordLists {
     return { number: isNumbered ? counts[level] : null, isTicked: /[☐☑☒]/.test(sign) ? sign !== '☐' : null, level };
   }
 }
-
-/** Moves each item with a higher level into the item before it. */
-export function nestItems(blocks: readonly Block[]): Block[] {
-  const nested: Block[] = [];
-  let open: { readonly level: number; readonly blocks: Block[] }[] = [];
-  for (const block of blocks) {
-    open = block.type === 'item' ? open.filter(({ level }) => level < block.level) : [];
-    const siblings = open.at(-1)?.blocks ?? nested;
-    if (block.type !== 'item') siblings.push(block);
-    else {
-      const item = { ...block, level: Math.min(block.level, deepestLevel), blocks: [...block.blocks] };
-      siblings.push(item);
-      if (item.level < deepestLevel) open.push(item);
-    }
-  }
-  return nested;
-}
-
-const deepestLevel = 20;

@@ -1,5 +1,5 @@
 /** Finds the bytes of pasted pictures. The app loads nothing from the web or from a path that the clipboard names. */
-import type { Picture } from './content.ts';
+import type { Picture } from '../../../../src/notes/markdown/writing/content.ts';
 
 /** Word names temporary files in its HTML, and has their content in its RTF, in the same order. */
 export function pictureFiles(pictures: readonly Picture[], rtf: string): Map<Picture, Uint8Array<ArrayBuffer>> {

@@ -1,12 +1,13 @@
 /** Reads the HTML of a clipboard as a browser would show it. */
 import { followsReference, hasWriterComments, isNumberOfFootnote, isOfficeComment } from './annotations.ts';
 import { codeOf } from './code.ts';
-import type { Block, Content, Look, Loss, Picture, Run } from './content.ts';
+import type { Block, Content, Look, Loss, Picture, Run } from '../../../../src/notes/markdown/writing/content.ts';
+import { nestItems, openableAddress } from '../../../../src/notes/markdown/writing/content.ts';
 import { attribute, childrenOf, classesOf, integer, isElement, parseHtml, textOf } from './elements.ts';
 import type { HtmlElement, HtmlNode } from './elements.ts';
 import { Flow, type Border } from './flow.ts';
 import { formulaOf } from './formulas.ts';
-import { ListCounter, nestItems, tickOf, WordLists } from './lists.ts';
+import { ListCounter, tickOf, WordLists } from './lists.ts';
 import { isHidden, keepsSpaces, looksLikeCode, marksIn, StyleSheet, type Style } from './styles.ts';
 import { isLayout, tableOf, withoutTitle } from './tables.ts';
 
@@ -204,12 +205,4 @@ function valueOf(input: HtmlElement): string {
   while (outer !== null && 'tagName' in outer && !/^(?:li|table)$/.test(outer.tagName)) outer = outer.parentNode;
   if (outer?.nodeName === 'li') return '';
   return attribute(input, 'checked') === null ? '☐ ' : '☑ ';
-}
-
-/** Returns only addresses that the app can open. */
-export function openableAddress(address: string): string | null {
-  if (!/^\s*(?:https?:\/\/|mailto:)/i.test(address)) return null;
-  const encoded = (sign: string): string =>
-    /[()]/.test(sign) ? `%${sign.charCodeAt(0).toString(16)}` : encodeURIComponent(sign);
-  return address.trim().replace(/[\s()<>|\\`]/g, encoded);
 }

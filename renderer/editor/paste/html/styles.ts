@@ -1,5 +1,5 @@
 /** Reads the look of text from tags and from CSS. Google Docs uses only `style`, and Excel and Pages use classes. */
-import type { Mark } from './content.ts';
+import type { Mark } from '../../../../src/notes/markdown/writing/content.ts';
 import { attribute, childrenOf, classesOf, textOf, type HtmlElement } from './elements.ts';
 
 export type Style = ReadonlyMap<string, string>;

@@ -1,6 +1,6 @@
 /** Puts the cells of a table into a grid. Markdown has no merged cells, so the value of one stands in its first place. */
 import { tableLimits } from '../../../../src/notes/markdown/grammar/tables.ts';
-import type { Alignment, Block, Cell, Table } from './content.ts';
+import type { Alignment, Block, Cell, Table } from '../../../../src/notes/markdown/writing/content.ts';
 import { attribute, childrenOf, find, integer, type HtmlElement } from './elements.ts';
 
 export interface CellReader {

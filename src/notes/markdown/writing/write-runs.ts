@@ -1,7 +1,7 @@
 /** Writes the runs of one paragraph as Markdown that shows exactly their text. */
-import { isBetweenPrices } from '../../../../src/notes/markdown/grammar/prices.ts';
-import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
+import { isBetweenPrices } from '../grammar/prices.ts';
+import { ParsedNote } from '../parsed-note.ts';
+import { ShownText } from '../shown-text.ts';
 import type { Mark, Picture, Run } from './content.ts';
 
 /** The address of each picture that a note can show. */
@@ -31,7 +31,7 @@ const delimiters: ReadonlyMap<string, readonly [open: string, close: string]> = 
  */
 export function writeRuns(runs: readonly Run[], addresses: PictureAddresses): string {
   const pieces = piecesOf(runs, addresses);
-  const text = pieces.map((piece) => piece.text).join('');
+  const text = pieces.map((piece) => (piece.type === 'footnote' ? shownTextOf(piece.text) : piece.text)).join('');
   const isPlain = pieces.every(({ type, wrappers }) => type === 'text' && wrappers.length === 0);
   if (isPlain && !/[\\`*_[<&~=%$^{]/.test(text)) return protectLines(text);
   const attempts = [
@@ -42,11 +42,12 @@ export function writeRuns(runs: readonly Run[], addresses: PictureAddresses): st
   ];
   for (const attempt of attempts) {
     const markdown = protectLines(attempt());
-    if (squeezed(new ShownText(ParsedNote.of(markdown)).text) === squeezed(text)) return markdown;
+    if (squeezed(shownTextOf(markdown)) === squeezed(text)) return markdown;
   }
   return protectLines(write(apart(pieces), escape));
 }
 
+const shownTextOf = (markdown: string): string => new ShownText(ParsedNote.of(markdown)).text;
 const squeezed = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
 function piecesOf(runs: readonly Run[], addresses: PictureAddresses): Piece[] {
@@ -117,6 +118,7 @@ function wrap(wrapper: string, inner: string): string {
 }
 
 function writePiece({ type, text, address = '' }: Piece): string {
+  if (type === 'footnote') return text;
   if (type === 'formula') return isBetweenPrices(text) ? `\${}${text}$` : `$${text}$`;
   if (type === 'picture') return `![${text === address ? '' : escape(text).replaceAll('|', '\\|')}](${address})`;
   const fence = '`'.repeat(longestRun(text, /`+/g) + 1);

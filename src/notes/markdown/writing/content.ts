@@ -1,4 +1,4 @@
-/** Pasted content between its HTML and its Markdown. It contains only what a note can show. */
+/** Pasted HTML or an imported Word file, on its way to Markdown. It contains only what a note can show. */
 
 export type Mark = 'bold' | 'italic' | 'struck' | 'highlighted' | 'raised' | 'lowered';
 
@@ -9,7 +9,7 @@ export interface Look {
 
 export interface Picture {
   readonly description: string;
-  /** The `src` of the HTML. */
+  /** The `src` of the HTML, or the path within a Word file. */
   readonly source: string;
 }
 
@@ -17,6 +17,8 @@ export interface Picture {
 export type Run = Look &
   (
     | { readonly type: 'text' | 'code' | 'formula'; readonly text: string }
+    /** `text`: the Markdown of the reference, such as `[^1]`. */
+    | { readonly type: 'footnote'; readonly text: string }
     | { readonly type: 'picture'; readonly picture: Picture }
   );
 
@@ -62,3 +64,30 @@ export interface Content {
   readonly pictures: readonly Picture[];
   readonly losses: ReadonlySet<Loss>;
 }
+
+/** Returns only addresses that the app can open. */
+export function openableAddress(address: string): string | null {
+  if (!/^\s*(?:https?:\/\/|mailto:)/i.test(address)) return null;
+  const encoded = (sign: string): string =>
+    /[()]/.test(sign) ? `%${sign.charCodeAt(0).toString(16)}` : encodeURIComponent(sign);
+  return address.trim().replace(/[\s()<>|\\`]/g, encoded);
+}
+
+/** Moves each item with a higher level into the item before it. */
+export function nestItems(blocks: readonly Block[]): Block[] {
+  const nested: Block[] = [];
+  let open: { readonly level: number; readonly blocks: Block[] }[] = [];
+  for (const block of blocks) {
+    open = block.type === 'item' ? open.filter(({ level }) => level < block.level) : [];
+    const siblings = open.at(-1)?.blocks ?? nested;
+    if (block.type !== 'item') siblings.push(block);
+    else {
+      const item = { ...block, level: Math.min(block.level, deepestLevel), blocks: [...block.blocks] };
+      siblings.push(item);
+      if (item.level < deepestLevel) open.push(item);
+    }
+  }
+  return nested;
+}
+
+const deepestLevel = 20;

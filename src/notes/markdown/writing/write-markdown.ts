@@ -1,5 +1,5 @@
-/** Writes pasted content as Markdown. */
-import { inTablesThatFit } from '../../../../src/notes/markdown/grammar/tables.ts';
+/** Writes pasted or imported content as Markdown. */
+import { inTablesThatFit } from '../grammar/tables.ts';
 import { lineBreak } from './content.ts';
 import type { Alignment, Block, Cell, Item, Run, Table } from './content.ts';
 import { longestRun, writeRuns, type PictureAddresses } from './write-runs.ts';
