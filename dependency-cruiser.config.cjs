@@ -96,8 +96,8 @@ module.exports = {
       packages: 'zod',
     }),
     onlyImports('word', {
-      own: '^src/(word/|api/|notes/(markdown|text|typing|review)/)',
-      packages: 'docx/|katex/|@lezer/|@codemirror/state',
+      own: '^src/(word/|api/|notes/(markdown|text|typing|review)/|notes/(types|encoding/hash128)\\.ts$)',
+      packages: 'docx/|@rgrove/parse-xml/|katex/|@lezer/|@codemirror/state',
     }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
     {

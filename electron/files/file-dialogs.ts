@@ -41,6 +41,15 @@ export async function askForFile(
           properties: ['openFile'],
         }),
       );
+    case 'import-word':
+      return firstOf(
+        await dialog.showOpenDialog(window, {
+          title: messages.importWord,
+          defaultPath: app.getPath('downloads'),
+          filters: [{ name: 'Word', extensions: ['docx', 'docm', 'doc'] }],
+          properties: ['openFile'],
+        }),
+      );
     case 'import-notes':
     case 'mirror-notes':
     case 'export-notes':

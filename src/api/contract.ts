@@ -26,6 +26,7 @@ export * from './cluster/log.ts';
 export type * from './cluster/trace.ts';
 export type * from './cluster/metrics.ts';
 export type * from './import-export/folders.ts';
+export type * from './import-export/word-import.ts';
 export type * from './visits/visits.ts';
 export type * from './shared/newly-shared.ts';
 export * from './events.ts';

@@ -68,6 +68,11 @@ export const errorCodes = [
   'other-backup', // the file is a backup that this one must not replace, such as that of another group
   'file-unreadable', // the file does not exist, or this account has no permission
   'file-unwritable', // the disk is full, or this account has no permission
+  'word-protected', // the Word file has a password; nothing was imported
+  'word-old-format', // the file is a .doc file; nothing was imported
+  'word-damaged', // the file is truncated, damaged or not a Word document; nothing was imported
+  'word-too-large', // the Word file exceeds a limit of the import, or of a note; nothing was imported
+  'no-place-for-review', // the note is empty, or has only code or formulas; nothing was changed
   'too-many-files', // the folder has over 100,000 entries or 10,000 Markdown files; nothing was imported
   'storage-failed', // the disk of this laptop rejects writes
   'update-needed', // a newer version of Raftpad wrote data that this one cannot read; the member ends

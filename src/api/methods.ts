@@ -6,6 +6,7 @@ import { copyMethods, type CopyResults } from './notes/copies.ts';
 import { doubtMethods, type DoubtResults } from './notes/doubts.ts';
 import { fileMethods, type FileResults } from './attachments/files.ts';
 import { folderMethods, type FolderResults } from './import-export/folders.ts';
+import { reviewMethods, type ReviewResults } from './import-export/word-import.ts';
 import { historyMethods, type HistoryResults } from './notes/history.ts';
 import { imageMethods, type ImageResults } from './attachments/images.ts';
 import { laptopMethods, type LaptopResults } from './laptop.ts';
@@ -29,6 +30,7 @@ export const methods = {
   ...doubtMethods,
   ...fileMethods,
   ...folderMethods,
+  ...reviewMethods,
   ...historyMethods,
   ...imageMethods,
   ...laptopMethods,
@@ -51,6 +53,7 @@ export type Results = AgendaResults &
   DoubtResults &
   FileResults &
   FolderResults &
+  ReviewResults &
   HistoryResults &
   ImageResults &
   LaptopResults &

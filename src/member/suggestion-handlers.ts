@@ -1,4 +1,4 @@
-import type { SuggestionLine, SuggestionResults } from '../api/contract.ts';
+import type { ReviewResults, SuggestionLine, SuggestionResults } from '../api/contract.ts';
 import { Hasher, hashToHex } from '../notes/encoding/hash128.ts';
 import { commentedNote, differsOnlyInComments } from '../notes/markdown/only-comments.ts';
 import { acceptInSteps, bareNoteOf } from '../notes/review/acceptance.ts';
@@ -14,6 +14,7 @@ import {
   type Suggestion,
 } from '../notes/text/suggestions.ts';
 import type { NoteId } from '../notes/types.ts';
+import { rebaseReview } from '../word/review/review-edit.ts';
 import { sliceMs } from './cluster/catalog/local-texts.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { requireTextHash } from './cluster/editing/script-edits.ts';
@@ -25,11 +26,11 @@ import { runInSlices } from './shared/time-slices.ts';
 /** Reading a long note takes several turns, and begins again if someone has typed meanwhile. */
 const attempts = 5;
 
-/** Implements the methods of `src/api/notes/suggestions.ts`. */
+/** Implements the methods of `src/api/notes/suggestions.ts`, and the import of reviews. */
 export function suggestionHandlers(
   soundParts: () => ClusterParts,
-  member: Pick<Member, 'newNoteId'>,
-): Pick<Handlers, keyof SuggestionResults> {
+  member: Pick<Member, 'newNoteId' | 'folders'>,
+): Pick<Handlers, keyof SuggestionResults | keyof ReviewResults> {
   const sourceOf = (note: NoteId): string => soundParts().documents.use(note).text.toString();
   const newThread = (): string => member.newNoteId().slice(-6);
   const ownName = (): string => soundParts().agenda.reader().name;
@@ -107,6 +108,20 @@ export function suggestionHandlers(
         return { splices, result: { accepted, remaining: all.length - accepted } };
       }),
     'suggestions.reject': (params) => editOne(params, (suggestion) => rejectSuggestions([suggestion])),
+    'reviews.plan': ({ path, text }, client) => member.folders.planReview(client.pathOf(path, 'read'), text),
+    'reviews.import': async ({ path, ...params }, client) => {
+      const planned = sourceOf(params.note);
+      const { splices: marks, ...result } = await member.folders.planReview(client.pathOf(path, 'read'), planned);
+      return await edit(params, function* (source) {
+        const splices = yield* rebaseReview(planned, source, marks);
+        if (splices === null)
+          throw new ApiError(
+            'busy',
+            'The note changed while the file was being read. Nothing was imported. Try again.',
+          );
+        return { splices, result };
+      });
+    },
   };
 }
 

@@ -2,6 +2,7 @@
 import { Document, Packer, Paragraph, type ParagraphChild } from 'docx';
 import { directionOf } from '../notes/markdown/direction.ts';
 import { ParsedNote } from '../notes/markdown/parsed-note.ts';
+import { fingerprintProperties } from './fingerprints.ts';
 import type { WordFile, WordLossKind, WordNote, WordSource } from './types.ts';
 import { DocumentAnnotations } from './writer/annotations.ts';
 import { blocksOfNote } from './writer/blocks.ts';
@@ -49,6 +50,7 @@ export async function wordFileOf(source: WordSource): Promise<WordFile> {
     title: xmlText(source.title),
     creator: '',
     lastModifiedBy: '',
+    customProperties: fingerprintProperties(annotations.fingerprints),
     styles,
     comments: { children: comments.all },
     footnotes: footnotes.all,

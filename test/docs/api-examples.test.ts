@@ -24,6 +24,7 @@ import { callExamples, eventExamples, namesInList, projectDirectory, shellExampl
 import { ExampleRunner } from './support/example-runner.ts';
 import { typeNamesIn } from './support/shown-value.ts';
 import { ProcessWatch } from '../process-watch.ts';
+import { reviewed, saveWordFile } from '../word/support/reviewed.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -207,6 +208,14 @@ async function useSuggestions(examples: ExampleRunner, ana: MemberProcess): Prom
   await examples.run(ana, 'suggestions.reject', { note, suggestion: other.suggestion });
   await examples.run(ana, 'suggestions.acceptAll', { note });
   await examples.run(ana, 'threads.closed', { note });
+
+  const review = await saveWordFile(
+    join(await laptops.folder(), 'Plan.docx'),
+    await reviewed('We ⟪meet⟫⟦leave⟧ at ten.'),
+  );
+  await examples.run(ana, 'reviews.import', { note, path: review });
+  await examples.run(ana, 'reviews.plan', { path: review });
+  await ana.call('suggestions.acceptAll', { note });
 }
 
 async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Promise<void> {

@@ -74,6 +74,11 @@ export const failuresEn = {
   'other-backup':
     'That file is a different backup, for example of another group, and stays as it is. Choose another name.',
   'file-unreadable': 'This file could not be read. Choose it again.',
+  'word-protected': 'This Word file is password-protected. Save a copy without the password, and import that.',
+  'word-old-format': 'This file is in the old .doc format. Save it as .docx, and import that.',
+  'word-damaged': 'This file is incomplete, damaged, or not a Word document. Download or save it again.',
+  'word-too-large': 'This Word file is too large for a note. Split it into smaller documents.',
+  'no-place-for-review': 'This note has no text that can take comments. Import the file as a new note instead.',
   'too-many-files': 'This folder has too many files, so nothing was imported. Choose a smaller folder.',
   'attachment-missing':
     'An image or file of the note is not on this laptop. Wait until it arrives, or remove it from the note.',

@@ -1,5 +1,5 @@
 /** Backups, attached files, imports and exports. */
-import type { ImportRemarkKind } from '../../../src/api/contract.ts';
+import type { ImportRemarkKind, WordSimplification } from '../../../src/api/contract.ts';
 import type { WordLossKind } from '../../../src/word/types.ts';
 import { count, number } from './grammar.ts';
 
@@ -61,6 +61,23 @@ export const filesEn = {
     count: (files: number): string => count(files, 'file', 'files'),
   },
 
+  review: {
+    added: (suggestions: number, comments: number): string =>
+      suggestions + comments === 0
+        ? 'No new changes or comments'
+        : `Added ${count(suggestions, 'suggestion', 'suggestions')} and ${count(comments, 'comment', 'comments')}`,
+    textKept: 'The text of the note is unchanged.',
+    unplaced: (changes: number): string =>
+      `${count(changes, 'tracked change', 'tracked changes')} could not be placed, and became ${changes === 1 ? 'a comment' : 'comments'}.`,
+    skipped: (known: number): string =>
+      `Skipped ${count(known, 'change or comment', 'changes and comments')} that the note already has or had.`,
+    textDiffers:
+      'The untracked text of the file differs from this note. Either the note was edited after the export, or the file was edited without Track Changes.',
+    asNote: 'Import as a new note…',
+    failed: 'The review was not imported',
+    changed: 'The note changed or became read-only while the file was being read. Try again.',
+  },
+
   files: {
     title: 'Import and export',
     hint: 'Bring in Markdown files from Obsidian, Logseq, Joplin, Notion or Bear, as a folder or a ZIP file.',
@@ -90,7 +107,24 @@ export const filesEn = {
     convertFirst:
       'Convert notes from Evernote, OneNote, Apple Notes or Google Keep to Markdown first, for example with Obsidian’s importer.',
     newNotes: 'New notes',
+    simplified: {
+      formulas: 'Equations became TeX, without their fonts and spacing',
+      tables: 'Merged cells were split, and nested tables became text',
+      numbering: 'Lists use plain numbers, and headings lost their automatic numbers',
+      'text-boxes': 'Text boxes became paragraphs',
+      objects: 'Charts, shapes and embedded objects were left out, or became their preview image',
+      'linked-images': 'Images that are stored outside the file were not loaded',
+      links: 'Links to local files and bookmarks became text',
+      symbols: 'Some characters of symbol fonts became “\ufffd”',
+      underlining: 'Underlining was removed',
+      'hidden-text': 'Hidden text is now visible',
+      'headers-and-footers': 'Headers and footers were left out',
+      'tracked-formatting': 'Tracked changes to fonts, colours and layout were left out',
+      'unplaced-changes': 'Some tracked changes became comments that quote them',
+      'resolved-comments': 'Comments that were resolved in Word are open here',
+    } satisfies Record<WordSimplification, string>,
     remarks: {
+      simplified: 'Simplified',
       renamed: 'Renamed, because the title was in use',
       converted: 'Changed: links, images, tags or the text format were converted',
       'other-encoding': 'Not UTF-8: check special characters',

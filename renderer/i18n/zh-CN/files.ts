@@ -55,6 +55,18 @@ export const filesZhCN: typeof filesEn = {
     count: (files) => `${number(files)} 个文件`,
   },
 
+  review: {
+    added: (suggestions: number, comments: number): string =>
+      suggestions + comments === 0 ? '没有新的修订或批注' : `已添加 ${suggestions} 条建议和 ${comments} 条评论`,
+    textKept: '笔记的正文没有改动。',
+    unplaced: (changes: number): string => `有 ${changes} 处修订无法定位，已转为引用其内容的评论。`,
+    skipped: (known: number): string => `已跳过 ${known} 条笔记中已有或已处理的修订和批注。`,
+    textDiffers: '除修订外，文件的正文也与这篇笔记不同。可能是笔记在导出后被编辑过，或编辑文件时没有开启修订。',
+    asNote: '导入为新笔记…',
+    failed: '未导入审阅意见',
+    changed: '读取文件期间，笔记发生了变化或变为只读。请重试。',
+  },
+
   files: {
     title: '导入与导出',
     hint: '从文件夹或 ZIP 文件导入 Obsidian、Logseq、Joplin、Notion 或 Bear 的 Markdown 文件。',
@@ -83,7 +95,24 @@ export const filesZhCN: typeof filesEn = {
     convertFirst:
       'Evernote（印象笔记）、OneNote、Apple 备忘录或 Google Keep 的笔记需要先转换为 Markdown，例如使用 Obsidian 的导入工具。',
     newNotes: '新笔记',
+    simplified: {
+      formulas: '公式已转换为 TeX，不保留字体和间距',
+      tables: '合并的单元格已拆分，嵌套表格已转为文本',
+      numbering: '列表改用普通数字编号，标题的自动编号未保留',
+      'text-boxes': '文本框已转为段落',
+      objects: '图表、形状和嵌入对象未导入，或仅保留预览图',
+      'linked-images': '未加载存放在文件之外的图片',
+      links: '指向本地文件和书签的链接已转为文本',
+      symbols: '符号字体中的部分字符已变为“\ufffd”',
+      underlining: '下划线已移除',
+      'hidden-text': '隐藏文字已变为可见',
+      'headers-and-footers': '页眉和页脚未导入',
+      'tracked-formatting': '对字体、颜色和版式的修订未导入',
+      'unplaced-changes': '部分修订已转为引用其内容的评论',
+      'resolved-comments': '在 Word 中已解决的批注在这里仍未解决',
+    },
     remarks: {
+      simplified: '已简化',
       renamed: '标题已被占用，已改名',
       converted: '有改动：已转换链接、图片、标签或文本格式',
       'other-encoding': '不是 UTF-8 编码：请检查是否有乱码',

@@ -164,6 +164,8 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   'export-all': { icon: 'export', run: (app) => app.files.export(null) },
   import: { icon: 'import', run: (app) => app.files.import('folder') },
   'import-archive': { icon: 'import', run: (app) => app.files.import('archive') },
+  'import-word': { icon: 'import', run: (app) => app.files.import('word') },
+  'import-review': { icon: 'import', run: onNote((note, { files }) => files.importReview(note)) },
   mirror: {
     icon: 'copy',
     run(app) {

@@ -60,6 +60,9 @@
     <button type="button" class="button" data-testid="import-archive" onclick={() => void app.files.import('archive')}
       >{command(app, 'import-archive').label}</button
     >
+    <button type="button" class="button" data-testid="import-word" onclick={() => void app.files.import('word')}
+      >{command(app, 'import-word').label}</button
+    >
     <button
       type="button"
       class="button"

@@ -6,6 +6,7 @@
   import { printNotes } from './export/exporting.ts';
   import type { FileTask } from '../../state/files/files-state.svelte.ts';
   import FolderImport from './import/FolderImport.svelte';
+  import ReviewImport from './import/ReviewImport.svelte';
 
   let props: { task: FileTask } = $props();
   const app = useApp();
@@ -20,6 +21,8 @@
 
 {#if task.type === 'import'}
   <FolderImport source={task.source} kind={task.kind} {onclose} />
+{:else if task.type === 'review'}
+  <ReviewImport source={task.source} note={task.note} {onclose} />
 {:else if task.type === 'export'}
   <ExportDialog notes={task.notes} format={task.format} {onclose} />
 {/if}

@@ -75,6 +75,7 @@
         <CommandItem id="beside" data-testid="choose-beside" />
         <CommandItem id="duplicate" />
         <CommandItem id="export" data-testid="export-note" />
+        <CommandItem id="import-review" data-testid="import-review" />
         <CommandItem id="print" data-testid="print-note" />
         <hr />
         <CommandItem id="share" data-testid="share-note" />

@@ -1,11 +1,14 @@
 import type { ChosenFile, Shell } from '../../../src/api/shell/shell.ts';
 
-export type ImportKind = 'folder' | 'archive';
+const purposes = { folder: 'import-notes', archive: 'import-archive', word: 'import-word' } as const;
+
+export type ImportKind = keyof typeof purposes;
 export type ExportFormat = 'markdown' | 'docx' | 'html' | 'pdf';
 
 /** `notes` null: all notes. */
 export type FileTask =
   | { readonly type: 'import'; readonly source: ChosenFile; readonly kind: ImportKind }
+  | { readonly type: 'review'; readonly source: ChosenFile; readonly note: string }
   | { readonly type: 'export'; readonly notes: readonly string[] | null; readonly format: ExportFormat }
   | { readonly type: 'print'; readonly notes: readonly string[] | null };
 
@@ -27,9 +30,17 @@ export class FilesState {
   }
 
   async import(kind: ImportKind): Promise<void> {
-    const purpose = kind === 'folder' ? 'import-notes' : 'import-archive';
-    const source = await this.#shell.chooseFile({ purpose, name: '' });
-    if (source !== null) this.#task = { type: 'import', source, kind };
+    const source = await this.#shell.chooseFile({ purpose: purposes[kind], name: '' });
+    if (source !== null) this.importFrom(source, kind);
+  }
+
+  importFrom(source: ChosenFile, kind: ImportKind): void {
+    this.#task = { type: 'import', source, kind };
+  }
+
+  async importReview(note: string): Promise<void> {
+    const source = await this.#shell.chooseFile({ purpose: purposes.word, name: '' });
+    if (source !== null) this.#task = { type: 'review', source, note };
   }
 
   export(notes: readonly string[] | null, format: ExportFormat = 'markdown'): void {

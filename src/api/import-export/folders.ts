@@ -25,7 +25,7 @@ export const folderMethods = {
   /** Tells what `notes.import` would read in `path`. Changes nothing, and needs no majority. */
   'notes.previewImport': z.object({ path }).strict(),
   /**
-   * Adds the Markdown file `path`, or those in that folder or ZIP file with their attachments. `folderTags`: gives each
+   * Adds the Word or Markdown file `path`, or the Markdown files in that folder or ZIP file with their attachments. `folderTags`: gives each
    * note its folder as a nested tag. Otherwise like `backup.import`.
    */
   'notes.import': z
@@ -87,7 +87,7 @@ export interface ImportRemark {
   readonly kind: ImportRemarkKind;
   /** Relative to the imported folder, with `/`. */
   readonly file: string;
-  /** The address of a link, the new title, the encoding, the date, or the first damaged line. */
+  /** The address of a link, the new title, the encoding, the date, the first damaged line, or a `WordSimplification`. */
   readonly detail?: string;
 }
 
@@ -111,6 +111,7 @@ export type ImportRemarkKind =
   | 'bad-properties' // imported, but the front matter is not valid YAML, or not in the first line
   | 'unclear-date' // imported with the time of the file, because the date in its properties has several meanings or none
   | 'folder' // its notes were imported without a tag for this folder
+  | 'simplified' // imported, but a note cannot show this feature of a Word file as it is
   | 'converted' // imported, but an export has other bytes than the file
   | 'renamed'; // imported, but another note has its title
 

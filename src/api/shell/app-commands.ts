@@ -284,6 +284,18 @@ const declared = {
     needs: 'group',
     menu: 'file',
   },
+  'import-word': {
+    name: { en: 'Import a Word file…', 'zh-CN': '导入 Word 文件…' },
+    keywords: 'docx document 文档',
+    needs: 'group',
+    menu: 'file',
+  },
+  'import-review': {
+    name: { en: 'Import review from Word…', 'zh-CN': '从 Word 导入审阅意见…' },
+    keywords: 'docx tracked 修订',
+    needs: 'edited-note',
+    menu: 'file',
+  },
   mirror: {
     name: { en: 'Mirror the notes to a folder…', 'zh-CN': '把笔记镜像到文件夹…' },
     keywords: 'sync git grep Markdown 同步',

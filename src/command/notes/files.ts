@@ -24,13 +24,22 @@ const mark = ' (imported)';
 export const importNotes = subcommand({
   operands: 'PATH',
   description:
-    'Adds the notes of a folder or ZIP file of Markdown, of one text file, or of a backup. Skips those that the group has,\n' +
-    'so the same command continues an interrupted import. Needs a majority.',
-  examples: ['raftpad import ~/vault --folder-tags'],
-  options: { 'folder-tags': { help: 'give each note its folder as a tag' }, ...memberOptions },
+    'Adds the notes of a folder or ZIP file of Markdown, of one text or Word file, or of a backup. Skips those that the\n' +
+    'group has, so the same command continues an interrupted import. Needs a majority.\n' +
+    'With --review, adds the tracked changes and comments of a Word file to an existing note, without changing its text.',
+  examples: ['raftpad import ~/vault --folder-tags', 'raftpad import Minutes.docx --review Minutes'],
+  options: {
+    'folder-tags': { help: 'give each note its folder as a tag' },
+    review: { value: 'NOTE', help: 'add the review in a Word file to the note with this title or ID' },
+    ...memberOptions,
+  },
   async run({ operands: [given = ''], options, terminal }) {
     const source = absolute(given);
     const { member } = await findMember(options);
+    if (options.review !== undefined) {
+      await importReview(member, terminal, source, await findNote(member, options.review));
+      return 'done';
+    }
     const isFile = existsSync(source) && statSync(source).isFile();
     if (isFile && source.toLowerCase().endsWith(backupEnding)) {
       const result = await callWithFile(member, terminal, 'backup.import', { path: source, mark });
@@ -206,6 +215,21 @@ async function importFolder(
   } finally {
     process.off('SIGINT', cancel);
   }
+}
+
+async function importReview(member: RunningMember, terminal: Terminal, file: string, note: string): Promise<void> {
+  const report = await callWithFile(member, terminal, 'reviews.import', { note, path: file });
+  const { suggestions, comments, unplaced, skipped } = report;
+  terminal.result(report, [
+    `Added ${counted(suggestions, 'suggestion')} and ${counted(comments + unplaced, 'comment')}.`,
+    ...(unplaced > 0 ? [`The comments include ${counted(unplaced, 'tracked change')} that could not be placed.`] : []),
+    ...(skipped > 0 ? [`Skipped ${skipped} that the note already has or had.`] : []),
+    ...report.remarks.map(remarkLine),
+  ]);
+  if (report.textDiffers)
+    terminal.remark(
+      'The untracked text of the file differs from the note. To import the file as a new note too, leave out --review.',
+    );
 }
 
 /** An import fails if it found files and understood none. A folder with only hidden files, such as `.DS_Store`, counts as empty. */

@@ -15,7 +15,7 @@ export interface MarkdownFoldersOptions extends NotesSources {
   readonly work: FileWork;
 }
 
-/** Exports notes to a folder of Markdown files, and imports such a folder. */
+/** Exports notes to a folder of Markdown files, and imports such a folder or a Word file. */
 export class MarkdownFolders {
   readonly #options: MarkdownFoldersOptions;
   #cancellation = new AbortController();
@@ -78,6 +78,13 @@ export class MarkdownFolders {
       const cluster = this.#options.lifecycle.requireNotes();
       const timeoutMs = cluster.parts.commitProgress.stallLimit(stallMs);
       return await importFolder(cluster, path, { ...options, timeoutMs, progress, signal });
+    });
+  }
+
+  planReview(path: string, text: string): Promise<Results['reviews.plan']> {
+    return this.#options.work.run('reading', async () => {
+      const { planWordReview } = await import('./import/word-import.ts');
+      return await planWordReview(path, text, this.#options.lifecycle.requireNotes().parts.images);
     });
   }
 

@@ -85,7 +85,7 @@ export function decodedAddress(text: string): string {
 
 const plainKey = (text: string): string => text.normalize('NFKC').trim().toLowerCase();
 const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{M}\p{N}]/gu, '');
-const slugOf = (text: string): string =>
+export const slugOf = (text: string): string =>
   plainKey(text)
     .replace(/[^\p{L}\p{M}\p{N}\s_-]/gu, '')
     .replace(/\s/g, '-') || 'section';

@@ -1,5 +1,6 @@
 /** Comments and tracked changes are both annotations of Word, with an ID, an author and a time. */
 import type { CommentSignature } from '../../notes/text/critic-marks.ts';
+import { fingerprintsOf, type AnnotationType } from '../fingerprints.ts';
 import { xmlText } from './runs.ts';
 
 export interface Annotation {
@@ -10,15 +11,18 @@ export interface Annotation {
 }
 
 export class DocumentAnnotations {
+  readonly fingerprints = new Set<string>();
   /**
    * Bookmarks and footnotes count from 1. The standard forbids an annotation with the ID of a bookmark, and LibreOffice empties a
    * footnote that has the ID of a comment.
    */
   #lastId = 10_000_000;
 
-  add(signature: CommentSignature | null): Annotation {
+  add(signature: CommentSignature | null, type: AnnotationType, text: string): Annotation {
     this.#lastId += 1;
-    return { id: this.#lastId, author: xmlText(signature?.name ?? ''), time: localTimeOf(signature?.time ?? '') };
+    const [author, time] = [xmlText(signature?.name ?? ''), localTimeOf(signature?.time ?? '')];
+    for (const fingerprint of fingerprintsOf(type, author, time ?? '', text)) this.fingerprints.add(fingerprint);
+    return { id: this.#lastId, author, time };
   }
 }
 

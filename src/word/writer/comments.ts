@@ -65,7 +65,7 @@ export class DocumentComments {
   #add(comments: readonly NoteComment[]): number[] {
     const ids: number[] = [];
     for (const { signature, text } of comments) {
-      const { id, author, time } = this.#annotations.add(signature);
+      const { id, author, time } = this.#annotations.add(signature, 'comment', text);
       // The library would give a comment without a date the time of the export.
       const date = { toISOString: () => time } as Date;
       const [parentId] = ids;

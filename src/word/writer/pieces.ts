@@ -2,6 +2,7 @@
 import { ImportedXmlComponent, type ParagraphChild, type XmlComponent } from 'docx';
 import type { Direction } from '../../notes/markdown/direction.ts';
 import type { CommentSignature } from '../../notes/text/critic-marks.ts';
+import { objectSign } from '../review/plain-text.ts';
 import type { NoteScope } from './note-scope.ts';
 import { hyperlink, isChinese, textRuns, type HyperlinkTarget, type RunFormat } from './runs.ts';
 
@@ -30,7 +31,11 @@ export function childrenOf(
     const runs = piece.type === 'text' ? textRuns(piece.text, piece.format, direction, context) : [piece.child];
     size.addElements(runs.length);
     if (change === undefined) return runs;
-    const { id, author, time } = annotations.add(change.signature);
+    const { id, author, time } = annotations.add(
+      change.signature,
+      change.type,
+      piece.type === 'text' ? piece.text : objectSign,
+    );
     const attributes = { 'w:id': id, 'w:author': author, ...(time !== undefined && { 'w:date': time }) };
     const tracked = new ImportedXmlComponent(`w:${change.type}`, attributes);
     for (const run of runs) tracked.push(run);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { CDPSession, Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { quoteVersion } from '../../../src/notes/text/second-version.ts';
+import { reviewed, saveWordFile } from '../../word/support/reviewed.ts';
 import { wordKey, type DesktopApp } from './desktop.ts';
 
 /** Ana's window, with the cursor at the end of a new note. */
@@ -192,6 +193,16 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       await scene.app.chooseInDialogs(join(scene.app.dataFolder, 'exported.docx'));
       await click('menu-button', 'export-note', 'format-docx', 'confirm-button')(scene);
       await untilFocused(scene, '[data-testid=export-report] button');
+    },
+  },
+  'the report of a review from Word': {
+    needsElectron: true,
+    async begin(scene) {
+      await scene.app.chooseInDialogs(
+        await saveWordFile(join(scene.app.dataFolder, 'review.docx'), await reviewed('Other text')),
+      );
+      await click('menu-button', 'import-review')(scene);
+      await scene.app.get('review-as-note').waitFor();
     },
   },
   'the dialog that moves to another group': dialog(click('menu-button', 'transfer-note', 'transfer-move')),

@@ -10,6 +10,7 @@ import { writeNote } from '../../member/support/notes.ts';
 import { ownAddress } from '../../member/visitors/support.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { Office } from '../support/office.ts';
+import { reviewed, saveWordFile } from '../../word/support/reviewed.ts';
 import { ReturningTag } from './returning-tag.ts';
 
 interface Row {
@@ -82,6 +83,17 @@ const rows: Partial<Record<Method, Row>> = {
     await suggestTag(scene);
     await scene.call('suggestions.acceptAll', { note: scene.note });
   }),
+  'reviews.import': {
+    ...withFiles(async ({ member, folder }) => {
+      const note = await writeNote(member, 'Pay', 'Pay');
+      await member.call('reviews.import', {
+        note,
+        path: await saveWordFile(join(folder, 'Pay.docx'), await reviewed('Pay⟦ #work⟧')),
+      });
+      await member.call('suggestions.acceptAll', { note, committed: true });
+    }),
+    sharesAtOnce: false,
+  },
   'doubts.settle': waits('Pay', async ({ office }) => {
     const scene = await ReturningTag.prepare(office, 'doubt', office.laptops[0]!, 'We would take 9,000.');
     await scene.meet();
@@ -101,7 +113,7 @@ const others = `
   readInvite recover refuse registers.compareAndSet registers.get registers.set rejoin remove removeGuests requestJoin
   revokeInvite search setName setVotes sleep status subscribe tags.list tags.notes tags.tree tasks.list testPeer
   unplug unsent.read unsent.write visits.create visits.end visits.extend visits.list visits.preview
-  visits.previewRename visits.shareNow wake doubts.versions suggestions.list threads.closed`;
+  visits.previewRename visits.shareNow wake doubts.versions suggestions.list threads.closed reviews.plan`;
 
 it('each method of the API says whether it shares a note at once', () => {
   expect([...Object.keys(rows), ...others.trim().split(/\s+/)].sort()).toEqual(Object.keys(methods).sort());

@@ -1,11 +1,11 @@
 /** Puts the cells of a table into a grid. Markdown has no merged cells, so the value of one stands in its first place. */
 import { tableLimits } from '../../../../src/notes/markdown/grammar/tables.ts';
-import type { Alignment, Block, Cell, Table } from '../../../../src/notes/markdown/writing/content.ts';
+import type { ColumnAlignment, Block, CellContent, Table } from '../../../../src/notes/markdown/writing/content.ts';
 import { attribute, childrenOf, find, integer, type HtmlElement } from './elements.ts';
 
 export interface CellReader {
   isHidden(element: HtmlElement): boolean;
-  read(cell: HtmlElement, row: HtmlElement): { readonly blocks: Cell; readonly alignment: string };
+  read(cell: HtmlElement, row: HtmlElement): { readonly blocks: CellContent; readonly alignment: string };
 }
 
 /** A larger table would not fit into a note. */
@@ -24,12 +24,12 @@ export function isLayout(table: HtmlElement): boolean {
 
 /** Throws RangeError if the table is too large. */
 export function tableOf(table: HtmlElement, reader: CellReader): Table {
-  const grid: (Cell | undefined)[][] = [];
+  const grid: (CellContent | undefined)[][] = [];
   const alignments: Set<string>[] = [];
   let cells = 0;
   for (const group of groupsOf(table)) {
     const first = grid.length;
-    const rows = group.map((): (Cell | undefined)[] => []);
+    const rows = group.map((): (CellContent | undefined)[] => []);
     for (const [at, row] of group.entries()) {
       let column = 0;
       for (const cell of childrenOf(row, 'td', 'th')) {
@@ -75,7 +75,7 @@ function groupsOf(table: HtmlElement): HtmlElement[][] {
   return ['thead', 'tbody', 'tfoot'].flatMap((name) => childrenOf(table, name)).map((group) => childrenOf(group, 'tr'));
 }
 
-function sharedAlignment(alignments: ReadonlySet<string> = new Set()): Alignment {
+function sharedAlignment(alignments: ReadonlySet<string> = new Set()): ColumnAlignment {
   const [only] = alignments.size === 1 ? alignments : [];
   return only === 'center' || only === 'right' ? only : 'left';
 }

@@ -1,10 +1,11 @@
-<!-- Imports a folder or a ZIP file: the preview, the progress below the notes, and then the report. -->
+<!-- Imports a folder, a ZIP file or a Word file: the preview, the progress below the notes, and then the report. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { ImportReport } from '../../../../src/api/contract.ts';
   import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { ImportKind } from '../../../state/files/files-state.svelte.ts';
@@ -80,10 +81,12 @@
     <div>
       <b role="status">{heading()}</b>
       {#if importing.busy}
-        <progress aria-label={heading()} max={Math.max(1, work?.total ?? 0)} value={work?.done ?? 0}></progress>
-        <span class="hint"
-          >{work === null || work.total === 0 ? t.app.loadingShort : t.backup.importing(work.done, work.total)}</span
-        >
+        {#if work === null || work.total === 0}
+          <Spinner label={t.app.loadingShort} />
+        {:else}
+          <progress aria-label={heading()} max={work.total} value={work.done}></progress>
+          <span class="hint">{t.backup.importing(work.done, work.total)}</span>
+        {/if}
       {/if}
     </div>
     <button type="button" class="button" onclick={() => (importing.busy ? stop() : (step = 'report'))}>

@@ -8,9 +8,12 @@
     $props();
 
   function itemsOf(kind: string): string[] {
+    const explanations = new Map<string | undefined, string>(
+      kind === 'simplified' ? Object.entries(i18n.messages.files.simplified) : [],
+    );
     return remarks
       .filter((remark) => remark.kind === kind)
-      .map(({ file, detail }) => (detail === undefined ? file : `${file} → ${detail}`));
+      .map(({ file, detail }) => explanations.get(detail) ?? (detail === undefined ? file : `${file} → ${detail}`));
   }
 </script>
 

@@ -33,6 +33,7 @@
     <CommandItem id="from-template" data-testid="from-template" />
     <CommandItem id="import" />
     <CommandItem id="import-archive" />
+    <CommandItem id="import-word" />
     <CommandItem id="mark-read" data-testid="mark-read" />
     {#if app.listFilter.tag !== null}
       {@const { tag } = app.listFilter}

@@ -8,6 +8,7 @@ import { FolderNotes, type FolderNote } from './folder-notes.ts';
 import { withFolderTag } from './folder-tags.ts';
 import { originOf } from './imported-ids.ts';
 import { openSource } from './sources/open-source.ts';
+import { importWordNote, isWordFile, readWordNote } from './word-import.ts';
 
 export interface FolderImportOptions extends ImportOptions {
   readonly folderTags?: boolean;
@@ -25,12 +26,20 @@ export function importNotes(cluster: Cluster, source: NotesState, options: Impor
 }
 
 /** Throws like `withFolder`. */
-export function previewFolder(path: string): Promise<ImportPreview> {
-  return withFolder(path, undefined, (folder) => Promise.resolve(folder.preview()));
+export async function previewFolder(path: string): Promise<ImportPreview> {
+  if (await isWordFile(path)) {
+    const { title, remarks } = await readWordNote(path);
+    return { titles: [title], otherFiles: 0, folderTags: [], remarks };
+  }
+  return await withFolder(path, undefined, (folder) => Promise.resolve(folder.preview()));
 }
 
 /** Yields the notes that `importFolder` would read. Throws like `withFolder`. */
 export async function* readFolder(path: string, folderTags: boolean): AsyncGenerator<{ title: string; text: string }> {
+  if (await isWordFile(path)) {
+    yield await readWordNote(path);
+    return;
+  }
   const source = await openedSource(path);
   try {
     const folder = await FolderNotes.read(source);
@@ -43,10 +52,15 @@ export async function* readFolder(path: string, folderTags: boolean): AsyncGener
   }
 }
 
-/** Adds a Markdown file, or those of a folder or a ZIP file with their attachments. Throws like `withFolder` and `addNotes`. */
-export function importFolder(cluster: Cluster, path: string, options: FolderImportOptions): Promise<ImportReport> {
+/** Adds a Word file, a Markdown file, or those of a folder or a ZIP file with their attachments. Throws like `withFolder` and `addNotes`. */
+export async function importFolder(
+  cluster: Cluster,
+  path: string,
+  options: FolderImportOptions,
+): Promise<ImportReport> {
+  if (await isWordFile(path)) return await importWordNote(cluster, path, options);
   const { signal, folderTags = false } = options;
-  return withFolder(path, signal, async (folder) => {
+  return await withFolder(path, signal, async (folder) => {
     const imported: string[] = [];
     const incoming = (note: FolderNote): IncomingNote => {
       const { file, title, origin, dateMs, folder: name, tag } = note;

@@ -35,16 +35,16 @@ export interface Item {
   readonly blocks: readonly Block[];
 }
 
-export type Alignment = 'left' | 'center' | 'right';
+export type ColumnAlignment = 'left' | 'center' | 'right';
 
 export interface Table {
   readonly type: 'table';
   /** All rows have the same number of cells. The first row is the header. */
-  readonly rows: readonly (readonly Cell[])[];
-  readonly alignments: readonly Alignment[];
+  readonly rows: readonly (readonly CellContent[])[];
+  readonly alignments: readonly ColumnAlignment[];
 }
 
-export type Cell = readonly Block[];
+export type CellContent = readonly Block[];
 
 export type Block =
   | { readonly type: 'paragraph'; readonly runs: readonly Run[] }

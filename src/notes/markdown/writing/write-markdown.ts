@@ -1,7 +1,7 @@
 /** Writes pasted or imported content as Markdown. */
 import { inTablesThatFit } from '../grammar/tables.ts';
 import { lineBreak } from './content.ts';
-import type { Alignment, Block, Cell, Item, Run, Table } from './content.ts';
+import type { ColumnAlignment, Block, CellContent, Item, Run, Table } from './content.ts';
 import { longestRun, writeRuns, type PictureAddresses } from './write-runs.ts';
 
 export function writeMarkdown(blocks: readonly Block[], addresses: PictureAddresses, isInItem = false): string {
@@ -67,7 +67,7 @@ function writeItem({ number, isTicked, blocks }: Item, delimiter: string, addres
   return marker + (box + content.replace(/^---$/m, '***')).replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`);
 }
 
-const dashes: Readonly<Record<Alignment, string>> = { left: '---', center: ':---:', right: '---:' };
+const dashes: Readonly<Record<ColumnAlignment, string>> = { left: '---', center: ':---:', right: '---:' };
 
 function writeTable({ rows, alignments }: Table, addresses: PictureAddresses): string {
   const [head, ...body] = rows.map((row) => row.map((cell) => writeCell(cell, addresses)));
@@ -79,7 +79,7 @@ function writeTable({ rows, alignments }: Table, addresses: PictureAddresses): s
 }
 
 /** A cell has one line of Markdown, so its blocks become lines that `<br>` separates. */
-export function writeCell(cell: Cell, addresses: PictureAddresses): string {
+export function writeCell(cell: CellContent, addresses: PictureAddresses): string {
   const runs = linesOf(cell).flatMap((line) => [...line, lineBreak]);
   return withinLine(writeRuns(runs, addresses))
     .replace(/\n+/g, '<br>')

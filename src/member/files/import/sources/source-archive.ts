@@ -23,10 +23,19 @@ interface NamedEntry extends EntryName {
 }
 
 /** @throws ApiError `file-unreadable` or `too-many-files`, and errors of the system */
-export async function listArchive(path: string): Promise<SourceFiles> {
+export function listArchive(path: string): Promise<SourceFiles> {
+  return openArchive((archive) => archive.list(path));
+}
+
+/** Lists the parts of a document that is a ZIP file, including hidden ones. Throws like `listArchive`. */
+export function listEntries(path: string): Promise<SourceFiles> {
+  return openArchive((archive) => archive.listAll(path));
+}
+
+async function openArchive(list: (archive: Archive) => Promise<SourceFiles>): Promise<SourceFiles> {
   const archive = new Archive();
   try {
-    return await archive.list(path);
+    return await list(archive);
   } catch (error) {
     await archive.close();
     if (error instanceof ApiError || /^E[A-Z]+$/.test(errorCode(error) ?? '')) throw error;
@@ -64,6 +73,11 @@ class Archive {
       if (detail !== null && /\P{ASCII}/u.test(file)) remarks.push({ kind: 'name-encoding', file, detail });
     }
     return new SourceFiles(files, remarks, () => this.close());
+  }
+
+  async listAll(path: string): Promise<SourceFiles> {
+    const entries = await this.#entriesOf(path);
+    return new SourceFiles(new Map(entries.map((named) => [named.name, fileOf(named)])), [], () => this.close());
   }
 
   async close(): Promise<void> {

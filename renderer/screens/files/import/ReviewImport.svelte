@@ -1,0 +1,87 @@
+<!-- Adds the review in a Word file to the open note. The editor makes the edit, so that it is one undo step. -->
+<script lang="ts">
+  import type { EditorView } from '@codemirror/view';
+  import { onDestroy, onMount } from 'svelte';
+  import type { ReviewReport } from '../../../../src/api/contract.ts';
+  import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
+  import { finish } from '../../../../src/notes/text/finish.ts';
+  import { rebaseReview } from '../../../../src/word/review/review-edit.ts';
+  import { commentStep } from '../../../editor/comments/commands.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import ImportLists from './ImportLists.svelte';
+
+  let { source, note, onclose }: { source: ChosenFile; note: string; onclose: () => void } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const importing = new Action();
+  /** `changed`: the note was closed or rewritten while the file was read. */
+  let outcome = $state.raw<ReviewReport | 'changed' | null>(null);
+  let isClosed = false;
+
+  const report = $derived(outcome === 'changed' ? null : outcome);
+  const problem = $derived(
+    outcome === 'changed' ? t.review.changed : importing.failure && t.failures[importing.failure],
+  );
+  const title = $derived.by(() => {
+    if (report !== null) return t.review.added(report.suggestions, report.comments + report.unplaced);
+    return problem === null ? t.files.reading(source.name) : t.review.failed;
+  });
+
+  function editor(): EditorView | null {
+    return !isClosed && app.notes.selected === note ? (app.edited?.view ?? null) : null;
+  }
+
+  async function addReview(): Promise<ReviewReport | 'changed'> {
+    const text = editor()?.state.doc.toString();
+    if (text === undefined) return 'changed';
+    const plan = await app.connection.call('reviews.plan', { text, path: source.ticket });
+    if (plan.splices.length === 0) return plan;
+    const view = editor();
+    if (view === null) return 'changed';
+    const { state } = view;
+    view.dispatch(commentStep(state, finish(rebaseReview(text, state.doc.toString(), plan.splices)) ?? []));
+    return view.state.doc.length === state.doc.length ? 'changed' : plan;
+  }
+
+  function close(): void {
+    editor()?.focus();
+    onclose();
+  }
+
+  onMount(() => void importing.run(async () => (outcome = await addReview())));
+  onDestroy(() => (isClosed = true));
+</script>
+
+<Dialog {title} class="import-dialog" data-testid="review-report" onclose={close}>
+  <div class="words" aria-live="polite">
+    {#if problem !== null}
+      <p class="error" role="alert">{problem}</p>
+    {:else if report === null}
+      <Spinner label={t.app.loadingShort} />
+    {:else}
+      <p>{t.review.textKept}</p>
+      {#if report.unplaced > 0}<p>{t.review.unplaced(report.unplaced)}</p>{/if}
+      {#if report.skipped > 0}<p>{t.review.skipped(report.skipped)}</p>{/if}
+      {#if report.textDiffers}<p>{t.review.textDiffers}</p>{/if}
+      {#if report.remarks.length > 0}<ImportLists label="" titles={[]} remarks={report.remarks} />{/if}
+    {/if}
+  </div>
+  <div class="actions">
+    {#if report?.textDiffers === true || importing.failure === 'no-place-for-review'}
+      <button
+        type="button"
+        class="button"
+        data-testid="review-as-note"
+        onclick={() => app.files.importFrom(source, 'word')}>{t.review.asNote}</button
+      >
+    {/if}
+    <button type="button" class="button" class:primary={!importing.busy} onclick={closeDialog}>
+      {importing.busy ? t.app.cancel : t.app.close}
+    </button>
+  </div>
+</Dialog>

@@ -1,0 +1,34 @@
+import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { errorCode } from '../../../../storage/errors.ts';
+import { ApiError } from '../../../errors.ts';
+import { SerialQueue } from '../../../shared/serial-queue.ts';
+import { wordError, type WordAnswer, type WordJob, type WordResults } from './jobs.ts';
+
+const resourceLimits = { maxOldGenerationSizeMb: 512 };
+const timeLimitMs = 120_000;
+/** Runs one worker at a time, so that the memory limit holds for the whole process. */
+const queue = new SerialQueue();
+
+/** Converts a Word file in a worker thread, which cannot delay heartbeats. Throws ApiError, or an AbortError after `signal`. */
+export function runWordJob<Job extends WordJob>(job: Job, signal?: AbortSignal): Promise<WordResults[Job['type']]> {
+  return queue.run(async () => {
+    // In an installed app, the bundle is not a real file, but part of an asar archive.
+    const code = await readFile(join(__dirname, 'word-worker.cjs'), 'utf8');
+    const worker = new Worker(code, { eval: true, workerData: job, resourceLimits });
+    const timeout = AbortSignal.timeout(timeLimitMs);
+    try {
+      const stop = AbortSignal.any(signal === undefined ? [timeout] : [timeout, signal]);
+      const [answer] = (await once(worker, 'message', { signal: stop })) as [WordAnswer<Job['type']>];
+      if ('code' in answer) throw new ApiError(answer.code, answer.message);
+      return answer.result;
+    } catch (error) {
+      throw timeout.aborted || errorCode(error) === 'ERR_WORKER_OUT_OF_MEMORY' ? wordError('word-too-large') : error;
+    } finally {
+      // A failure after the job has ended must not crash the member.
+      await worker.on('error', () => undefined).terminate();
+    }
+  });
+}

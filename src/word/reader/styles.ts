@@ -1,0 +1,78 @@
+/** Resolves the formatting of paragraphs and runs. Built-in styles have English names in every language of Word. */
+import type { Mark } from '../../notes/markdown/writing/content.ts';
+import type { ParagraphRole } from './document.ts';
+import { childAt, findAll, indexBy, isOn, valueAt, type WordElement } from './xml.ts';
+
+export interface RunStyle {
+  readonly type: 'text' | 'code';
+  readonly marks: readonly Mark[];
+  readonly isLabel: boolean;
+}
+
+export class WordStyles {
+  readonly #byId: ReadonlyMap<string | undefined, WordElement>;
+
+  constructor(root: WordElement | undefined) {
+    this.#byId = indexBy(findAll(root, 'style'), 'styleId');
+  }
+
+  /** Returns a property from a `pPr` or an `rPr`, or else from its styles. */
+  property(properties: WordElement | undefined, ...path: readonly string[]): WordElement | undefined {
+    if (properties === undefined) return undefined;
+    const inherited = this.#stylesOf(properties).map((style) => childAt(style, properties.name, ...path));
+    return childAt(properties, ...path) ?? inherited.find((each) => each !== undefined);
+  }
+
+  /** Ignores numbering. */
+  roleOf(properties: WordElement | undefined): ParagraphRole {
+    for (const name of this.#namesOf(properties)) {
+      const level = /^heading ?([1-9])$/.exec(name)?.[1];
+      if (level !== undefined) return { type: 'heading', level: Math.min(6, Number(level)) };
+      if (name === 'subtitle') break;
+      if (name === 'title') return { type: 'title' };
+      if (/^(?:(?:intense |block )?quot(?:e|ations?)|block text)$/.test(name)) return { type: 'quote' };
+      if (/^(?:source ?code|code(?: block)?|html preformatted|preformatted text)$/.test(name)) return { type: 'code' };
+    }
+    const outlineLevel = Number(valueAt(this.property(properties, 'outlineLvl')));
+    return outlineLevel >= 0 && outlineLevel < 6 ? { type: 'heading', level: outlineLevel + 1 } : { type: 'paragraph' };
+  }
+
+  runStyleOf(properties: WordElement | undefined): RunStyle {
+    const has = (name: string): boolean => isOn(this.property(properties, name));
+    const position = valueAt(this.property(properties, 'vertAlign'));
+    const marks: Mark[] = [];
+    if (has('b')) marks.push('bold');
+    if (has('i')) marks.push('italic');
+    if (has('strike') || has('dstrike')) marks.push('struck');
+    if (has('highlight') || isColoured(childAt(properties, 'shd')?.attributes.fill)) marks.push('highlighted');
+    if (position === 'superscript') marks.push('raised');
+    if (position === 'subscript') marks.push('lowered');
+    const names = this.#namesOf(properties);
+    const isCode = names.some((name) => /^(?:(?:html )?code|verbatim char|source text)$/.test(name));
+    const isLabel = names.some((name) => /^(?:small text|footnote reference)$/.test(name));
+    return { type: isCode ? 'code' : 'text', marks, isLabel };
+  }
+
+  /** Some programs use a built-in style without defining it, so its ID counts as a name too. */
+  #namesOf(properties: WordElement | undefined): string[] {
+    const names = [...this.#stylesOf(properties).map((style) => valueAt(style, 'name')), styleIdOf(properties)];
+    return names.flatMap((name) => name?.toLowerCase() ?? []);
+  }
+
+  /** Returns the style, followed by those that it is based on. */
+  #stylesOf(properties: WordElement | undefined): WordElement[] {
+    const styles: WordElement[] = [];
+    let style = this.#byId.get(styleIdOf(properties));
+    while (style !== undefined && !styles.includes(style)) {
+      styles.push(style);
+      style = this.#byId.get(valueAt(style, 'basedOn'));
+    }
+    return styles;
+  }
+}
+
+const styleIdOf = (properties: WordElement | undefined): string | undefined =>
+  valueAt(properties, 'pStyle') ?? valueAt(properties, 'rStyle');
+
+/** Text that was pasted from the web often has a white or grey background. */
+const isColoured = (fill = 'auto'): boolean => !/^(?:auto|(..)\1\1|f.f.f.)$/i.test(fill);

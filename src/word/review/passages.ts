@@ -1,0 +1,110 @@
+import type { EditorState } from '@codemirror/state';
+import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
+import { threadSplices } from '../../notes/text/comment-threads.ts';
+import { writeComment } from '../../notes/text/critic-marks.ts';
+import { finish } from '../../notes/text/finish.ts';
+import type { Splice } from '../../notes/text/splices.ts';
+import { changeAt, readRewording, writeRewording } from '../../notes/text/suggestions.ts';
+import { isWellFormed } from '../../notes/text/unicode.ts';
+import { headlessEditor } from '../../notes/typing/headless-editor.ts';
+import { passageIn, placeNear } from '../../notes/typing/passages.ts';
+import { excerptAround } from './excerpts.ts';
+import type { NoteText } from './note-text.ts';
+import { addsOnlyComments } from './review-edit.ts';
+
+interface SuggestedPassage extends SourceRange {
+  /** The text of the suggestion's first comment. */
+  readonly rewording: string;
+}
+
+/** A character that continues a word. A surrogate counts too, so that no passage splits a pair. */
+const letter = /[\p{L}\p{M}\p{N}](?<![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])|\p{Cs}/u;
+const sample = { name: 'A', time: '2000-01-01T00:00:00Z', thread: 'sample' };
+
+/** Chooses the passages of new threads. Takes ranges of the note's plain text, and returns ranges of its source. */
+export class ReviewPassages {
+  readonly #note: NoteText;
+  readonly #state: EditorState;
+  /** Suggestions must not overlap, or accepting one would make the other outdated. */
+  readonly #taken: Set<SourceRange>;
+
+  constructor(note: NoteText, edits: readonly Splice[]) {
+    this.#note = note;
+    this.#state = headlessEditor(note.source, note.parsed.tree);
+    this.#taken = new Set(edits);
+  }
+
+  /** `edit` is one of those given to the constructor. Returns null if no suggestion can make it. */
+  forSuggestion(edit: Splice, range: SourceRange): SuggestedPassage | null {
+    const { source } = this.#note;
+    this.#taken.delete(edit);
+    const rivals = [...this.#taken];
+    for (const { from: start, to: end, insert } of [edit, ...withinLastCell(edit, source)])
+      for (const words of this.#wordsAround(range)) {
+        const passage = { from: Math.min(start, words.from), to: Math.max(end, words.to) };
+        const before = source.slice(passage.from, passage.to);
+        const after = source.slice(passage.from, start) + insert + source.slice(end, passage.to);
+        const rewording = writeRewording({ before, after });
+        const isFree = !rivals.some(({ from, to }) => from < passage.to && passage.from < to);
+        const isAcceptable =
+          readRewording({ text: rewording }) !== null && changeAt(passage, { before, after }, source) !== null;
+        if (!isFree || !isAcceptable || !this.#takesThread(passage)) continue;
+        this.#taken.add(passage);
+        return { ...passage, rewording };
+      }
+    return null;
+  }
+
+  /** Falls back to an empty passage at the nearest text, for example above a code block. Null: the note has no such text. */
+  forComment(range: SourceRange): SourceRange | null {
+    for (const passage of this.#wordsAround(range)) if (this.#takesThread(passage)) return passage;
+    const at = placeNear(this.#state, this.#note.sourceOf(range).from);
+    return at === null ? null : { from: at, to: at };
+  }
+
+  /** Yields the best passage first: whole words, then a neighbouring word too, then as few characters as possible. */
+  *#wordsAround({ from, to }: SourceRange): Generator<SourceRange> {
+    const { text } = this.#note;
+    const wordEdge = (position: number, step: 1 | -1): number => {
+      while (letter.test(text.charAt(position - 1)) && letter.test(text.charAt(position))) position += step;
+      return position;
+    };
+    const [start, end] = [wordEdge(from, -1), wordEdge(to, 1)];
+    const previous = Math.max(0, text.slice(0, start).trimEnd().length - 1);
+    const next = Math.min(text.length, end + text.slice(end).search(/\S|$/) + 1);
+    const followsPunctuation = /\p{P}/u.test(text.charAt(previous));
+    const neighbours = [
+      { from: wordEdge(followsPunctuation ? previous - 1 : previous, -1), to: end },
+      { from: start, to: wordEdge(next, 1) },
+    ];
+    if (/[\n\t]/.test(text.charAt(from - 1))) neighbours.reverse();
+    const tight = [
+      { from, to },
+      { from: previous, to },
+      { from: start, to },
+      { from, to: end },
+      { from: previous, to: next },
+    ];
+    for (const range of [{ from: start, to: end }, ...neighbours, ...tight]) {
+      const isUsable = range.from < range.to && isWellFormed(text.slice(range.from, range.to));
+      const passage = isUsable ? passageIn(this.#state, this.#note.sourceOf(range)) : null;
+      if (passage !== null) yield passage;
+    }
+  }
+
+  #takesThread({ from, to }: SourceRange): boolean {
+    const passage = this.#note.source.slice(from, to);
+    const marks = threadSplices(from, passage, sample.thread, writeComment(sample, 'A'));
+    const excerpt = excerptAround(this.#note, { from, to, insert: marks.map(({ insert }) => insert).join(passage) });
+    return finish(addsOnlyComments(excerpt.source, excerpt.edited, marks));
+  }
+}
+
+/** No mark can follow the last bar of a table row. Adding or removing rows before that bar has the same result. */
+function withinLastCell({ from, to, insert }: Splice, source: string): Splice[] {
+  const bar = [' |', '|'].find(
+    (each) => source.endsWith(each, from) && (insert || source.slice(from, to)).endsWith(each),
+  );
+  if (bar === undefined || !source.endsWith(bar, to)) return [];
+  return [{ from: from - bar.length, to: to - bar.length, insert: (bar + insert).slice(0, -bar.length) }];
+}

@@ -1,0 +1,19 @@
+/**
+ * A note and a Word file are compared as plain text. Each paragraph or table row begins with `\n`, tabs separate cells, and all other
+ * white space is spaces. Footnotes follow the body.
+ */
+import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
+import type { Run } from '../../notes/markdown/writing/content.ts';
+
+/** Stands for a picture, a formula or the reference to a footnote. */
+export const objectSign = '\ufffc';
+
+export const plainOf = (run: Run): string =>
+  run.type === 'text' || run.type === 'code' ? run.text.replace(/\s/g, ' ') : objectSign;
+
+export const endsLine = (text: string, position: number): boolean => (text[position] ?? '\n') === '\n';
+
+export const isWholeLines = (text: string, { from, to }: SourceRange): boolean =>
+  from < to && text[from - 1] === '\n' && endsLine(text, to);
+
+export const withoutSpaces = (text: string): string => text.replace(/\s+/g, '');

@@ -1,0 +1,15 @@
+import type { Attribution } from '../reader/document.ts';
+
+/** Keeps a signature within its limit, even if every character is escaped. */
+const maxNameLength = 64;
+
+export const nameOf = ({ author }: Attribution): string =>
+  Array.from(author.trim()).slice(0, maxNameLength).join('') || 'Word';
+
+/** Word writes the author's local time without its zone, so this assumes the zone of this laptop. Null: the file has no valid time. */
+export function utcTimeOf({ minute }: Attribution): string | null {
+  const date = new Date(minute);
+  return date.getTime() > 0 && date.getUTCFullYear() <= 9999 ? signatureTime(date) : null;
+}
+
+export const signatureTime = (date: Date): string => date.toISOString().replace(/\.\d+/, '');

@@ -1,0 +1,41 @@
+/** Converts a Word document into a new note: its original text, to which its own review is then added. */
+import { safeFileName } from '../api/files/file-names.ts';
+import type { WordSimplification } from '../api/import-export/word-import.ts';
+import { limits } from '../notes/types.ts';
+import { isOriginal, type WordBlock, type WordDocument } from './reader/document.ts';
+import { originalMarkdown } from './reader/original-markdown.ts';
+import { OversizedWordFileError } from './reader/parts.ts';
+import { plainOf } from './review/plain-text.ts';
+import { planReview } from './review/plan-review.ts';
+import { withSplices } from './review/review-edit.ts';
+
+export interface ConvertedNote {
+  /** See `pending-pictures.ts` for the addresses of its pictures. */
+  readonly text: string;
+  readonly simplified: readonly WordSimplification[];
+}
+
+/** Threads need some text to hold on to. A document has none if all of it is a tracked insertion, or code. */
+const placeholder = '…\n\n';
+
+/** Throws OversizedWordFileError. */
+export function noteOfDocument(document: WordDocument, title: string, savedAt: Date): ConvertedNote {
+  const blocks = document.blocks.filter((block, index) => index > 0 || !repeatsTitle(block, title));
+  const original = originalMarkdown({ ...document, blocks });
+  if (original.length > limits.noteLength) throw new OversizedWordFileError();
+  for (const source of [original, placeholder + original]) {
+    const plan = planReview({ ...document, exported: new Set() }, source, savedAt);
+    if (plan === null) continue;
+    const simplified = [...document.simplified, ...(plan.unplaced > 0 ? (['unplaced-changes'] as const) : [])];
+    return { text: withSplices(source, plan.splices), simplified };
+  }
+  throw new Error('The comments of the document fit nowhere in its text.');
+}
+
+function repeatsTitle(block: WordBlock, title: string): boolean {
+  if (block.type !== 'paragraph' || block.role.type !== 'title') return false;
+  const unchanged = block.spans.filter(isOriginal).filter(({ deleted }) => deleted === undefined);
+  return (
+    unchanged.length === block.spans.length && safeFileName(unchanged.map(({ run }) => plainOf(run)).join('')) === title
+  );
+}

@@ -1,0 +1,154 @@
+import { describe, expect, it } from 'vitest';
+import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
+import { finish } from '../../src/notes/text/finish.ts';
+import { planReview } from '../../src/word/review/plan-review.ts';
+import { rebaseReview, withSplices } from '../../src/word/review/review-edit.ts';
+import { comment } from './support/exported.ts';
+import { documentOf, reviewed, withoutFingerprints } from './support/reviewed.ts';
+import { afterAcceptingAll, threadsIn } from './support/threads.ts';
+import type { WordParts } from './support/word-parts.ts';
+
+/** Also checks that the text is unchanged, and that a second import adds nothing. */
+async function imported(file: string | WordParts, note: string) {
+  const document = await documentOf(typeof file === 'string' ? await reviewed(file) : file);
+  const plan = planReview(document, note, new Date())!;
+  const text = withSplices(note, plan.splices);
+  expect(withoutCriticMarks(text)).toBe(withoutCriticMarks(note));
+  expect(planReview(document, text, new Date())!.splices).toEqual([]);
+  return { ...plan, text, threads: threadsIn(text) };
+}
+
+const rejected = (marked: string): string => marked.replace(/⟦.*?⟧|⌈.*?⌉|[⟪⟫⌊⌋]/gs, '');
+const accepted = (marked: string): string => marked.replace(/⟪.*?⟫|⌊.*?⌋|[⟦⟧⌈⌉]/gs, '');
+const table = '| Who | What |\n| --- | --- |\n';
+
+describe('a tracked change', () => {
+  it.each([
+    'We meet at ⟪nine⟫⟦ten⟧.',
+    '⟦Then ⟧we meet⌈ again⌉.',
+    'It is ⟪very ⟫cold⟦:⟧ bring a coat.',
+    'It is very⟦ very⟧ cold.',
+    'The colo⟦u⟧r⟦s⟧ fade.',
+    'We meet at ⟪nine⟫⌈ten⌉ sharp.',
+    'We meet at ⟦about ⟧⌈half past ⌉nine.',
+    'Two⟪ ⟫ spaces',
+    '我们⟪九⟫⟦十⟧点在⌈老⌉港口见面。',
+    'Good 😀⟦ news⟧ 😀',
+    '# Plan⟦s⟧\n\n- [ ] ⟦Now ⟧buy ⌊two ⌋tents',
+    'A __⟪big⟫⟦small⟧ tent__ and _a⌈ red⌉ flag_',
+    'A⟦ **very** [big](https://example.com/)⟧ tent',
+    'See [the ⟪old⟫⟦new⟧ map][m].\n\n[m]: https://example.com',
+    'See [[Map]]⟦ too⟧ and `npm ⌊ci⌋⌈i⌉`.',
+    'Salt ⟪&amp; pepper \\* ⟫and $x^2$⌈ more⌉',
+    '> One ⟪line\n> and another ⟫line',
+    'Tents[^a] here\n\n[^a]: From ⟪Ana⟫⟦Mia⟧.\n\nMore^[An ⌈odd ⌉aside] text',
+    'Tents⟦^[From Ana]⟧ here',
+    'One.⟦\n\n## New\n\nText.⟧\n\nTwo.',
+    '⟦First.\n\n⟧Second.',
+    'One.⟦ More.\n\nLast.⟧',
+    'One.\n\n⟪Two.\n\n⟫Three.',
+    'One.⟪\n\n## Two\n\nText.⟫\n\nThree.',
+    '⟪One.\n\n⟫Two.',
+    'One.⟪ ⟫⟦\n\n⟧Two.',
+    'One.⟪\n\n⟫⟦ ⟧Two.',
+    '* Tents⟦\n* Pegs\n  * Long⟧\n* Rope⌊\n* Maps⌋',
+    '- [x] Tents⟦\n- [ ] Pegs⟧',
+    '> One.⟦\n>\n> Two.⟧',
+    `${table}| Ana | ⟪Tents⟫⟦Pegs \\| rope⟧ |`,
+    `${table}| Ana |⟦Tents⟧ |\n| Mia |⟦Rope⟧ |\n\nDone.`,
+  ])('becomes a suggestion with the same effect: %j', async (marked) => {
+    const { text, unplaced, textDiffers } = await imported(marked, rejected(marked));
+    expect([afterAcceptingAll(text), unplaced, textDiffers]).toEqual([accepted(marked), 0, false]);
+  });
+
+  it.each([
+    ['A **big ⟪red** old ⟫tent', 'A **big red** old tent', 'A **big** tent'],
+    ['A ⟪**big** ⟫tent', 'A **big** tent', 'A tent'],
+    ['A ⟪**big**⟫⟦big⟧ tent', 'A **big** tent', 'A big tent'],
+    ['Bring:\n\n- ⟪Tents\n- ⟫Rope', 'Bring:\n\n- Tents\n- Rope', 'Bring:\n\n- Rope'],
+    [`${table}| a | b |\n| ⟦c | d⟧ |`, `${table}| a | b |`, `${table}| a | b |\n| c | d |`],
+    [`${table}| a | b |\n| ⟪c | d⟫ |`, `${table}| a | b |\n| c | d |`, `${table}| a | b |`],
+  ])('keeps the markup around it whole: %j', async (marked, note, result) => {
+    expect(afterAcceptingAll((await imported(marked, note)).text)).toBe(result);
+  });
+
+  it('has its own author, even if someone else made the same change', async () => {
+    const { threads } = await imported('At ⟪nine⟫⟦ten⟧ or ⌊nine⌋⌈ten⌉.', 'At nine or nine.');
+    expect(threads).toEqual([
+      ['nine', 'Bo: "nine" → "ten"'],
+      ['nine', 'Chen: "nine" → "ten"'],
+    ]);
+  });
+
+  it('credits a second reviewer who has edited the inserted text', async () => {
+    const { threads } = await imported('Bring⟦ two ⌊old⌋⌈new⌉ red⟧ tents.', 'Bring tents.');
+    expect(threads).toEqual([['Bring', 'Bo: "Bring" → "Bring two new red"', 'Chen: “old” → “new”']]);
+  });
+
+  it('finds its place after the note was edited and reordered', async () => {
+    const file = 'Bring ⟪two⟫⟦six⟧ tents.\n\nOn Monday we meet at ⟪nine⟫⟦ten⟧ by the gate.\n\nCall Ana.\n\nPay Mia.';
+    const note =
+      'New: nine, two.\n\nOn Friday we meet at nine by the gate.\n\nCall Ana.\n\nPay Mia.\n\nBring two tents.';
+    const { text, textDiffers } = await imported(file, note);
+    expect(afterAcceptingAll(text)).toBe(note.replace('at nine', 'at ten').replace('two tents', 'six tents'));
+    expect(textDiffers).toBe(true);
+  });
+
+  it.each([
+    ['We meet at ⟪nine⟫⟦ten⟧.', 'We meet at noon.', '“We meet at nine.” → “We meet at ten.”'],
+    ['Run:\n\n```sh\nnpm ⟪ci⟫⟦i⟧\n```', 'Run:\n\n```sh\nnpm ci\n```', '“npm ci” → “npm i”'],
+    ['Pay ⟪Ana%%900%% and ⟫Mia', 'Pay Ana%%900%% and Mia', '“Pay Ana and Mia” → “Pay Mia”'],
+  ])('becomes a comment that quotes it if it cannot be placed: %j', async (marked, note, quote) => {
+    expect(await imported(marked, note)).toMatchObject({
+      suggestions: 0,
+      unplaced: 1,
+      threads: [[expect.any(String), `Bo: ${quote}`]],
+    });
+  });
+
+  it('does not return after it was accepted', async () => {
+    const marked = 'We meet at ⟪nine⟫⟦ten⟧ ⌊sharp⌋⌈or so⌉.\n\nBring tents.⟦\n\nAnd rope.⟧';
+    expect(await imported(marked, accepted(marked))).toMatchObject({ skipped: 3, splices: [] });
+  });
+});
+
+describe('a comment', () => {
+  const thread = comment('Ana', 'Too early?');
+  const note = `We meet at {==nine==}${thread} with {==tents==}${comment('Ana', '"tents" → "rope"', 'aaaaaa')}.`;
+
+  it('arrives with its passage and replies, around a suggestion', async () => {
+    const file = withoutFingerprints(await reviewed(`We {==meet at ⟪nine⟫⟦ten⟧==}${thread}${comment('Mia', 'No.')}.`));
+    const { threads, text } = await imported(file, 'We meet at nine.');
+    expect(threads).toEqual([
+      ['nine', 'Bo: "nine" → "ten"'],
+      ['meet at nine', 'Ana: Too early?', 'Mia: No.'],
+    ]);
+    expect(text).toContain('Ana · 2026-03-14T09:30:00Z');
+  });
+
+  it('quotes its passage if that is gone', async () => {
+    const { threads } = await imported(withoutFingerprints(await reviewed(`At {==nine==}${thread}.`)), 'Cancelled.');
+    expect(threads).toEqual([['Cancelled', 'Ana: “nine”\nToo early?']]);
+  });
+
+  it('is skipped if it came from the export, even after its thread was resolved', async () => {
+    for (const now of [note, withoutCriticMarks(note)])
+      expect(await imported(note, now)).toMatchObject({ skipped: 2, splices: [] });
+  });
+
+  it('joins the thread that it answers, in an export of release 0.6', async () => {
+    const answered = note.replace(thread, thread + comment('Bo', 'No.'));
+    expect(await imported(withoutFingerprints(await reviewed(answered)), note)).toMatchObject({
+      text: answered,
+      comments: 1,
+    });
+  });
+});
+
+it('moves a review past the edits made while the file was read, unless they would turn its marks into text', async () => {
+  const note = 'We meet at nine.';
+  const { splices, text } = await imported('We meet at ⟪nine⟫⟦ten⟧.', note);
+  const rebased = (current: string) => finish(rebaseReview(note, current, splices));
+  expect(withSplices(`Hi. ${note}`, rebased(`Hi. ${note}`)!)).toBe(`Hi. ${text}`);
+  expect([rebased(`\`${note}\``), rebased(text)]).toEqual([null, null]);
+});
