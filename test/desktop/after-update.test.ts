@@ -22,14 +22,14 @@ describe('after the update of a group from 3ccad12', () => {
     const client = await app.connectToMember();
     await client.call('testPeer', { address: addressOf(ana) });
     await app.page.locator('[data-testid=recovery-banner][data-type=update] button').click();
-    await app.get('other-member').filter({ hasText: 'here and updated' }).waitFor();
+    await app.get('other-member').filter({ hasText: 'online and updated' }).waitFor();
     await checkScreen(app, 'update-2-steps');
     await app.get('recover-button').click();
     await checkScreen(app, 'update-3-confirm');
     await app.page.keyboard.press('Escape');
 
     await ana.call('recover', { clusterName: 'Field team' });
-    expect(await app.get('elsewhere').innerText()).toContain('Ana went on after the update');
+    expect(await app.get('elsewhere').innerText()).toContain('Ana continued the group after the update');
     await checkScreen(app, 'update-4-join');
     await app.get('rejoin-button').click();
     await expect.poll(async () => (await client.call('status', {})).foundTexts).toBe(3);

@@ -69,7 +69,7 @@ describe('a backup', () => {
       await ana.get('confirm-dialog').waitFor({ state: 'detached' });
     };
     await importAll();
-    await outcome(ana, '0 notes were imported. 1 note was here already.');
+    await outcome(ana, '0 notes were imported. 1 note was already here.');
     await ana.openNote('Camp');
     await ana.chooseInMenu('delete-note');
     await ana.get('notes-empty').waitFor();
@@ -85,7 +85,7 @@ describe('a backup', () => {
     }, file);
     await ana.get('backup-facts').filter({ hasText: 'Field team' }).waitFor();
     await ana.get('confirm-button').click();
-    await ana.page.getByText('0 notes were imported. 1 note was here already.').waitFor();
+    await ana.page.getByText('0 notes were imported. 1 note was already here.').waitFor();
   });
 
   it('cannot be saved by the page to a file that the person did not choose', async () => {

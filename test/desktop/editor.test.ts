@@ -158,12 +158,12 @@ describe('the editor', () => {
     await app.page.locator('.cm-row > .cm-cell > .cm-searchMatch').waitFor();
     await press('Enter', 'Escape');
     await press('ArrowRight');
-    await app.page.getByRole('button', { name: 'Add a column' }).click();
+    await app.page.getByRole('button', { name: 'Insert column right' }).click();
     await app.page.keyboard.type('New');
     await app.untilText('| A | B | New | C |\n| - | - | --- | - |\n|x|y|  |z|\n\nEnd');
-    await app.page.getByRole('button', { name: 'Add a row below' }).click();
+    await app.page.getByRole('button', { name: 'Insert row below' }).click();
     await app.page.keyboard.type('w');
-    await app.page.getByRole('button', { name: 'Remove this column' }).click();
+    await app.page.getByRole('button', { name: 'Delete column' }).click();
     await app.untilText('| B | New | C |\n| - | --- | - |\n|  |  |  |\n|y|  |z|\n\nEnd');
   });
 
@@ -250,7 +250,7 @@ describe('the editor', () => {
 
     await app.electron.evaluate(({ Menu }) => {
       Menu.prototype.popup = function (this: Electron.Menu) {
-        this.items.find(({ label }) => label === 'Remove this column')?.click();
+        this.items.find(({ label }) => label === 'Delete column')?.click();
       };
     });
     await app.page.getByRole('cell', { name: 'Tent' }).click({ button: 'right' });
@@ -316,7 +316,7 @@ describe('the editor', () => {
   it('makes a link with the toolbar, whose field asks for the address', async () => {
     await write('Links', 'the shop');
     const button = app.page.getByRole('button', { name: 'Link', exact: true });
-    const field = app.page.getByRole('textbox', { name: 'Paste or type an address' });
+    const field = app.page.getByRole('textbox', { name: 'Paste or type a URL' });
     await press(`${wordKey}+Shift+ArrowLeft`);
     await button.click();
     await app.page.keyboard.type('example.com');
@@ -396,7 +396,7 @@ describe('the editor', () => {
       .toBe('## Camp\n\n**warm** ![map](https://example.org/a.png)\nCamp warm');
     await copyFromWebPage('Route', '<b>Route</b><img src="file:///C:/clip_image001.png">');
     await press('ControlOrMeta+v');
-    await app.page.getByRole('alert').filter({ hasText: 'Some pictures could not be pasted' }).waitFor();
+    await app.page.getByRole('alert').filter({ hasText: 'Some images could not be pasted' }).waitFor();
   });
 
   it('inserts dropped text files where they are dropped, and explains why it cannot read a folder', async () => {

@@ -263,7 +263,7 @@ describe('a hidden group that went on without this laptop', () => {
     await app.start();
     await app.page.locator('[data-testid=groups][data-needs-person=true]').waitFor();
     await openLink(app, link);
-    await app.get('invitation').filter({ hasText: 'invites it back' }).waitFor();
+    await app.get('invitation').filter({ hasText: 'has invited it back' }).waitFor();
     await app.get('cancel-button').click();
 
     await Promise.all([app.kill(), team.end('SIGKILL')]);
@@ -271,7 +271,7 @@ describe('a hidden group that went on without this laptop', () => {
     await openLink(app, link);
     await app.page.getByRole('dialog').filter({ hasText: 'Team' }).waitFor();
     await desktop.members.restart(team);
-    await app.get('invitation').filter({ hasText: 'invites it back' }).waitFor();
+    await app.get('invitation').filter({ hasText: 'has invited it back' }).waitFor();
     await app.get('confirm-button').click();
     await app.get('note-item').filter({ hasText: 'Later' }).waitFor();
   });

@@ -235,7 +235,7 @@ describe('keys, clicks and input methods in a window', () => {
     await editor.select('```\nreturn '.length, '```\nreturn total'.length);
     for (const key of ['Mod-Shift-m', '"?"']) await editor.press(key);
     await app.untilText('```\nreturn total?\n```');
-    await app.page.getByText('you are still typing in the note').waitFor();
+    await app.page.getByText('you’re still typing in the note').waitFor();
     await app.screenshot('refused-comment');
   });
 

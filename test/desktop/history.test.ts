@@ -89,7 +89,7 @@ describe('the history', () => {
     await ana.get('history-button').click();
     await ana.get('no-versions').waitFor();
     await ana.type('Milk, bread');
-    await ana.get('version').filter({ hasText: 'Began the note' }).waitFor();
+    await ana.get('version').filter({ hasText: 'Created the note' }).waitFor();
   });
 
   it('lets a new member read, compare and restore the versions of others', story, async () => {
@@ -114,7 +114,7 @@ describe('the history', () => {
         'Bring: + Rope and a head torch',
         'Budget: + 3 lines',
         '− ten + nine',
-        'Began the note',
+        'Created the note',
       ]);
     });
 
@@ -139,7 +139,7 @@ describe('the history', () => {
       await bo.call('notes.push', { note, epoch, version, updates: [{ clientId: 'bo', changes, continues: false }] });
       await ana.untilText(textAfter(2).replace('Stove', 'Stove, pots'));
 
-      await ana.get('version').filter({ hasText: 'Brought an earlier version back' }).waitFor();
+      await ana.get('version').filter({ hasText: 'Restored an earlier version' }).waitFor();
       await ana.get('version').filter({ hasText: ', pots' }).waitFor();
       expect(await ana.get('version').count()).toBe(7);
       await ana.get('version').nth(2).click();
@@ -159,7 +159,7 @@ describe('the history', () => {
       await ana.openNote('Twin');
       await ana.untilText(before);
       await ana.get('history-button').click();
-      await ana.get('version').filter({ hasText: 'Began the note' }).click();
+      await ana.get('version').filter({ hasText: 'Created the note' }).click();
       await ana.get('restore-version').click();
       await eventually(() => readText(bo, twin)).toBe(firstText);
       await bo.call('notes.edit', { note: twin, splices: [{ from: 0, to: 0, insert: 'Hi! ' }] });
@@ -196,7 +196,7 @@ describe('the history', () => {
     await ana.get('history-button').click();
     await ana
       .get('version')
-      .filter({ hasText: /Waiting.*Began the note/s })
+      .filter({ hasText: /Waiting.*Created the note/s })
       .click();
     await ana.get('version-text').filter({ hasText: 'Bo books the hall.' }).waitFor();
     await checkScreen(ana, 'history-waiting');

@@ -46,7 +46,7 @@ describe('an invite', () => {
       await app.get('create-laptop-name').fill('Bo’s ThinkPad');
       await app.get('join-address').fill(link);
       await app.get('join-address-button').click();
-      await app.get('invitation').filter({ hasText: 'Ana’s laptop invites you' }).waitFor();
+      await app.get('invitation').filter({ hasText: 'Ana’s laptop has invited you' }).waitFor();
       expect(await app.get('invited-laptop-name').inputValue()).toBe('Bo’s ThinkPad');
       expect(await app.get('join-address').inputValue()).toBe('');
       await check('invited');
@@ -84,7 +84,7 @@ describe('an invite', () => {
       await ana.call('revokeInvite', { invite: revoked.invite });
       await open(revoked.link);
       await app.get('confirm-button').click();
-      await app.get('invite-failed').filter({ hasText: 'taken back' }).waitFor();
+      await app.get('invite-failed').filter({ hasText: 'was revoked' }).waitFor();
       await check('revoked');
       await app.get('dismiss').click();
 
@@ -93,7 +93,7 @@ describe('an invite', () => {
       await chen.call('joinByInvite', { link: used.link });
       await open(used.link);
       await app.get('confirm-button').click();
-      await app.get('invite-failed').filter({ hasText: 'has been used' }).waitFor();
+      await app.get('invite-failed').filter({ hasText: 'has already been used' }).waitFor();
       await capture('used');
       await app.get('dismiss').click();
       await everyoneVotes([ana, chen]);
@@ -147,7 +147,7 @@ describe('an invite', () => {
       const { pixels, width, height } = readPng(await app.get('qr-code').screenshot());
       expect(jsQR(pixels, width, height)?.data).toBe(made);
       await app.get('open-invites').getByTestId('revoke-invite').first().click();
-      await app.get('invite-taken').filter({ hasText: 'took it back' }).waitFor();
+      await app.get('invite-taken').filter({ hasText: 'Revoked by' }).waitFor();
       await check('ended');
       dana = await desktop.members.start({ name: 'Dana’s Framework' });
       await expect(dana.call('joinByInvite', { link: made })).rejects.toThrow('invite-revoked');

@@ -45,7 +45,7 @@ describe('the window, when a join request fails,', () => {
     await check('incompatible');
     await other.answerHello(null);
     await app.requestJoinAt(other.hostAndPort, 'Bo’s ThinkPad');
-    await app.get('join-address-error').filter({ hasText: 'is in no group' }).waitFor();
+    await app.get('join-address-error').filter({ hasText: 'isn’t in a group' }).waitFor();
     await capture('no-cluster');
   });
 
@@ -87,7 +87,7 @@ describe('the window, when a join request fails,', () => {
       };
     })()`);
     await app.get('approve').click();
-    await app.get('join-request').getByRole('alert').filter({ hasText: 'has new digits' }).waitFor();
+    await app.get('join-request').getByRole('alert').filter({ hasText: 'with new digits' }).waitFor();
     await check('changed-code');
     expect((await client.call('status', {})).cluster?.members).toHaveLength(1);
     await chen.stop();

@@ -101,7 +101,7 @@ describe('a laptop that was removed from its cluster', () => {
       await app.get('copy-waiting').waitFor();
       await app.get('delete-copy').click();
       await app.get('confirm-button').click();
-      await app.get('notice').filter({ hasText: 'Field team are deleted' }).waitFor();
+      await app.get('notice').filter({ hasText: 'Deleted the archived notes from Field team' }).waitFor();
       await app.get('welcome').waitFor();
       expect(await app.get('kept-copies').count()).toBe(0);
       expect(await readdir(left)).toHaveLength(1);

@@ -59,7 +59,7 @@ describe('the live view', { tags: 'linux' }, () => {
         if (await ana.get('fault-menu').isVisible()) await ana.page.keyboard.press('Escape');
         await inRing('Bo').press('Enter');
         await ana.get('fault-transfer').press('Enter', { timeout: 5_000 });
-        await ana.get('hand-over-outcome').filter({ hasText: 'Bo leads now' }).waitFor({ timeout: 6_000 });
+        await ana.get('hand-over-outcome').filter({ hasText: 'Bo is now the leader' }).waitFor({ timeout: 6_000 });
       });
       // A busy window rests for longer than a message travels, so Chen types for as long as Ana looks.
       const typeAndLook = async (): Promise<number> => {

@@ -52,7 +52,7 @@ describe('a person who keeps many notes in order', () => {
     await tag('money').press('F2');
     await app.get('tag-name').fill('2024');
     await app.get('tag-name').press('Enter');
-    await app.page.getByText('It cannot be a number').waitFor();
+    await app.page.getByText('A tag can’t be just a number').waitFor();
     await app.get('tag-name').fill('#TRIP/spain');
     await checkScreen(app, 'merge-tags');
     await app.page.getByRole('button', { name: 'Merge' }).click();
@@ -65,7 +65,7 @@ describe('a person who keeps many notes in order', () => {
     await tag('money').click({ button: 'right' });
     await choose('Remove from all notes');
     await app.untilText('Rent\n');
-    await app.get('tag-item').filter({ hasText: 'Without a tag' }).click();
+    await app.get('tag-item').filter({ hasText: 'Untagged' }).click();
     await titles().toEqual(['Bills', 'Ideas', 'Budget']);
   });
 
@@ -121,7 +121,7 @@ describe('a person who keeps many notes in order', () => {
     await app.get('move-to-tag').press('Enter');
     await app.get('tag-name').fill('trip');
     const { change } = await member.call('tags.rename', { tag: 'money', to: 'costs' });
-    const problem = app.page.getByText('No note has #money any more');
+    const problem = app.page.getByText('Someone has renamed or removed #money');
     await problem.waitFor();
     await app.get('tag-name').press('Enter');
     await checkScreen(app, 'tag-is-gone');

@@ -32,9 +32,12 @@ describe('the window', () => {
     await step('shows which member has not been heard from, and that the member keeps its vote for now', async () => {
       await ana.call('handOver', { to: idOf(ana) }); // the leader measures how long a member is silent
       await bo.end('SIGKILL');
-      await app.get('cluster-attendance').filter({ hasText: 'Bo’s ThinkPad has not been heard from' }).waitFor();
+      await app
+        .get('cluster-attendance')
+        .filter({ hasText: 'Bo’s ThinkPad isn’t responding and will vote again' })
+        .waitFor();
       await cardOf('Bo’s ThinkPad').getByTestId('member-since').waitFor();
-      await app.get('log-row').filter({ hasText: 'Bo’s ThinkPad is not heard from' }).waitFor();
+      await app.get('log-row').filter({ hasText: 'Bo’s ThinkPad isn’t responding' }).waitFor();
       await check('silent');
     });
 
@@ -55,7 +58,7 @@ describe('the window', () => {
 
     await step('says that new text is only on this laptop after all others have closed', async () => {
       await ana.end('SIGTERM');
-      await app.get('cluster-standing').filter({ hasText: 'This laptop decides alone' }).waitFor();
+      await app.get('cluster-standing').filter({ hasText: 'This laptop is the only voter' }).waitFor();
       await app.get('cluster-attendance').filter({ hasText: 'Ana’s laptop has closed' }).waitFor();
       await cardOf('Ana’s laptop').getByTestId('member-vote').filter({ hasText: 'closed' }).waitFor();
       await app.createNote('Written alone');
@@ -71,7 +74,7 @@ describe('the window', () => {
       await app.get('note-item').first().click();
       await app.get('saved').filter({ hasText: 'on all 3' }).waitFor();
       await app.get('nav-cluster').click();
-      await app.get('log-row').filter({ hasText: 'caught up and vote' }).first().waitFor();
+      await app.get('log-row').filter({ hasText: 'caught up and can vote' }).first().waitFor();
       await captureScreen(app, 'roles-back');
     });
 

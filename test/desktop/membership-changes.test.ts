@@ -104,7 +104,7 @@ describe('while all members write', { tags: 'linux' }, () => {
       const card = await ana.memberCard(laptopNames.bo);
       await card.getByTestId('remove-member').click();
       await makeLeader(bo, async () => {
-        expect(await ana.get('confirm-dialog').innerText()).toContain('It leads now');
+        expect(await ana.get('confirm-dialog').innerText()).toContain('It’s the leader');
       });
       await ana.screenshot('remove-leader');
       await ana.get('confirm-button').click();

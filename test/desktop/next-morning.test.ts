@@ -42,7 +42,7 @@ describe('in a group of five that the app created', () => {
         await ana.get('nav-cluster').click();
         await ana.get('invite-button').click();
         await ana.get('make-invite').click();
-        expect(await ana.get('invite-dialog').getByRole('alert').innerText()).toMatch(/(\w+, ){2}and \w+ are away/);
+        expect(await ana.get('invite-dialog').getByRole('alert').innerText()).toMatch(/(\w+, ){2}and \w+ are offline/);
         await ana.get('close-button').click();
       },
     );
@@ -50,7 +50,7 @@ describe('in a group of five that the app created', () => {
     await step('the offer to go on without them says that the other laptop can follow', async () => {
       await ana.get('recovery-banner-button').click();
       await ana.get('recover-button').click();
-      await ana.get('confirm-dialog').filter({ hasText: 'Bo is here, and can follow with one click' }).waitFor();
+      await ana.get('confirm-dialog').filter({ hasText: 'Bo is online and can rejoin with one click' }).waitFor();
       await ana.get('cancel-button').click();
     });
 
@@ -70,7 +70,7 @@ describe('in a group of five that the app created', () => {
         .get('unseen-laptops')
         .filter({ hasText: /(Dee and Eli|Eli and Dee) have not been seen/ })
         .waitFor();
-      expect(await ana.get('member-card').filter({ hasText: 'Dee' }).innerText()).toContain('its log is not known');
+      expect(await ana.get('member-card').filter({ hasText: 'Dee' }).innerText()).toContain('progress unknown');
       await ana.get('remove-unseen').scrollIntoViewIfNeeded();
       await checkScreen(ana, 'next-morning-unseen');
       await ana.get('remove-unseen').click();

@@ -26,7 +26,7 @@ describe('a guest without a vote', () => {
       app.get('member-card').filter({ hasText: name }).getByText(role).waitFor();
     await untilShown('Chen’s Air', 'guest, no vote');
     await goes.end('SIGKILL');
-    await untilShown('Chen’s Air', 'guest, away');
+    await untilShown('Chen’s Air', 'guest, offline');
     await untilShown('Bo’s ThinkPad', 'guest, no vote');
     expect(await app.get('cluster-observers').innerText()).toContain('2 guests have no vote');
     await app.get('cluster-observers').scrollIntoViewIfNeeded();

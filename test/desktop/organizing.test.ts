@@ -60,7 +60,7 @@ describe('two people who organize their notes', () => {
     await list(ana).toEqual(['Pinned', 'Offsite', 'today', 'Packing']);
     await expect
       .poll(() => ana.get('tag-item').allTextContents())
-      .toEqual(['All notes4', 'Without a tag1', 'travel2', '旅行1']);
+      .toEqual(['All notes4', 'Untagged1', 'travel2', '旅行1']);
     await checkScreen(ana, 'tags');
     await ana.get('tag-item').first().press('End');
     await ana.page.locator('[data-tag=旅行]:focus').press('Enter');

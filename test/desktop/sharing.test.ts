@@ -84,7 +84,7 @@ describe('a host who shares with browsers', () => {
       await app.get('menu-button').click();
       await app.get('share-note').click();
       await app.get('share-access-write').check();
-      await app.get('share-rights').getByText('can read and change this note').waitFor();
+      await app.get('share-rights').getByText('can read and edit this note').waitFor();
       await checkScreen(app, 'share-new');
       await app.page.keyboard.press('Enter');
       expect(await scan(app.get('qr-code'))).toBe((await links())[0]?.urls[0]);
@@ -103,7 +103,7 @@ describe('a host who shares with browsers', () => {
     await step('a merge into a shared tag asks first', async () => {
       await tag('class').click({ button: 'right' });
       await app.get('share-tag').click();
-      await app.get('share-rights').getByText('Every note that gets #class, or a tag below it').waitFor();
+      await app.get('share-rights').getByText('Notes you later tag with #class or a nested tag').waitFor();
       await app.get('make-share').click();
       await app.get('close-button').click();
       await marked().toEqual(['Handout', 'Minutes']);
@@ -150,7 +150,7 @@ describe('a host who shares with browsers', () => {
     await app.kill();
     const expiresAtMs = await endLinksSoon(dataDirectory);
     await app.start();
-    await app.get('share-ends').filter({ hasText: 'The link to “#class” ends at' }).waitFor();
+    await app.get('share-ends').filter({ hasText: 'The link to “#class” expires at' }).waitFor();
     member = await app.connectToMember();
     await checkScreen(app, 'share-ends');
     await app.get('extend-share-hour').click();
@@ -210,7 +210,7 @@ describe('a colleague of the host', () => {
       await share(ana, { type: 'tag', tag: 'tender' });
       await ana.call('notes.push', late);
       await app.openNote('Tender');
-      await app.get('waiting-share').getByText('only if you share it').waitFor();
+      await app.get('waiting-share').getByText('until you share it').waitFor();
       await captureScreen(app, 'share-held');
       await app.get('share-now').click();
       await app.get('shared-mark').waitFor();

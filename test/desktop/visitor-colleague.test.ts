@@ -52,13 +52,13 @@ describe('a visitor whose phone has no WebSockets', { tags: ['browser', 'linux']
       await bo.openNote('Offer');
       await mia.tapBehind('The price');
       await mia.type(' is fair');
-      await bo.page.getByText('by Mia, through Ana').waitFor();
+      await bo.page.getByText('by Mia (via Ana)').waitFor();
       await bo.chooseInMenu('show-authors');
       await bo.get('editor').press('ControlOrMeta+End');
-      await bo.get('cursor-author').filter({ hasText: 'Mia, through Ana last changed this line' }).waitFor();
+      await bo.get('cursor-author').filter({ hasText: 'Mia (via Ana) last changed this line' }).waitFor();
       await captureScreen(bo, 'visitor-authors');
       await bo.get('history-button').click();
-      await bo.get('version').filter({ hasText: 'Mia, through Ana' }).first().waitFor();
+      await bo.get('version').filter({ hasText: 'Mia (via Ana)' }).first().waitFor();
       await captureScreen(bo, 'visitor-history');
       await bo.get('history-button').click();
     });
@@ -88,7 +88,7 @@ describe('a visitor whose phone has no WebSockets', { tags: ['browser', 'linux']
       await choose('choose-photo', 'Bill.jpg', Buffer.from('%PDF-1.7'));
       await mia.page
         .getByRole('alert')
-        .filter({ hasText: /Bill.jpg.*It is no picture/ })
+        .filter({ hasText: /Bill.jpg.*isn’t a supported image/ })
         .waitFor();
       await screenshot(mia, 'photo-refused');
     });

@@ -82,7 +82,7 @@ describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
       await mia.tapBehind('Agreed');
       await ana.end('SIGTERM');
       await mia.type(' noon');
-      await mia.get('away').filter({ hasText: 'may have ended' }).waitFor();
+      await mia.get('away').filter({ hasText: 'may have expired' }).waitFor();
       await photograph(mia, 'may-have-ended');
       await mia.page.clock.setFixedTime(Date.now() + 2 * 3_600_000);
       await mia.get('overdue').waitFor();

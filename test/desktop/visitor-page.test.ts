@@ -216,7 +216,7 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
     await step('a refused tag is explained, and the other text stays', async () => {
       await mia.tapBehind('Drinks');
       await mia.page.keyboard.insertText(' #template tea');
-      await mia.get('toast').filter({ hasText: 'Your other text was kept' }).waitFor();
+      await mia.get('toast').filter({ hasText: 'The rest of your text was kept' }).waitFor();
       await expect.poll(() => mia.text()).toMatch(/Drinks.* tea$/);
       expect(await textOf(ana, food)).not.toContain('#template');
       await checkPhone(mia, 'refused');
@@ -229,10 +229,10 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
     await step('a false picture and a huge paste are refused with a sentence', async () => {
       const before = await mia.text();
       await paste(mia, `data.items.add(new File(['x'], 'photo.png'))`);
-      await mia.page.getByText('It is no picture.').waitFor();
+      await mia.page.getByText('isn’t a supported image.').waitFor();
       await mia.page.getByRole('button', { name: 'Close' }).tap();
       await paste(mia, `data.setData('text/plain', '字'.repeat(400_000))`);
-      await mia.get('toast').filter({ hasText: 'too much for one step' }).waitFor();
+      await mia.get('toast').filter({ hasText: 'This change is too large' }).waitFor();
       await paste(mia, `data.setData('text/plain', 'a\\n'.repeat(25_000))`);
       expect(await mia.text()).toBe(before);
     });

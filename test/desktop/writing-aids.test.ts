@@ -42,7 +42,7 @@ describe('a diagram', () => {
   it('is enlarged like a picture, shows its source at the cursor, and follows each change', async () => {
     await open('Route', `Our plan:\n\n${fenced(route)}\n${fenced('pie\n  Boats')}\nEnd`);
     await untilDrawn('Sail');
-    await app.page.getByText('Line 2 of this diagram has a mistake').waitFor();
+    await app.page.getByText('Line 2 of this diagram has an error').waitFor();
     expect(await app.shownText()).not.toContain('flowchart');
     await checkScreen(app, 'diagram');
 
@@ -195,7 +195,7 @@ describe('a slow drop or paste', () => {
       clipboardData.setData('text/html', '<b>See</b> <img alt="chart" src="${image}">');
       document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
     })()`);
-    await progress().getByText('Pasting picture 1 of 1').waitFor();
+    await progress().getByText('Pasting image 1 of 1').waitFor();
     await app.page.keyboard.type('Then');
     await release();
     await progress().waitFor({ state: 'detached' });

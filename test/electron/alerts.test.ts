@@ -33,7 +33,7 @@ it('typing without a pause is not announced', () => {
 
 it('the end of a link is announced once, and again after an extension', () => {
   for (const linkEndsSoon of [false, true, true, false, true]) lasts(1_000, { linkEndsSoon });
-  expect(titles).toEqual(Array(2).fill('A link for browsers ends in a few minutes'));
+  expect(titles).toEqual(Array(2).fill('A browser link expires in a few minutes'));
 });
 
 it('a burst of join requests causes two notifications', () => {

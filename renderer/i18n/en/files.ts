@@ -6,7 +6,7 @@ import { count, number } from './grammar.ts';
 export const filesEn = {
   backup: {
     title: 'Backups',
-    hint: 'A backup is one file with all notes, their images, files and history. Keep it on another disk.',
+    hint: 'A backup is a single file containing all your notes with their images, files and history. Keep it on another disk.',
     groupOnly: 'It covers only this group. Private notes and other groups each need their own backup.',
     privateOnly: 'It covers only your private notes. Each group needs its own backup.',
     save: 'Save a backup…',
@@ -15,30 +15,31 @@ export const filesEn = {
     saved: (file: string, notes: number): string => `Saved ${count(notes, 'note', 'notes')} as ${file}.`,
     setAside: {
       title: 'Keep the earlier file under another name?',
-      text: (name: string): string => `It stays in its folder, and the new backup gets the name “${name}”.`,
+      text: (name: string): string => `It will stay in the same folder, and the new backup will be named “${name}”.`,
       confirm: 'Keep it and save',
       done: (name: string): string => `The earlier file is now “${name}”.`,
     },
-    savedWaiting: 'Your latest changes are not in it, because most laptops do not have them yet.',
+    savedWaiting: 'Your latest changes aren’t included because they haven’t reached most laptops yet.',
     imported: (notes: number): string => `${count(notes, 'note was', 'notes were')} imported.`,
-    skipped: (notes: number): string => `${count(notes, 'note was', 'notes were')} here already.`,
+    skipped: (notes: number): string => `${count(notes, 'note was', 'notes were')} already here.`,
     exported: (notes: number, folder: string): string =>
-      `${count(notes, 'note is', 'notes are')} in the new folder ${folder}.`,
+      `Exported ${count(notes, 'note', 'notes')} to the new folder ${folder}.`,
     saving: 'Saving the backup…',
     reading: 'Reading the backup…',
-    readingPart: (percent: number): string => `Reading the backup: ${percent} %`,
+    readingPart: (percent: number): string => `Reading the backup: ${percent}%`,
     importing: (done: number, total: number): string => `Importing notes: ${number(done)} of ${number(total)}`,
     exporting: (done: number, total: number): string => `Writing text files: ${number(done)} of ${number(total)}`,
-    importTitle: (group: string): string => `Import the notes of ${group}?`,
+    importTitle: (group: string): string => `Import notes from ${group}?`,
     importText: (group: string): string =>
-      `Everyone in ${group} gets them as new notes. Notes that are here already are left out.`,
+      `They’ll be added as new notes for everyone in ${group}. Notes that are already here will be skipped.`,
     importAction: 'Import',
     /** Follows the title of an imported note if another text with this title exists. */
     mark: ' (imported)',
     restore: 'Choose a backup…',
     restoreAsk: (group: string): string => `Start ${group} from this backup?`,
-    restoreText: 'This laptop starts a new group with these notes and their history. The others can ask to join it.',
-    restoreName: 'Name of the new group',
+    restoreText:
+      'This laptop will start a new group with these notes and their history. The others can ask to join it.',
+    restoreName: 'New group name',
     restoreAction: 'Start',
     cluster: 'Group',
     members: 'Laptops',
@@ -46,7 +47,7 @@ export const filesEn = {
     savedBy: (time: string, laptop: string): string => `${time}, on ${laptop}`,
     contents: 'Contains',
     notes: (notes: number): string => count(notes, 'note', 'notes'),
-    missing: 'This backup was saved from damaged files. Something may be missing.',
+    missing: 'This backup was made from damaged files and may be incomplete.',
   },
 
   /** Attached files in a note. */
@@ -55,9 +56,9 @@ export const filesEn = {
     show: 'Show in folder',
     program: (type: string): string => `Program (${type})`,
     arriving: 'on its way',
-    missing: 'arrives when a laptop that has it is here',
+    missing: 'available when a laptop that has it is online',
     notHere: 'This laptop does not have the file yet.',
-    damaged: 'The file is damaged on this laptop. It comes again from a laptop that has it.',
+    damaged: 'This copy of the file is damaged. It will be downloaded again from another laptop.',
     count: (files: number): string => count(files, 'file', 'files'),
   },
 
@@ -66,7 +67,7 @@ export const filesEn = {
       suggestions + comments === 0
         ? 'No new changes or comments'
         : `Added ${count(suggestions, 'suggestion', 'suggestions')} and ${count(comments, 'comment', 'comments')}`,
-    textKept: 'The text of the note is unchanged.',
+    textKept: 'The note’s text is unchanged.',
     unplaced: (changes: number): string =>
       `${count(changes, 'tracked change', 'tracked changes')} could not be placed, and became ${changes === 1 ? 'a comment' : 'comments'}.`,
     skipped: (known: number): string =>
@@ -80,25 +81,26 @@ export const filesEn = {
 
   files: {
     title: 'Import and export',
-    hint: 'Bring in Markdown files from Obsidian, Logseq, Joplin, Notion or Bear, as a folder or a ZIP file.',
+    hint: 'Import Markdown files from Obsidian, Logseq, Joplin, Notion or Bear, as a folder or a ZIP file.',
     reading: (source: string): string => `Reading ${source}…`,
     previewTitle: (notes: number, source: string): string => `Import ${count(notes, 'note', 'notes')} from ${source}?`,
     previewFiles: (files: number): string =>
-      `Of ${count(files, 'other file', 'other files')}, only those that a note refers to come along.`,
+      `Found ${count(files, 'other file', 'other files')}. Only files that a note links to will be imported.`,
     previewNotes: 'Notes',
     folderTags: 'Turn folders into tags',
     folderTagsHint: (tags: string): string => `Raftpad has no folders. Each note gets a tag instead: ${tags}`,
     templatesHint: (tags: string): string => `The notes in ${tags} are offered as templates.`,
     importOffer: 'Do you have notes in Obsidian, Notion, Joplin, Logseq or Bear?',
     badArchive: 'This is not a ZIP file, or it is damaged. Export or download it again.',
-    largeArchive: 'This ZIP file contains too much, so nothing was imported. Unpack it, and import a part of it.',
+    largeArchive: 'This ZIP file is too large, so nothing was imported. Extract it and import it in parts.',
     stop: 'Stop',
     continue: 'Continue',
     showReport: 'Show the report',
-    importCancelled: 'You stopped the import. Continue now, or import the same files later: no note comes twice.',
+    importCancelled:
+      'You stopped the import. Continue now or import the same files later. No notes will be duplicated.',
     importing: (folder: string): string => `Importing ${folder}…`,
     importStopped: 'The import stopped',
-    importAgain: 'Notes that were imported already are kept, and are not imported twice.',
+    importAgain: 'Notes that were already imported are kept and won’t be duplicated.',
     imported: (notes: number, images: number, files: number): string =>
       notes === 0
         ? 'No notes were imported'
@@ -128,10 +130,10 @@ export const filesEn = {
       renamed: 'Renamed, because the title was in use',
       converted: 'Changed: links, images, tags or the text format were converted',
       'other-encoding': 'Not UTF-8: check special characters',
-      'name-encoding': 'The ZIP file does not say how these names are encoded: check their letters',
-      'damaged-text': 'Damaged characters became “\ufffd”, first in this line',
-      'bad-properties': 'Properties are not valid YAML, or not in the first line',
-      'unclear-date': 'Unclear date: the note has the date of its file',
+      'name-encoding': 'Unknown file name encoding in the ZIP file: check these names',
+      'damaged-text': 'Invalid characters were replaced with “\ufffd”, starting on this line',
+      'bad-properties': 'Properties are not valid YAML, or don’t start on the first line',
+      'unclear-date': 'Ambiguous date: the file’s date was used instead',
       folder: 'Folders that did not become tags',
       'missing-target': 'Links to files that are not in the folder',
       unreadable: 'Left out: could not be read',
@@ -139,15 +141,15 @@ export const filesEn = {
       'too-long': 'Left out: over a million characters',
       'image-rejected': 'Left out: images over 100 MB',
       'file-too-large': 'Left out: files over 100 MB',
-      'laptops-outdated': 'Left out: such files need a newer Raftpad on all laptops of the group',
-      'images-full': 'Left out: the group’s space for images and files is full',
+      'laptops-outdated': 'Left out: these files need a newer version of Raftpad on every laptop',
+      'images-full': 'Left out: the group’s storage for images and files is full',
       'other-file': 'Left out: files that no note refers to',
       'symbolic-link': 'Left out: symbolic links',
       'unsafe-path': 'Left out: the path in the ZIP file is not allowed',
-      encrypted: 'Left out: protected by a password',
+      encrypted: 'Left out: password-protected',
       hidden: 'Left out: hidden files, deleted notes and backups',
     } satisfies Record<ImportRemarkKind, string>,
-    omitted: (entries: number): string => `These lists are shortened by ${count(entries, 'entry', 'entries')}.`,
+    omitted: (entries: number): string => `${count(entries, 'more entry is', 'more entries are')} not shown.`,
 
     export: 'Export…',
     exportNoteTitle: (title: string): string => `Export “${title}”`,
@@ -162,24 +164,24 @@ export const filesEn = {
     preparing: 'Preparing the notes…',
     saved: (file: string): string => `Saved as ${file}.`,
     missingImages: (images: number): string =>
-      `Images and files that this laptop does not have yet are missing: ${number(images)}.`,
-    stillOpen: 'The review is not finished. For a final text, resolve these before you export.',
+      `Images and files left out because this laptop doesn’t have them yet: ${number(images)}.`,
+    stillOpen: 'Some items are still under review. Resolve them first if you want to export a final version.',
     openQuestions: {
-      versions: 'Places with two versions: the export will have both',
-      doubts: 'Merged places to read: the export will not mark them',
-      suggestions: 'Suggestions that are neither accepted nor rejected',
+      versions: 'Conflicts: both versions will be exported',
+      doubts: 'Merges to review: these won’t be marked in the export',
+      suggestions: 'Pending suggestions',
     },
     unsettledNotes: (notes: number) =>
-      `${count(notes, 'note still has', 'notes still have')} suggestions or places to read.`,
-    notCarried: 'The Word file does not carry everything. Your notes are unchanged.',
+      `${count(notes, 'note still has', 'notes still have')} suggestions or merges to review.`,
+    notCarried: 'Some content couldn’t be exported to Word. Your notes are unchanged.',
     losses: {
       'missing-pictures': 'Images that this laptop does not have yet: left out',
       'unconverted-pictures': 'Images that could not be converted: left out',
-      'web-pictures': 'Images on the web: only their links',
-      files: 'Attached files: only their names',
-      diagrams: 'Diagrams that could not be drawn: their source',
-      formulas: 'Formulas that Word cannot show: their source',
-      links: 'Links to notes outside the file, or that cannot open: only their text',
+      'web-pictures': 'Web images: exported as links',
+      files: 'Attached files: names only',
+      diagrams: 'Diagrams that could not be drawn: exported as source',
+      formulas: 'Formulas that Word cannot show: exported as source',
+      links: 'Broken links and links to notes outside the file: exported as text',
       comments: 'Comments: left out, because “Include comments” was off',
       suggestions: 'Suggestions that cannot be tracked changes: shown as comments',
       remarks: 'Unprinted remarks: left out',
@@ -193,16 +195,16 @@ export const filesEn = {
 
     mirror: 'Mirror',
     mirrorHint:
-      'Keeps a folder up to date with all notes as Markdown files, for grep, git and backups. Changes in the folder do not come back.',
+      'Keeps an up-to-date Markdown copy of all notes in a folder, for grep, git and backups. Edits in that folder aren’t synced back.',
     mirrorStart: 'Choose a folder…',
     mirrorStop: 'Stop mirroring',
     mirrorChecking: 'Updating the folder…',
     mirrorCurrent: 'Up to date',
     mirrorFailing:
-      'The folder is missing, full or read-only. The mirror continues as soon as it can. If you emptied the folder, stop mirroring and choose it again.',
+      'The folder is missing, full or read-only. Mirroring will resume when possible. If you emptied the folder, stop mirroring and choose it again.',
     mirrorTaken: 'That folder contains the mirror of another laptop or group. Choose an empty folder.',
     mirrorChanged: (files: number): string =>
       `Up to date, except for ${count(files, 'file', 'files')} that someone changed`,
-    mirrorChangedHint: 'Raftpad leaves these files alone. Move or delete a file to get the current note again.',
+    mirrorChangedHint: 'Raftpad won’t overwrite these files. Move or delete one to get the latest version of its note.',
   },
 };

@@ -3,42 +3,42 @@ import { count } from './grammar.ts';
 
 export const groupsEn = {
   menu: 'Groups',
-  menuNeedsYou: 'Groups: another one needs you',
-  needsYou: 'Needs you',
-  former: 'kept notes',
-  unnamed: 'A group that is not open',
-  full: `This laptop is in ${sharedFolders.length} groups, and cannot be in more. Leave one of them first.`,
-  joinsBeside: 'Your other notes stay where they are, and this group does not see them.',
+  menuNeedsYou: 'Groups: another group needs attention',
+  needsYou: 'Needs attention',
+  former: 'archived notes',
+  unnamed: 'Unopened group',
+  full: `This laptop has reached the limit of ${sharedFolders.length} groups. Leave one first.`,
+  joinsBeside: 'Your other notes stay where they are and aren’t shared with this group.',
 
   private: 'Private',
   justWrite: 'Just write',
   justWriteHint: '(private notes, only on this laptop)',
   onlyHere: 'Only on this laptop',
   privateLead: 'Private notes never reach the network, so no other laptop has a copy. Save a backup from time to time.',
-  notEncrypted: 'They are not encrypted: whoever can open your files can read them.',
+  notEncrypted: 'They are not encrypted, so anyone with access to your files can read them.',
   firstPrivate: 'Your private notes',
   writeFirst: 'Write a note',
   privateName: 'Your name in comments',
   privateBin: 'You can restore a note, with its history.',
-  clearPrivateBin: 'Its notes are deleted for good.',
+  clearPrivateBin: 'These notes will be permanently deleted.',
   clearPrivateBinLimits:
-    'Copies can remain in backups, exports, the app’s cache, kept notes, recovered text and files set aside by a repair or update.',
+    'Copies can remain in backups, exports, the app’s cache, archived notes, recovered text and files set aside by a repair or update.',
   pinPrivate: 'Pin',
   copied: {
     title: 'Your private notes came from another laptop',
-    text: 'Restore them with their history and files, and go on writing here. The other laptop keeps its own.',
+    text: 'Restore them with their history and files to keep writing here. The other laptop keeps its own copy.',
     restore: 'Restore my notes',
     startEmpty: 'Start without them',
   },
 
   unkept: {
-    text: 'Only this window has this text. Copy it before you switch.',
+    text: 'This text exists only in this window. Copy it before you switch.',
     stay: 'Stay here',
-    proceed: 'Switch without it',
+    proceed: 'Switch without saving',
   },
   importing: {
     title: 'Switch during the import?',
-    text: 'The import goes on, but you will not see its report, which lists what was left out.',
+    text: 'The import will continue, but you won’t see the report of what was left out.',
     proceed: 'Switch',
   },
   guestsIn: (group: string): string => `These guests are in ${group}.`,
@@ -59,8 +59,7 @@ export const groupsEn = {
   outcomes: {
     copied: (group: string): string => `Copied to ${group}.`,
     moved: (group: string): string => `Moved to ${group}.`,
-    changed: (group: string): string =>
-      `Copied to ${group}. The original stays here, because someone has just changed it.`,
+    changed: (group: string): string => `Copied to ${group}. The original was kept because someone has just edited it.`,
     undeleted: (group: string): string => `Copied to ${group}. The original could not be deleted here.`,
   },
   movedAway: {
@@ -73,16 +72,15 @@ export const groupsEn = {
     byGuest: (guest: string, title: string): string => `${guest} moved “${title}” out of this group`,
   },
   notMoved: 'Nothing was moved. All notes are still here.',
-  target: 'Where to',
+  target: 'Destination',
   everyoneReads: 'Everyone in this group can read it',
-  noTarget: 'This laptop is in no group yet. Choose “Join or start a group…” in the menu beside “Private”.',
-  historyStays: 'Text, comments, images and files go along. The history stays behind, because it holds deleted text.',
-  originalInBin: (group: string): string =>
-    `The original goes into the bin of ${group}, where everyone can restore it.`,
-  originalInOwnBin: 'The original goes into the bin of your private notes.',
+  noTarget: 'This laptop isn’t in a group yet. Choose “Join or start a group…” in the menu beside “Private”.',
+  historyStays: 'Text, comments, images and files are included. The history isn’t, because it contains deleted text.',
+  originalInBin: (group: string): string => `The original goes to the bin in ${group}, where anyone can restore it.`,
+  originalInOwnBin: 'The original goes to your private bin.',
   show: 'Show',
 
-  search: 'Search the other groups',
+  search: 'Search other groups',
   searching: 'Searching…',
   nothingFound: 'Nothing found',
 };

@@ -3,17 +3,17 @@ import { count } from './grammar.ts';
 
 export const navigationEn = {
   outline: {
-    empty: 'No headings yet. Begin a line with # to make one.',
+    empty: 'No headings yet. Start a line with # to add one.',
     fold: 'Fold',
     unfold: 'Unfold',
     lines: (lines: number): string => (lines === 1 ? '1 line' : `${lines} lines`),
   },
 
   panes: {
-    choose: 'Find a note to open beside this one',
+    choose: 'Find a note to open to the side',
     tabs: 'Open notes',
-    divider: 'Width of the left note',
-    sidebarWidth: 'Width of the sidebar',
+    divider: 'Left pane width',
+    sidebarWidth: 'Sidebar width',
     tagColumn: 'Tags in their own column',
   },
 
@@ -26,15 +26,15 @@ export const navigationEn = {
     none: 'Not found',
     invalid: 'Incomplete',
     showReplace: 'Replace…',
-    leftInDrawings: 'Hits in formulas and diagrams were left. Choose Replace to see and change each one.',
+    leftInDrawings: 'Matches in formulas and diagrams were skipped. Choose Replace to go through them one by one.',
   },
 
   people: {
-    lead: 'Everyone here can read and change all notes.',
+    lead: 'Everyone here can read and edit all notes.',
     you: 'You',
     here: 'Here',
     away: 'Away',
     inNote: (title: string): string => `In “${title}”`,
-    laptops: 'See the laptops work together, remove one, or leave',
+    laptops: 'View sync status, remove a laptop or leave',
   },
 };

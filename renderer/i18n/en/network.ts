@@ -26,11 +26,11 @@ export interface FindingWords {
 export const networkEn = {
   title: 'Find the others',
   open: 'Find the others',
-  looking: 'Looking at the network…',
+  looking: 'Checking the network…',
   listening: 'Looking for the others…',
   listeningText: 'This takes about ten seconds.',
-  nothingFound: 'Nothing stands in the way',
-  nothingFoundText: 'Open Raftpad on the other laptops, on this network.',
+  nothingFound: 'No problems found',
+  nothingFoundText: 'Open Raftpad on the other laptops and connect them to this network.',
   checkAgain: 'Check again',
   useInvite: 'Use an invite link',
   inviteText: 'An invite link may still work.',
@@ -42,114 +42,114 @@ export const networkEn = {
     switch (finding.type) {
       case 'no-network':
         return {
-          title: 'This laptop is on no network',
-          text: 'Join the Wi-Fi that the others use. Nothing else is needed.',
+          title: 'This laptop isn’t connected to a network',
+          text: 'Connect to the same Wi-Fi as the others.',
         };
       case 'no-address':
         return {
-          title: 'The network gave this laptop no address',
+          title: 'This laptop didn’t get a network address',
           text: 'Connect it to the same Wi-Fi or router as the others.',
         };
       case 'listens-nowhere':
         return {
           title: 'Nobody can connect to this laptop',
-          text: 'Close Raftpad, and open it again.',
+          text: 'Quit Raftpad and reopen it.',
         };
       case 'listens-on-loopback':
         return {
-          title: 'Raftpad was started for this laptop only',
-          text: 'Start it again without the option --listen.',
+          title: 'Raftpad only accepts connections from this laptop',
+          text: 'Restart it without the --listen option.',
         };
       case 'discovery-off':
         return {
-          title: 'This laptop does not look for others',
-          text: 'Start Raftpad again without the option --no-mdns.',
+          title: 'Discovery is turned off on this laptop',
+          text: 'Restart Raftpad without the --no-mdns option.',
         };
       case 'mdns-port-taken':
         return {
-          title: 'Another program hides the others',
-          text: 'Close programs that look for printers, speakers or televisions.',
+          title: 'Another program is blocking discovery',
+          text: 'Close any programs that search for printers, speakers or TVs.',
         };
       case 'multicast-not-permitted':
         return {
-          title: 'This laptop does not let Raftpad look for others',
-          text: 'Allow Raftpad in the firewall or security program (UDP port 5353).',
+          title: 'This laptop is blocking Raftpad’s discovery',
+          text: 'Allow Raftpad in your firewall or security software (UDP port 5353).',
         };
       case 'multicast-no-route':
         if (finding.weight === 'tells') {
           return {
             title: 'This laptop has no route for multicast',
-            text: 'Raftpad works without one. Other programs may find nothing.',
+            text: 'Raftpad works without one, but other programs may not find nearby devices.',
           };
         }
         return {
-          title: 'Raftpad cannot look for others here',
+          title: 'Raftpad can’t search this network',
           text: isMac
             ? 'Allow Raftpad in System Settings, Privacy & Security, Local Network.'
-            : 'A VPN is often the reason. Allow the local network in its settings.',
+            : 'This is often caused by a VPN. Allow local network access in its settings.',
         };
       case 'multicast-failed':
         return {
-          title: 'Raftpad cannot look for others here',
-          text: `Disconnect from the network, and connect again. (${fullList(finding.interfaces)}: ${finding.code})`,
+          title: 'Raftpad can’t search this network',
+          text: `Disconnect from the network and reconnect. (${fullList(finding.interfaces)}: ${finding.code})`,
         };
       case 'multicast-not-heard':
         return {
-          title: 'This laptop’s firewall hides the others',
-          text: 'Allow Raftpad once, and they appear. Run this in a terminal:',
+          title: 'This laptop’s firewall is blocking discovery',
+          text: 'To allow Raftpad through it, run this once in a terminal:',
         };
       case 'nobody-heard':
         return finding.othersHeard
           ? {
-              title: 'No other Raftpad is on this network',
-              text: 'Open Raftpad on the other laptops. If they are elsewhere, all of you need the same VPN.',
+              title: 'Nobody else is running Raftpad on this network',
+              text: 'Open Raftpad on the other laptops. If they’re somewhere else, you all need to be on the same VPN.',
             }
           : {
-              title: 'No other laptop answers on this network',
-              text: 'If the others are elsewhere, all of you need the same VPN. If they are next to you, try a phone’s hotspot.',
+              title: 'No other laptops are responding on this network',
+              text: 'If the others are somewhere else, you all need to be on the same VPN. If they’re nearby, try a phone’s hotspot.',
             };
       case 'announcements-do-not-pass':
         return {
-          title: 'New laptops do not appear by themselves here',
-          text: 'Invite them with a link. The laptops that you know are connected.',
+          title: 'New laptops can’t be discovered on this network',
+          text: 'Invite them with a link. Known laptops are already connected.',
         };
       case 'peers-do-not-answer':
         return {
-          title: verb(finding.names, 'is here, but does not answer', 'are here, but do not answer'),
-          text: 'A firewall there is the likely reason. Open “Find the others” on that laptop too.',
+          title: verb(finding.names, 'is nearby but not responding', 'are nearby but not responding'),
+          text: 'Their firewall is the likely cause. Open “Find the others” on that laptop too.',
         };
       case 'foreign-peers':
         return {
-          title: verb(finding.names, 'has another version of Raftpad', 'have another version of Raftpad'),
-          text: 'Update the older one. Nothing is lost meanwhile.',
+          title: verb(finding.names, 'has a different version of Raftpad', 'have a different version of Raftpad'),
+          text: 'Update the older one. Nothing will be lost in the meantime.',
         };
       case 'newer-peers':
         return {
-          title: verb(finding.names, 'has a newer Raftpad', 'have a newer Raftpad'),
-          text: 'Update Raftpad on this laptop. Nothing is lost meanwhile.',
+          title: verb(finding.names, 'has a newer version of Raftpad', 'have a newer version of Raftpad'),
+          text: 'Update Raftpad on this laptop. Nothing will be lost in the meantime.',
         };
       case 'incoming-blocked':
         return {
           title: `${list(finding.names)} cannot reach this laptop`,
           text:
             finding.outcome === 'other-peer'
-              ? 'A router in between changes addresses. This laptop can still connect to the others.'
-              : 'This laptop’s firewall blocks Raftpad. Allow it once, in a terminal:',
+              ? 'A router between you is translating addresses (NAT). This laptop can still connect to the others.'
+              : 'This laptop’s firewall is blocking Raftpad. To allow it, run this once in a terminal:',
         };
       case 'large-packets-lost':
         return {
-          title: 'This network loses large packets',
-          text: `Longer texts do not pass between this laptop and ${list(finding.names)}. ${smallerPackets}`,
+          title: 'This network drops large packets',
+          text: `Larger changes can’t get through between this laptop and ${list(finding.names)}. ${smallerPackets}`,
         };
       case 'falling-behind':
         return {
-          title: verb(finding.names, 'lacks the latest changes', 'lack the latest changes'),
+          title: verb(finding.names, 'is missing the latest changes', 'are missing the latest changes'),
           text: 'The changes may still be on their way. If they do not arrive, test the connection in “Technical details”.',
         };
       case 'behind-router':
         return {
           title: 'This laptop is behind a router',
-          text: `It connects to ${list(finding.names)} by itself, which is enough. Nothing needs to change.`,
+          text: `It connects to ${list(finding.names)} automatically, so you don’t need to do anything.`,
         };
       case 'vpn': {
         const name = finding.product === null ? finding.interface : `${finding.product} (${finding.interface})`;
@@ -157,24 +157,24 @@ export const networkEn = {
           title: `A VPN is on: ${name}`,
           text:
             finding.weight === 'tells'
-              ? 'Leave it on to reach laptops elsewhere that use the same VPN.'
-              : 'It may hide the laptops next to you. Allow the local network in its settings.',
+              ? 'Leave it on to reach remote laptops on the same VPN.'
+              : 'It may hide nearby laptops. Allow local network access in its settings.',
         };
       }
       case 'port-not-usual':
         return {
-          title: `Raftpad uses port ${finding.port}, because its usual port was taken`,
-          text: `The others find it by themselves. A firewall rule has to name port ${finding.port}.`,
+          title: `Raftpad is using port ${finding.port} because its usual port was taken`,
+          text: `The others will find it automatically, but any firewall rule must allow port ${finding.port}.`,
         };
       case 'members-away':
         return {
           title: verb(finding.names, 'is not connected', 'are not connected'),
-          text: 'Closed, asleep, or on another network. If Raftpad is open there, enter its address at “Test an address”.',
+          text: 'They may be off, asleep or on another network. If Raftpad is open there, enter the address under “Test an address”.',
         };
       case 'other-versions':
         return {
           title: list(finding.peers.map(({ name, appVersion }) => `${name} has Raftpad ${appVersion}`)),
-          text: `This laptop has ${finding.own}. They work together. Update the older one when you can.`,
+          text: `This laptop has ${finding.own}. The versions are compatible, but update the older one when you can.`,
         };
       case 'all-well':
         return {
@@ -182,7 +182,7 @@ export const networkEn = {
           text:
             finding.away === 0
               ? 'Everything works.'
-              : `${count(finding.away, 'other laptop is', 'other laptops are')} not.`,
+              : `${count(finding.away, 'other laptop is', 'other laptops are')} offline.`,
         };
     }
   },
@@ -196,12 +196,12 @@ export const networkEn = {
     theyDialed: (address: string): string => `connected from ${address}`,
     weDialed: (address: string): string => `connected to ${address}`,
     failed: (ms: number): string => `did not answer ${ago(ms)}`,
-    roundTrip: (ms: number): string => `answers in ${milliseconds(ms)}`,
+    roundTrip: (ms: number): string => `responds in ${milliseconds(ms)}`,
     version: (version: string): string => `Raftpad ${version}`,
-    versionDiffers: (version: string, own: string): string => `Raftpad ${version}, here ${own}`,
+    versionDiffers: (version: string, own: string): string => `Raftpad ${version} (you have ${own})`,
     foreign: {
-      newer: 'has a newer Raftpad: update this laptop',
-      unsure: 'has another version of Raftpad',
+      newer: 'has a newer version: update this laptop',
+      unsure: 'has a different version of Raftpad',
     },
     member: 'in the group',
     nearby: 'nearby',
@@ -209,14 +209,14 @@ export const networkEn = {
     testNamed: (name: string): string => `Test the connection to ${name}`,
     cancel: 'Stop the test',
     testAddress: 'Test an address',
-    testAddressHint: 'Another laptop shows its addresses in its settings. Raftpad remembers one that works.',
+    testAddressHint: 'You can find a laptop’s addresses in its Settings. Raftpad remembers an address that works.',
   },
 
   steps: {
-    progress: 'The test, step by step',
+    progress: 'Test progress',
     addresses: (addresses: readonly string[]): string =>
-      addresses.length === 0 ? 'Its address is not known' : `Known addresses: ${fullList(addresses)}`,
-    connected: 'Connected already',
+      addresses.length === 0 ? 'No known address' : `Known addresses: ${fullList(addresses)}`,
+    connected: 'Already connected',
     dialing: (address: string): string => `Connecting to ${address}…`,
     dial: (address: string, outcome: DialOutcome, ms: number): string => {
       switch (outcome) {
@@ -235,16 +235,16 @@ export const networkEn = {
       }
     },
     proving: (address: string): string => `Checking which laptop has ${address}…`,
-    proved: (fingerprint: string, ms: number): string => `It has the fingerprint ${fingerprint} (${milliseconds(ms)})`,
+    proved: (fingerprint: string, ms: number): string => `Its fingerprint is ${fingerprint} (${milliseconds(ms)})`,
     otherPeer: (fingerprint: string, address: string): string => `Another laptop has ${address} now: ${fingerprint}`,
-    notRaftpad: (address: string): string => `Another program answers at ${address}`,
-    greeting: 'Waiting for an answer from Raftpad…',
+    notRaftpad: (address: string): string => `Another program is listening at ${address}`,
+    greeting: 'Waiting for Raftpad to respond…',
     answered: (name: string, ms: number): string => `${name} answered in ${milliseconds(ms)}`,
     sameVersion: (version: string): string => `It has Raftpad ${version}, like this laptop`,
     otherVersion: (version: string): string => `It has Raftpad ${version}, unlike this laptop`,
-    foreign: 'Its version of Raftpad does not work with this one',
-    newer: 'It has a newer Raftpad',
-    silent: 'Raftpad did not answer there',
+    foreign: 'Its version of Raftpad is incompatible with this one',
+    newer: 'It has a newer version of Raftpad',
+    silent: 'Raftpad didn’t respond on that laptop',
     largePackets: {
       running: 'Sending 8 kB each way…',
       passed: '8 kB arrived each way',
@@ -263,11 +263,11 @@ export const networkEn = {
         case 'no-route':
           return 'It has no route to this laptop';
         case 'other-peer':
-          return 'Another laptop answers at the address that it knows for this one';
+          return 'The address it has for this laptop now belongs to another one';
         case 'behind-router':
           return 'It sees only the router in front of this laptop';
         case 'busy':
-          return 'The other direction was tested too often just now';
+          return 'Too many recent tests of the other direction';
         case 'unsupported':
           return 'Its version cannot test the other direction';
         case 'not-allowed':
@@ -282,63 +282,63 @@ export const networkEn = {
     works: 'The connection works in both directions.',
     'works-outgoing-only':
       'It cannot reach this laptop, because a firewall here blocks Raftpad. See “Ports and firewall”.',
-    'works-behind-router': 'The connection works. This laptop is behind a router, so it always connects first.',
+    'works-behind-router': 'The connection works. This laptop is behind a router, so it always opens the connection.',
     'works-incoming-only':
       'It has connected to this laptop, which is enough. A router or a firewall there blocks the other direction.',
-    'works-through-member': 'This laptop cannot reach it directly. The two work together through another laptop.',
-    'large-packets-lost': `The network loses large packets, so longer texts do not arrive. ${smallerPackets}`,
-    'no-address': 'Its address is not known. That laptop shows it in its settings.',
-    refused: 'Raftpad is closed there, or a firewall there blocks it.',
+    'works-through-member': 'This laptop cannot reach it directly, so changes are relayed through another laptop.',
+    'large-packets-lost': `The network drops large packets, so larger changes don’t arrive. ${smallerPackets}`,
+    'no-address': 'Its address is unknown. You can find it in Settings on that laptop.',
+    refused: 'Raftpad isn’t running on that laptop, or its firewall is blocking it.',
     'no-answer': 'The laptop is closed or on another network, or a firewall blocks the connection.',
     'no-route': 'The laptop is off, or on another network.',
     'not-allowed': 'A firewall or security program on this laptop blocks Raftpad.',
     failed: 'This address could not be tested.',
     'other-peer': 'Another laptop has this address now. Ask for the new one.',
-    'not-raftpad': 'Another program answers there. Check the address.',
-    foreign: 'The two versions of Raftpad do not work together. Update the older one.',
-    newer: 'That laptop has a newer Raftpad. Update Raftpad on this laptop.',
-    silent: 'Raftpad does not answer there. Restart it on that laptop.',
+    'not-raftpad': 'Another program is using that address. Check that it’s correct.',
+    foreign: 'The two versions of Raftpad are incompatible. Update the older one.',
+    newer: 'That laptop has a newer version. Update Raftpad on this laptop.',
+    silent: 'Raftpad isn’t responding on that laptop. Restart it there.',
     cancelled: 'The test was stopped.',
   } satisfies Record<PeerTestVerdict, string>,
 
   interfaces: {
-    title: 'Network connections of this laptop',
+    title: 'This laptop’s network connections',
     kind: {
-      loopback: 'this laptop itself',
+      loopback: 'loopback',
       vpn: 'VPN',
       container: 'containers',
       'virtual-machine': 'virtual machines',
     },
     listens: 'used by Raftpad',
-    linkLocal: 'only for this cable or Wi-Fi',
+    linkLocal: 'link-local only',
     noAddress: 'no address',
-    defaultRoute: 'leads to the internet',
+    defaultRoute: 'default route',
     heard: (ms: number): string => `Multicast works (${milliseconds(ms)})`,
     waiting: 'Testing multicast…',
     notHeard: (sent: number): string => `Multicast: ${count(sent, 'packet', 'packets')} sent, none received`,
     failed: {
-      listen: (code: string): string => `Multicast cannot be received (${code})`,
-      join: (code: string): string => `Multicast cannot be joined (${code})`,
-      send: (code: string): string => `Multicast cannot be sent (${code})`,
+      listen: (code: string): string => `Can’t receive multicast (${code})`,
+      join: (code: string): string => `Can’t join the multicast group (${code})`,
+      send: (code: string): string => `Can’t send multicast (${code})`,
     },
-    othersHeard: (ms: number): string => `The last packet from another device came ${ago(ms)}.`,
-    othersNotHeard: 'No packet from another device has come yet.',
+    othersHeard: (ms: number): string => `The last packet from another device arrived ${ago(ms)}.`,
+    othersNotHeard: 'No packets received from other devices yet.',
   },
 
   firewall: {
     title: 'Ports and firewall',
     port: (port: number): string => `Raftpad uses TCP port ${port} and UDP port 5353.`,
-    noPort: 'Raftpad uses no port.',
+    noPort: 'Raftpad isn’t listening on any port.',
     choice: {
       'next-free': 'The usual port was taken.',
       'any-free': 'The usual ports were taken.',
-      given: 'The option --listen chose the port.',
+      given: 'The port was set with --listen.',
     },
     reached: (name: string, ms: number, agoMs: number): string =>
       `${name} reached this laptop ${ago(agoMs)}, in ${milliseconds(ms)}.`,
     notReached: (name: string, agoMs: number): string => `${name} could not reach this laptop ${ago(agoMs)}.`,
     notTried: 'No other laptop has tested this yet.',
-    hint: 'These commands allow Raftpad in a firewall. Windows needs an administrator.',
+    hint: 'These commands allow Raftpad through a firewall. On Windows, run them as an administrator.',
     name: {
       ufw: 'Ubuntu, Mint (ufw)',
       firewalld: 'Fedora, openSUSE (firewalld)',

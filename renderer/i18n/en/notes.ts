@@ -9,51 +9,51 @@ export const notesEn = {
     empty: 'No notes yet',
     none: 'No note is open',
     title: 'Title',
-    text: 'Text of the note',
+    text: 'Note text',
     placeholder: 'Write here, or type / for lists, headings and tables.',
     opening: 'Opening the note…',
     reopening: 'Reconnecting. You can keep typing.',
     failed: 'The note could not be opened.',
-    unkept: 'The last changes are only in this window:',
-    hasUnsent: 'You have unsent words here',
+    unkept: 'Your latest changes exist only in this window:',
+    hasUnsent: 'You have unsent text here',
     unsentTitle: (title: string): string => `Not saved yet. The note is still called “${title}”.`,
-    strandedWords: (title: string): string => `Your unsent words in “${title}”`,
+    strandedWords: (title: string): string => `Your unsent text in “${title}”`,
     strandedWordsText: 'The note is no longer here.',
     discardUnsent: 'Discard',
     refused: 'Your last change was undone.',
-    pendingMark: 'Saved on this laptop, not on most laptops yet',
+    pendingMark: 'Saved on this laptop, but not yet on a majority',
     gone: 'This note was deleted',
   },
 
   editor: {
     table: {
       controls: 'Rows and columns',
-      addRowAbove: 'Add a row above',
-      addRow: 'Add a row below',
-      addColumnBefore: 'Add a column before this one',
-      addColumn: 'Add a column',
-      removeRow: 'Remove this row',
-      removeColumn: 'Remove this column',
-      removeTable: 'Remove the table',
+      addRowAbove: 'Insert row above',
+      addRow: 'Insert row below',
+      addColumnBefore: 'Insert column left',
+      addColumn: 'Insert column right',
+      removeRow: 'Delete row',
+      removeColumn: 'Delete column',
+      removeTable: 'Delete table',
     },
     paste: {
-      addingPictures: (number: number, all: number) => `Pasting picture ${number} of ${all}…`,
-      pictures: 'Some pictures could not be pasted. Copy each one by itself, or drop its file here.',
+      addingPictures: (number: number, all: number) => `Pasting image ${number} of ${all}…`,
+      pictures: 'Some images could not be pasted. Copy them one at a time, or drop the files here.',
       missingAttachments: (files: number) =>
         `The text was pasted, but ${count(files, 'attachment', 'attachments')} could not be copied. Save the missing files from the original note, and add them here.`,
-      webPictures: 'Pictures from the web were pasted as links. To keep a picture, copy it by itself.',
-      media: 'Videos, sounds and embedded pages were left out.',
-      comments: 'The comments of the document were left out.',
+      webPictures: 'Web images were pasted as links. To keep an image, copy it on its own.',
+      media: 'Video, audio and embedded pages were left out.',
+      comments: 'The document’s comments were left out.',
       formatting:
-        'This was too much to format, so it was pasted as plain text. Paste smaller parts to keep the format.',
-      noteLeft: 'Nothing was pasted, because you left the note too early. Please try again.',
+        'This was too large to format, so it was pasted as plain text. Paste smaller sections to keep the formatting.',
+      noteLeft: 'You left the note before pasting finished, so nothing was pasted. Please try again.',
     },
     droppedFiles: {
       adding: (file: string, number: number, all: number) =>
         `Adding “${file}”${all > 1 ? ` (${number} of ${all})` : ''}…`,
       unreadable: (file: string) => `“${file}” could not be read. If it is a folder, attach it as a ZIP file.`,
       notInserted: (file: string) => `“${file}” was not inserted.`,
-      noteLeft: 'You left the note too early. Please try again.',
+      noteLeft: 'You left the note before the file was added. Please try again.',
       close: 'Close',
     },
     /** The find and replace panel. The keys are the words of `@codemirror/search`. */
@@ -85,11 +85,11 @@ export const notesEn = {
       laptops === 1 ? 'on this laptop' : laptops === 2 ? 'on both laptops' : `on all ${laptops} laptops`,
     onSome: (holders: number, laptops: number): string => `on ${holders} of ${laptops} laptops`,
     arriving: 'This image is on its way.',
-    missing: 'This image appears when a laptop that has it is here.',
+    missing: 'This image will appear when a laptop that has it is online.',
     broken: 'This image is damaged. Insert it again.',
     count: (images: number): string => count(images, 'image', 'images'),
     notInBackup: (images: number): string =>
-      `${count(images, 'image or file is', 'images or files are')} not in it, because this laptop does not have ${images === 1 ? 'it' : 'them'}.`,
+      `${count(images, 'attachment is', 'attachments are')} not included because this laptop doesn’t have ${images === 1 ? 'it' : 'them'}.`,
   },
 
   /** Texts about other people who look at the same notes. */
@@ -102,88 +102,89 @@ export const notesEn = {
     stop: 'Stop',
     visitor: (name: string) => `${name} (visitor)`,
     aboutVisitor: (line: string) => `Visitor · ${line}`,
-    through: (visitor: string, host: string) => `${visitor}, through ${host}`,
+    through: (visitor: string, host: string) => `${visitor} (via ${host})`,
     writtenBy: (name: string) => `New from ${name}`,
   },
 
   /** The last authors of lines. */
   authors: {
     changedBy: (name: string): string => `${name} last changed this line`,
-    unknown: 'Not known',
-    fromBefore: 'This line is from before Raftpad noted who writes',
-    hint: 'Put the cursor in a line to see who last changed it',
+    unknown: 'Unknown',
+    fromBefore: 'This line was written before Raftpad tracked authors',
+    hint: 'Place the cursor on a line to see who last changed it',
     empty: 'Nobody has written here yet',
-    needsUpdate: 'Raftpad notes who writes once all laptops are updated',
+    needsUpdate: 'Raftpad will track authors once all laptops are updated',
     hide: 'Hide',
   },
 
   /** The history of a note. */
   history: {
     title: 'History',
-    close: 'Close the history',
+    close: 'Close history',
     dismissChanges: 'Mark changes as seen',
-    sinceSeen: 'Since you last saw it',
+    sinceSeen: 'See changes',
     putBack: 'Restore',
     putBackWords: (words: string): string => `Restore: ${words}`,
     removeAdded: 'Remove',
     removeAddedWords: (words: string): string => `Remove: ${words}`,
     isBack: 'Earlier text restored.',
-    loading: 'Reading the history…',
-    failed: 'The history could not be read.',
+    loading: 'Loading history…',
+    failed: 'The history could not be loaded.',
     empty: 'No versions yet',
-    emptyHint: 'Write something. A pause of five minutes or a large deletion ends a version.',
+    emptyHint: 'Start writing. A new version begins after a five-minute pause or a large deletion.',
     onlyOne:
-      'This is the only version so far. A new one begins after a pause of five minutes, with a large deletion, or when someone deletes the words of another.',
-    waiting: 'The newest versions are not on most laptops yet. You can bring them back all the same.',
+      'This is the only version so far. A new one begins after a five-minute pause, a large deletion, or when someone deletes another person’s text.',
+    waiting: 'The latest versions haven’t reached most laptops yet, but you can still restore them.',
     waitingVersion: 'Waiting ·',
     you: 'You',
     unknownTime: 'Time unknown',
-    began: 'Began the note',
-    restored: 'Brought an earlier version back',
-    oldest: 'The oldest version that is kept',
+    began: 'Created the note',
+    restored: 'Restored an earlier version',
+    oldest: 'Oldest available version',
     earlier: 'Earlier',
-    spacing: 'Changed spaces or empty lines',
+    spacing: 'Changed spaces or blank lines',
     below: (heading: string): string => `${heading}:`,
     lines: (count: number): string => `${count} lines`,
     otherPlaces: (count: number): string => `and ${count} more`,
     showOlder: 'Show older versions',
     slider: 'Version',
     compareWith: 'Compare with',
-    previous: 'The version before',
+    previous: 'Previous version',
     nothing: 'Nothing',
     name: (time: string, authors: string): string => `${time}, ${authors}`,
     text: 'Text of this version',
     backToNote: 'Back to the note',
-    restore: 'Bring this version back',
-    restoredToast: 'The version is back. The replaced text stays in the history.',
-    restoredInDraft: 'The version is back.',
+    restore: 'Restore this version',
+    restoredToast: 'Version restored. The text it replaced is still in the history.',
+    restoredInDraft: 'Version restored.',
     undoRestore: 'Undo',
     tooLarge:
-      'The history has no space for the text that this would replace. Nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',
+      'The history has no room for the text this would replace, so nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',
     awaitsUpdate: (names: string, featureLevel: number): string =>
-      `Newer features begin as soon as Raftpad is updated on ${names}. You can all keep writing. ${
+      `New features will be available once Raftpad is updated on ${names}. You can all keep writing. ${
         featureLevel < 2
-          ? 'Until then, the group cannot share changes without a majority, attach files other than images, invite a room or have over nine laptops, and the history may miss deleted text.'
+          ? 'Until then, the group cannot share changes without a majority, attach files other than images, invite a room or have more than nine laptops, and the history may miss deleted text.'
           : featureLevel < 3
-            ? 'Until then, the group cannot invite guests without a vote, and changes that were made apart merge less well.'
+            ? 'Until then, the group cannot invite non-voting guests, and offline changes merge less accurately.'
             : featureLevel < 4
-              ? 'Until then, changes that were made apart merge less well.'
+              ? 'Until then, offline changes merge less accurately.'
               : 'Until then, the history may miss words that a colleague deletes soon after they were written.'
-      } Removing an outdated laptop from the group helps too.`,
-    needsUpdate: 'has an older Raftpad',
-    mergeEntry: (title: string): string => `Draft of “${title}” offered for merging`,
-    logEntry: (title: string): string => `Earlier version of “${title}” brought back`,
+      } You can also remove outdated laptops from the group.`,
+    needsUpdate: 'needs an update',
+    mergeEntry: (title: string): string => `Draft of “${title}” submitted for merging`,
+    logEntry: (title: string): string => `Earlier version of “${title}” restored`,
   },
 
   /** Notices and log entries about deleted notes. */
   returnedNotes: {
-    restoreEntry: (title: string): string => `Note “${title}” taken out of the bin`,
+    restoreEntry: (title: string): string => `Note “${title}” restored from the bin`,
     emptyBinEntry: 'Bin emptied',
     returned: (title: string): string => `“${title}” is back`,
     returnedText: (changedBy: string, deletedBy: string): string =>
-      `${deletedBy} deleted the note while ${changedBy} was changing it.`,
+      `${deletedBy} deleted the note while ${changedBy} was editing it.`,
     rescued: (title: string): string => `“${title}” is now a new note`,
-    rescuedText: 'The old note was deleted for good, but this laptop still had changes to it. Nothing is lost.',
+    rescuedText:
+      'The original was permanently deleted while this laptop still had unsent changes to it. Nothing was lost.',
   },
 
   /** Pins, tags and links between notes. */
@@ -191,24 +192,24 @@ export const notesEn = {
     pinned: 'Pinned',
     earlier: 'Earlier',
     showAll: 'Show all notes',
-    noneTagged: (tag: string): string => `No note has this tag. Type #${tag} in a note to add it.`,
+    noneTagged: (tag: string): string => `No notes have this tag. Type #${tag} in a note to add it.`,
     backlinks: (count: number): string => (count === 1 ? '1 note links here' : `${count} notes link here`),
-    missingNote: (title: string): string => `No note is called “${title}”`,
+    missingNote: (title: string): string => `There is no note called “${title}”`,
     createNote: 'Create it',
-    titleTaken: 'Another note has this title. Links with this title open the other note.',
+    titleTaken: 'Another note already has this title, so links to it will open that note.',
     linksEntry: (title: string): string => `Links in “${title}” updated`,
   },
 
   /** Lines that two people changed while they were apart. */
   versions: {
-    notice: (title: string): string => `“${title}” has two versions of some lines`,
-    noticeText: 'Someone else changed the same lines while you were apart. Choose in the note what to keep.',
-    merged: (title: string): string => `Please read a place in “${title}”`,
+    notice: (title: string): string => `“${title}” has conflicting changes`,
+    noticeText: 'Someone else edited the same lines while you were offline. Open the note to choose what to keep.',
+    merged: (title: string): string => `Review a merge in “${title}”`,
     mergedText:
-      'You and someone else changed it while you were apart. Both changes are kept, but the meaning may have changed.',
-    showPlace: 'Show the place',
-    choice: 'Two versions of this text',
-    choiceText: 'Two people changed it while they were apart. Which should stay?',
+      'You and someone else edited the same passage while offline. Both edits were kept, but the meaning may have changed.',
+    showPlace: 'Show in note',
+    choice: 'Conflicting changes',
+    choiceText: 'Two people edited this text while offline. Which version do you want to keep?',
     first: 'First version',
     both: 'Keep both',
   },

@@ -3,7 +3,7 @@ import { count, list, verb } from './grammar.ts';
 
 const notes = (value: number): string => count(value, 'note', 'notes');
 const visitors = (value: number): string => count(value, 'visitor', 'visitors');
-const verbs = { read: 'read', suggest: 'read and comment on', write: 'read and change' } as const;
+const verbs = { read: 'read', suggest: 'read and comment on', write: 'read and edit' } as const;
 
 export const sharingEn = {
   subjects: { all: 'All notes', lab: 'The practice lab', deleted: 'A deleted note' },
@@ -16,86 +16,85 @@ export const sharingEn = {
   shareTag: 'Share with a browser…',
   shareAll: 'Share all notes…',
   shareLab: 'Share with a class…',
-  lead: 'People on this network scan a code, and need no app. It works while Raftpad runs on this laptop.',
-  access: 'What visitors may do',
+  lead: 'People on this network just scan a code, with no app to install. The link works while Raftpad is running on this laptop.',
+  access: 'What visitors can do',
   accesses: {
-    read: { name: 'Read', description: 'They see each change.' },
+    read: { name: 'Read', description: 'They see changes live.' },
     suggest: { name: 'Comment and suggest', description: 'The text changes only if someone accepts.' },
-    write: { name: 'Read and write', description: 'They type, comment and add photos.' },
+    write: { name: 'Read and write', description: 'They can edit, comment and add photos.' },
   },
   make: 'Create the code',
-  refused: 'Nothing was shared. This laptop has too many links, or no free port. End a link, and try again.',
+  refused: 'Nothing was shared because this laptop has too many links or no free port. End a link and try again.',
 
   rights(access: VisitAccess, isOneNote: boolean): string {
     const subject = isOneNote
       ? 'this note, including its comments and %%remarks%%'
       : 'these notes, including their comments and %%remarks%%';
-    return `Anyone with this code can ${verbs[access]} ${subject}. So can someone who tampers with this network. For secrets, use the app.`;
+    return `Anyone with this code can ${verbs[access]} ${subject}. So can someone who tampers with this network. Use the app for anything confidential.`;
   },
-  history: 'The history shows what visitors write under the names that they choose, together with yours.',
+  history: 'In the history, visitors’ edits appear under the names they choose, alongside yours.',
   historyBeforeUpdate: 'Until all laptops are updated, what visitors write appears under your name in the history.',
   photos: (megabytes: number): string => `They can add ${megabytes} MB of photos with this code.`,
   laterTagged: (tag: string): string =>
-    `Every note that gets #${tag}, or a tag below it, is shared too. A typed tag counts when it is finished.`,
-  laterNotes: 'Every new note of this group is shared too.',
-  labRights: 'Each student practises in their own browser. The lab shows nothing of your notes or laptops.',
+    `Notes you later tag with #${tag} or a nested tag are shared too, once you finish typing the tag.`,
+  laterNotes: 'New notes in this group are shared too.',
+  labRights: 'Each student practises in their own browser and can’t see your notes or laptops.',
   privateNotes: 'Private notes never leave this laptop. To share one, copy it to a group first.',
-  privateLab:
-    'Raftpad uses no network while it shows your private notes. Switch to a group or start one, and open Practice there.',
+  privateLab: 'Private notes don’t use the network. Switch to a group or start one, then open Practice there.',
 
   qr: 'QR code of the link',
   scan: 'Scan the code with a phone on the same Wi-Fi.',
   scanTo: (access: VisitAccess): string => `Scan the code on the same Wi-Fi to ${verbs[access]} the text.`,
-  link: 'Link for a browser',
+  link: 'Browser link',
   details: 'More about this link',
   enlarge: 'Enlarge for a projector',
   shrink: 'Back to the details',
   until: (time: string): string => `until ${time}`,
-  noNetwork: 'This laptop has no network. Join a Wi-Fi or a phone’s hotspot, and the code appears here.',
-  noPort: 'Other programs use all ports that Raftpad has for browsers. Close them, and restart Raftpad.',
-  help: 'Nothing opens?',
-  address: 'Try another address of this laptop',
+  noNetwork: 'This laptop is offline. Connect to Wi-Fi or a phone’s hotspot to see the code.',
+  noPort: 'Other programs are using all of Raftpad’s browser ports. Close them and restart Raftpad.',
+  help: 'Link won’t open?',
+  address: 'Try another address for this laptop',
   obstacles: (port: number): string =>
-    `Turn off mobile data on the phone. A firewall on this laptop must allow TCP port ${port}. Networks for guests often keep devices apart: use a phone’s hotspot then.`,
-  diagnose: 'Examine the network',
-  visitors: (here: number): string => (here === 0 ? 'No visitor is here' : `${visitors(here)} here`),
+    `Turn off mobile data on the phone, and make sure this laptop’s firewall allows TCP port ${port}. Guest networks often isolate devices, so try a phone’s hotspot instead.`,
+  diagnose: 'Check the network',
+  visitors: (here: number): string => (here === 0 ? 'No visitors right now' : `${visitors(here)} here`),
   unproven: 'Visitors choose their own names.',
   endsAt: (subject: string | null, time: string): string =>
-    `The link ${subject === null ? 'for browsers' : `to “${subject}”`} ends at ${time}.`,
+    `The ${subject === null ? 'browser link' : `link to “${subject}”`} expires at ${time}.`,
   codeStays: 'If you extend it, its code stays the same.',
   extend: { hour: 'Extend by an hour', day: 'Extend by a day' },
-  letEnd: 'Let it end',
+  letEnd: 'Let it expire',
   end: 'End',
   endNamed: (subject: string): string => `End the link: ${subject}`,
-  ended: 'This link has ended. Its code opens nothing any more.',
+  ended: 'This link has ended, and its code no longer works.',
   another: 'Create another link',
   notes,
 
-  overview: 'Links for browsers',
+  overview: 'Browser links',
   none: 'Nothing is shared. To share one note, choose “Share with a browser…” in its menu.',
   show: 'Show the code',
   showNamed: (subject: string): string => `Show the code: ${subject}`,
   running: (links: number, here: number): string =>
-    `${count(links, 'link', 'links')} for browsers${here === 0 ? '' : ` · ${visitors(here)}`}`,
+    `${count(links, 'browser link', 'browser links')}${here === 0 ? '' : ` · ${visitors(here)}`}`,
   shared: 'Shared',
   sharedBy: (hosts: readonly string[]): string => `Shared by ${list(hosts)}`,
   sharedWith: 'Shared with browsers',
   hostedHere: 'Link on this laptop',
   hostedBy: (host: string): string => `Link on ${host}’s laptop`,
-  hostAway: (host: string): string => `Link on ${host}’s laptop, which is away. It may still have visitors`,
+  hostAway: (host: string): string => `Link on ${host}’s laptop, which is offline. It may still have visitors`,
   readers: (names: readonly string[]): string =>
-    names.length === 0 ? 'No visitor is here' : `${verb(names, 'is', 'are')} here`,
+    names.length === 0 ? 'No visitors right now' : `${verb(names, 'is', 'are')} here`,
   onlyHostEnds: 'Only the laptop that made a link can show its code, extend it or end it.',
   awaitsUpdate: (names: readonly string[]): string =>
-    `Some protections wait until Raftpad is updated on ${list(names)}. An older Raftpad neither marks the notes that others share nor asks before it shares more, and its own links get a note while its tag is still being typed. Until then, a guest can also empty the bin with an older Raftpad, and an old invite can admit a removed laptop.`,
+    `Some safeguards won’t apply until Raftpad is updated on ${list(names)}. Older versions don’t mark notes that others share, don’t ask before sharing more, and share a note while its tag is still being typed. Until then, a guest on an older version can also empty the bin, and an old invite can admit a removed laptop.`,
 
   waiting: {
-    title: 'Visitors will get this note',
-    hint: 'It waits until no cursor has been in the tag for ten seconds, on any laptop.',
-    heldTitle: 'Visitors get this note only if you share it',
+    title: 'This note is about to be shared with visitors',
+    hint: 'It will be shared ten seconds after everyone’s cursor has left the tag.',
+    heldTitle: 'Visitors won’t see this note until you share it',
     heldHint: (byTag: boolean): string =>
-      `It was deleted before the link was made${byTag ? ', or an older Raftpad reads its tags differently' : ''}.`,
-    earlierLink: 'If Raftpad has found the tag only since its update, the note waits until you share it.',
+      `It was deleted before the link was created${byTag ? ', or an older version of Raftpad reads its tags differently' : ''}.`,
+    earlierLink: 'If the tag was only recognised after a Raftpad update, you need to share the note yourself.',
     shareNow: 'Share now',
     remove: 'Remove the tag',
   },
@@ -103,7 +102,7 @@ export const sharingEn = {
   more: {
     title: (added: number): string => `Share ${count(added, 'more note', 'more notes')} with visitors?`,
     text: (titles: readonly string[]): string =>
-      `People outside the group would get ${list(titles.map((title) => `“${title}”`))}. What they have read cannot be taken back.`,
+      `People outside the group will be able to see ${list(titles.map((title) => `“${title}”`))}. You can’t undo this once they’ve read it.`,
     actions: {
       'add-tag': 'Add and share',
       'move-tag': 'Move and share',
@@ -111,7 +110,7 @@ export const sharingEn = {
       'undo-tags': 'Undo and share',
       'restore-version': 'Restore and share',
       'restore-notes': 'Restore and share',
-      'new-notes': 'Go on and share',
+      'new-notes': 'Continue and share',
       import: 'Import and share',
       'import-backup': 'Import and share',
     },
@@ -119,7 +118,7 @@ export const sharingEn = {
 
   diagnosis: {
     title: 'Visitors in a browser',
-    addresses: (addresses: readonly string[]): string => `Browsers reach this laptop at ${addresses.join(' or ')}.`,
-    works: (here: number): string => `That works for ${visitors(here)} now.`,
+    addresses: (addresses: readonly string[]): string => `Browsers can reach this laptop at ${addresses.join(' or ')}.`,
+    works: (here: number): string => `${visitors(here)} currently connected.`,
   },
 };

@@ -1,9 +1,9 @@
 import type { doubtsEn } from '../en/doubts.ts';
 
 export const doubtsZhCN: typeof doubtsEn = {
-  title: '请看一下此处',
-  joined: '这里由断开期间的两处修改合并而成。',
-  placed: '断开期间，周围的内容被修改了。它放在这里还合适吗？',
+  title: '请确认此处合并',
+  joined: '这里由离线期间的两处修改合并而成。',
+  placed: '离线期间，周围的内容被修改了。它放在这里还合适吗？',
   deleted: (author, other) => `${other} 删除了这段文字，而 ${author} 修改了它。要保留吗？`,
   replaced: '一人替换了这段文字，另一人修改了它。现在两人的内容都在这里。',
   displaced: (author, other) => `${author} 写下这段文字时，${other} 修改了周围的内容。它放在这里还合适吗？`,
@@ -19,8 +19,8 @@ export const doubtsZhCN: typeof doubtsEn = {
   withoutLine: '没有这段文字',
   deletedIt: '删除了这段文字',
   wroteAbove: '已写在上文',
-  take: '采用这个',
-  takeOf: (name) => `采用这个：${name} 写的内容`,
+  take: '采用此版本',
+  takeOf: (name) => `采用此版本：${name} 写的内容`,
   remove: '删除这段',
   keep: '保持现状',
   taken: (undoKey) => `已替换。按 ${undoKey} 可恢复合并后的文字。`,

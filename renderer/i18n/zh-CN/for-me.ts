@@ -12,7 +12,7 @@ export const forMeZhCN: typeof forMeEn = {
     newLines: (lines) => `${lines} 条新内容`,
     noAnswer: (group) => `“${group}”没有响应，它的内容可能没有列出。`,
     reading: '正在读取较早的笔记…',
-    empty: '现在没有需要你处理的事。',
+    empty: '暂无待处理事项。',
     emptyHint: (name) => `你所有小组中写有 @${name} 的任务、文字和评论，以及对你所写内容的评论和建议，都会显示在这里。`,
     more: (hidden) => `显示更多（${hidden}）`,
     ticked: (task) => `已完成：${task}`,
@@ -31,7 +31,7 @@ export const forMeZhCN: typeof forMeEn = {
     people: '成员',
     unread: '其他人修改过',
     notify: '有人提到我时通知我',
-    notifyHint: '有人写下 @ 和你的名字时，通知一次。',
+    notifyHint: '有人 @ 你时发送通知。',
   },
   space: {
     title: '图片和文件',
@@ -46,7 +46,7 @@ export const forMeZhCN: typeof forMeEn = {
     stopWaiting: '不再等待…',
     stopTitle: '不再等待，直接释放空间？',
     stopWarning: (names) =>
-      `没有回答的电脑（${names}）只保留它已经有的文件。如果它的草稿还需要其中别的文件，那个文件将永远丢失。`,
+      `未响应的电脑（${names}）只会保留已有的文件。如果其草稿还用到其他待释放的文件，这些文件将永久丢失。`,
     stopAction: '释放空间',
   },
   sidebarRail: '已隐藏的侧边栏',

@@ -4,7 +4,7 @@ export const formattingZhCN: typeof formattingEn = {
   toolbar: '设置所选文字的格式',
   more: '更多格式',
   orType: '或输入名称',
-  picker: { field: '查找格式', list: '格式', none: '没有这个名称的格式。' },
+  picker: { field: '查找格式', list: '格式', none: '没有匹配的格式。' },
   address: '粘贴或输入网址',
   keepText: '保留输入的文字',
   ticks: (key) => `按 ${key} 勾选`,

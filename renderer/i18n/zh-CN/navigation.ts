@@ -31,8 +31,8 @@ export const navigationZhCN: typeof navigationEn = {
     lead: '这里的每个人都可以阅读和修改所有笔记。',
     you: '你',
     here: '在线',
-    away: '不在',
+    away: '离线',
     inNote: (title) => `正在看“${title}”`,
-    laptops: '查看电脑如何协作、移除电脑或退出小组',
+    laptops: '查看同步状态、移除电脑或退出小组',
   },
 };

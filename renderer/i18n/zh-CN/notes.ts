@@ -9,35 +9,35 @@ export const notesZhCN: typeof notesEn = {
     none: '没有打开的笔记',
     title: '标题',
     text: '笔记正文',
-    placeholder: '在这里书写，或输入 / 插入列表、标题和表格。',
+    placeholder: '开始写作，或输入 / 插入列表、标题和表格。',
     opening: '正在打开笔记…',
     reopening: '正在重新连接。可以继续输入，恢复后会自动发送。',
-    failed: '没能打开这篇笔记。',
-    unkept: '最近的修改只在这个窗口里：',
+    failed: '未能打开这篇笔记。',
+    unkept: '最近的修改仅存在于此窗口中：',
     hasUnsent: '这里有你尚未发送的文字',
-    unsentTitle: (title) => `尚未保存。笔记现在仍叫“${title}”。`,
+    unsentTitle: (title) => `尚未保存，当前标题仍为“${title}”。`,
     strandedWords: (title) => `你在“${title}”中尚未发送的文字`,
     strandedWordsText: '这篇笔记已经不在这里了。',
     discardUnsent: '丢弃',
     refused: '刚才的修改已被撤销。',
-    pendingMark: '已保存在这台电脑，还没有存到多数电脑',
+    pendingMark: '已保存在本机，尚未同步到多数电脑',
     gone: '这篇笔记已被删除',
   },
 
   editor: {
     table: {
       controls: '行和列',
-      addRowAbove: '在上方添加一行',
-      addRow: '在下方添加一行',
-      addColumnBefore: '在前面添加一列',
-      addColumn: '添加一列',
-      removeRow: '删除这一行',
-      removeColumn: '删除这一列',
+      addRowAbove: '在上方插入行',
+      addRow: '在下方插入行',
+      addColumnBefore: '在左侧插入列',
+      addColumn: '在右侧插入列',
+      removeRow: '删除行',
+      removeColumn: '删除列',
       removeTable: '删除表格',
     },
     paste: {
       addingPictures: (number: number, all: number) => `正在粘贴第 ${number} 张图片，共 ${all} 张…`,
-      pictures: '有些图片没能粘贴。请逐张复制，或把图片文件拖到这里。',
+      pictures: '有些图片未能粘贴。请逐张复制，或把图片文件拖到这里。',
       missingAttachments: (files: number) =>
         `文字已粘贴，但有 ${files} 个附件未能复制。请从原笔记中保存这些文件，再添加到这里。`,
       webPictures: '网页上的图片已粘贴为链接。要保存某张图片，请单独复制它。',
@@ -50,7 +50,7 @@ export const notesZhCN: typeof notesEn = {
       adding: (file: string, number: number, all: number) =>
         `正在添加“${file}”${all > 1 ? `（${number}/${all}）` : ''}…`,
       unreadable: (file: string) => `无法读取“${file}”。如果它是文件夹，请压缩成 ZIP 文件后再添加。`,
-      notInserted: (file: string) => `没有插入“${file}”。`,
+      notInserted: (file: string) => `未能插入“${file}”。`,
       noteLeft: '你在插入完成前离开了笔记。请重试。',
       close: '关闭',
     },
@@ -84,7 +84,7 @@ export const notesZhCN: typeof notesEn = {
     missing: '有这张图片的电脑上线后，图片就会显示。',
     broken: '这张图片已损坏，请重新插入。',
     count: (images) => `${images} 张图片`,
-    notInBackup: (images) => `有 ${images} 个图片或文件不在备份里，因为这台电脑上没有。`,
+    notInBackup: (images) => `本机缺少 ${images} 个图片或文件，因此未包含在备份中。`,
   },
 
   presence: {
@@ -114,7 +114,7 @@ export const notesZhCN: typeof notesEn = {
     title: '历史',
     close: '关闭历史',
     dismissChanges: '将改动标为已读',
-    sinceSeen: '上次查看后的改动',
+    sinceSeen: '查看改动',
     putBack: '恢复',
     putBackWords: (words) => `恢复：${words}`,
     removeAdded: '移除',
@@ -125,11 +125,11 @@ export const notesZhCN: typeof notesEn = {
     empty: '还没有版本',
     emptyHint: '写点什么吧。每停顿五分钟，或删除大段文字，就会留下一个版本。',
     onlyOne: '目前只有这一个版本。停顿五分钟后再写、删除大段文字或删除别人写的文字，就会开始新的版本。',
-    waiting: '最新的版本还没有到多数电脑上，但同样可以恢复。',
+    waiting: '最新的版本尚未同步到多数电脑，但仍可恢复。',
     waitingVersion: '等待中 ·',
     you: '你',
     unknownTime: '时间未知',
-    began: '开始写这篇笔记',
+    began: '创建了笔记',
     restored: '恢复了较早的版本',
     oldest: '保留的最早版本',
     earlier: '更早',
@@ -145,20 +145,20 @@ export const notesZhCN: typeof notesEn = {
     name: (time, authors) => `${time}，${authors}`,
     text: '这个版本的文字',
     backToNote: '回到笔记',
-    restore: '恢复这个版本',
+    restore: '恢复此版本',
     restoredToast: '版本已恢复。被替换的文字保留在历史中。',
-    restoredInDraft: '已恢复这个版本。',
+    restoredInDraft: '版本已恢复。',
     undoRestore: '撤销',
     tooLarge:
       '将被替换的文字太多，历史中放不下。没有做任何更改。请更新所有电脑上的 Raftpad，或把这个版本复制到一篇新笔记中。',
     awaitsUpdate: (names, featureLevel) =>
-      `等${names}更新 Raftpad 后，新功能会自动启用。大家可以照常书写。${
+      `等${names}更新 Raftpad 后，新功能会自动启用。大家可以照常编辑。${
         featureLevel < 2
-          ? '在此之前，小组在没有多数时无法共享更改，不能添加图片以外的附件，不能邀请整个房间，最多只能有九台电脑，历史中也可能缺少被删除的文字。'
+          ? '在此之前，小组在没有多数派时无法共享更改，不能添加图片以外的附件，不能使用多人邀请，最多只能有九台电脑，历史中也可能缺少被删除的文字。'
           : featureLevel < 3
-            ? '在此之前，小组不能邀请没有投票权的访客，分开时所做的更改也合并得不够好。'
+            ? '在此之前，小组不能邀请没有投票权的访客，离线修改的合并效果也较差。'
             : featureLevel < 4
-              ? '在此之前，分开时所做的更改合并得不够好。'
+              ? '在此之前，离线修改的合并效果较差。'
               : '在此之前，刚写下就被别人删除的文字可能不会留在历史中。'
       }把版本较旧的电脑移出小组也可以启用新功能。`,
     needsUpdate: 'Raftpad 版本较旧',
@@ -169,9 +169,9 @@ export const notesZhCN: typeof notesEn = {
   returnedNotes: {
     restoreEntry: (title) => `从回收站恢复“${title}”`,
     emptyBinEntry: '清空回收站',
-    returned: (title) => `“${title}”回来了`,
+    returned: (title) => `“${title}”已恢复`,
     returnedText: (changedBy, deletedBy) => `${deletedBy}删除这篇笔记时，${changedBy}正在修改它。`,
-    rescued: (title) => `“${title}”现在是一篇新笔记`,
+    rescued: (title) => `“${title}”已另存为新笔记`,
     rescuedText: '原来的笔记已被彻底删除，但这台电脑上还有对它的修改。没有丢失任何内容。',
   },
 
@@ -188,13 +188,13 @@ export const notesZhCN: typeof notesEn = {
   },
 
   versions: {
-    notice: (title) => `“${title}”中有些行有两个版本`,
-    noticeText: '断开期间，其他人也修改了这些行。请在笔记中选择要保留的内容。',
-    merged: (title) => `请看一下“${title}”中的一处内容`,
-    mergedText: '断开期间，你和其他人都修改了这里。双方的修改都已保留，但意思可能有变化。',
+    notice: (title) => `“${title}”中存在冲突`,
+    noticeText: '离线期间，其他人也修改了这些行。请在笔记中选择要保留的内容。',
+    merged: (title) => `“${title}”中有一处合并待确认`,
+    mergedText: '离线期间，你和其他人都修改了这里。双方的修改都已保留，但意思可能有变化。',
     showPlace: '查看此处',
-    choice: '同一段文字的两个版本',
-    choiceText: '两人在断开期间都修改了这里。要保留哪一个？',
+    choice: '修改冲突',
+    choiceText: '两人在离线期间都修改了这里。要保留哪一个？',
     first: '第一个版本',
     both: '都保留',
   },

@@ -83,11 +83,11 @@ describe('membership changes in the log view', () => {
   it('a line describes all changes of an entry, and the start and end of a joint configuration', () => {
     expect(sentences(entries, en)).toEqual([
       'Ana starts the group',
-      'Bo, Chen, and Dana come in, without votes at first',
-      'Joint configuration: Bo, Chen, and Dana have caught up and vote',
-      'Joint configuration ends: Bo, Chen, and Dana have caught up and vote',
-      'Joint configuration: Dana is to lose its vote; Chen is to leave',
-      'Joint configuration ends: Chen is no longer a member; Dana stays, but no longer votes',
+      'Bo, Chen, and Dana join, initially without votes',
+      'Joint configuration: Bo, Chen, and Dana have caught up and can vote',
+      'Joint configuration ends: Bo, Chen, and Dana have caught up and can vote',
+      'Joint configuration: Dana will lose its vote; Chen will leave',
+      'Joint configuration ends: Chen is no longer a member; Dana becomes a non-voting member',
       'Dana is no longer a member',
     ]);
   });
@@ -109,24 +109,24 @@ describe('membership changes in the log view', () => {
     const isSilent = { type: 'demote', member: chen, because: 'silent' } as const;
     const started = [changesOf('create', ana), changesOf('add-learner', bo, chen), changesOf('promote', bo, chen)];
     expect(sentences(history(...started, [rests], [isSilent]), en, 2)).toEqual([
-      'Bo closes, and gives up its vote until it is back',
-      'Chen is not heard from, and has no vote until it is back',
+      'Bo closes and gives up its vote until it is back',
+      'Chen isn’t responding and loses its vote until it is back',
     ]);
     expect(sentences(history(...started, [rests, isSilent]), zhCN, 2)).toEqual([
-      '联合配置：Bo关闭，将交出投票权；Chen没有音信，将失去投票权',
-      '联合配置结束：Bo关闭，回来之前交出投票权；Chen没有音信，回来之前没有投票权',
+      '联合配置：Bo关闭，将交出投票权；Chen无响应，将失去投票权',
+      '联合配置结束：Bo已关闭，暂时交出投票权；Chen无响应，暂停投票权',
     ]);
   });
 
   it('a recovery differs from the start of a cluster', () => {
     expect(sentences([entry(1, { ...emptyConfiguration, voters: [bo] }, changesOf('recover', bo))], en)).toEqual([
-      'Bo goes on without the majority that was lost',
+      'Bo continues without the lost majority',
     ]);
   });
 
   it('the end of a joint configuration is recognized without its start', () => {
     expect(sentences(entries.slice(0, 4), en, 1)).toEqual([
-      'Joint configuration ends: Bo, Chen, and Dana have caught up and vote',
+      'Joint configuration ends: Bo, Chen, and Dana have caught up and can vote',
     ]);
   });
 

@@ -7,9 +7,9 @@ const ana = { by: { member: 'a', name: 'Ana' }, atMs: 0, text: null };
 const bo = { by: { member: 'b', name: 'Bo' }, atMs: 0, text: '- tent' };
 
 it.each([
-  ['deleted', /Ana deleted.*Bo changed/, /Ana 删除.*Bo 修改/],
+  ['deleted', /Ana deleted.*Bo was editing/, /Ana 删除.*Bo 修改/],
   ['displaced', /Bo wrote.*Ana changed/, /Bo 写下.*Ana 修改/],
-  ['repeated', /Bo wrote this.*Ana wrote nearly/, /Bo 写了.*Ana 在上文/],
+  ['repeated', /Bo wrote this.*Ana wrote almost/, /Bo 写了.*Ana 在上文/],
 ] as const)('the card of a %s text says who did what', (reason, english, chinese) => {
   for (const sides of [
     [ana, bo],

@@ -50,7 +50,7 @@ describe('a group with more people than colours', () => {
 it('a sentence names four people, or three and the number of the others', () => {
   const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
   expect(en.list(names.slice(0, 4))).toBe('Ana, Bo, Chen, and Dee');
-  expect(en.verb(names, 'is away', 'are away')).toBe('Ana, Bo, Chen, and 2 others are away');
+  expect(en.verb(names, 'is offline', 'are offline')).toBe('Ana, Bo, Chen, and 2 others are offline');
   expect(zhCN.list(names)).toBe('Ana、Bo、Chen等 5 人');
 });
 
