@@ -50,8 +50,8 @@ describe('the commands and the help', () => {
       await expect.poll(() => app.page.evaluate(faultsInGuide)).toEqual([]);
     }
     await checkScreen(app, 'guide');
-    await app.get('guide').getByRole('link', { name: 'Work apart' }).press('Enter');
-    expect(await app.page.locator(':focus').textContent()).toBe('Work apart');
+    await app.get('guide').getByRole('link', { name: 'Work offline' }).press('Enter');
+    expect(await app.page.locator(':focus').textContent()).toBe('Work offline');
   });
 
   it('open the settings with their key, and close the help', async () => {
