@@ -41,7 +41,7 @@ export const editTiming = {
    * After a long outage, a neighbour must have had a leader this long before it forwards drafts. This laptop usually
    * hears from that leader sooner.
    */
-  relayAfterMs: 500,
+  forwardAfterMs: 500,
   /**
    * The anti-entropy interval. Changes are sent immediately, so comparing all notes only repairs what a role change
    * dropped.

@@ -139,7 +139,7 @@ describe('the changes of a removed laptop', () => {
     expect(await reunite()).toEqual([]);
   });
 
-  it('do not pass a member that relays for a laptop without a leader', async () => {
+  it('do not pass a member that forwards for a laptop without a leader', async () => {
     await removeEvaUnnoticed();
     await replace(eva, '500', '9000');
     await replace(dee, 'Monday', 'Friday');

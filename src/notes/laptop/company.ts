@@ -34,8 +34,8 @@ export class Company {
   }
 
   /** How long a neighbour must have had a leader before it is used to forward this laptop's drafts. */
-  get relayAfterMs(): number {
-    return this.#contact.isInShortBreak ? editTiming.companyMs : editTiming.relayAfterMs;
+  get forwardAfterMs(): number {
+    return this.#contact.isInShortBreak ? editTiming.companyMs : editTiming.forwardAfterMs;
   }
 
   /**

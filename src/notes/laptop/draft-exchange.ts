@@ -36,7 +36,7 @@ export class DraftExchange {
   /** Notes for which the next tick tells the neighbours who holds the draft. */
   readonly #toConfirm = new Set<NoteId>();
   /** Notes to send to the forwarder on the next tick. */
-  readonly #toRelay = new Set<NoteId>();
+  readonly #toForward = new Set<NoteId>();
   /** Each writer's newest version, held until a pause in typing lets the sequencer merge it. */
   readonly #held = new Map<NoteId, Map<Writer, StampedNote>>();
   readonly #pauses: TypingPauses;
@@ -112,31 +112,31 @@ export class DraftExchange {
   }
 
   receivedList(from: EditorId, { groups, notes }: MessageOfType<'list'>): void {
-    const { parent, relay } = this.#neighbourhood;
-    if (from !== parent && from !== relay) return;
+    const { parent, forwarder } = this.#neighbourhood;
+    if (from !== parent && from !== forwarder) return;
     const { other, onlyHere } = this.#neighbourhood.differences(groups, notes);
     for (const note of other) this.#neighbourhood.send(from, { type: 'want', note, isWhole: false });
     for (const note of onlyHere) {
       if (from === parent) this.#offer(note);
-      else this.#toRelay.add(note);
+      else this.#toForward.add(note);
     }
   }
 
   receivedVersion(from: EditorId, note: NoteId, version: StampedNote, options: VersionOptions): void {
-    const { parent, relay, neighbours } = this.#neighbourhood;
+    const { parent, forwarder, neighbours } = this.#neighbourhood;
     const isChild = neighbours.isChild(from);
     // A former parent may still reply, now with a committed note. Merging it here would duplicate the merge in the log.
-    if (from !== parent && from !== relay && !isChild) return;
+    if (from !== parent && from !== forwarder && !isChild) return;
     this.#drafts.distrust(note, version.clock);
     const own = this.#drafts.newest(note);
     if (from === parent) this.#follow(note, version, options);
     else if (own === null || !covers(own.clock, version.clock)) this.#include(note, version, (options.hops ?? 0) + 1);
     else if (isChild) this.#neighbourhood.sendVersion(from, note, own);
-    else if (!covers(version.clock, own.clock)) this.#toRelay.add(note);
+    else if (!covers(version.clock, own.clock)) this.#toForward.add(note);
   }
 
   tick(nowMs: number): void {
-    const { parent, relay } = this.#neighbourhood;
+    const { parent, forwarder } = this.#neighbourhood;
     for (const [note, { atMs }] of this.#asked)
       if (Math.abs(nowMs - atMs) >= editTiming.askAgainMs) this.#asked.delete(note);
     for (const note of [...this.#held.keys()]) this.#mergeHeld(note);
@@ -147,14 +147,14 @@ export class DraftExchange {
       if (parent !== null) this.#neighbourhood.send(parent, message);
       this.#neighbourhood.sendDown(message);
     }
-    for (const note of this.#toRelay) {
+    for (const note of this.#toForward) {
       const version = this.#drafts.newest(note);
-      if (relay === null || version === null) continue;
+      if (forwarder === null || version === null) continue;
       const draft = this.#inUse.open.get(note)?.session.draft ?? null;
-      this.#neighbourhood.sendVersion(relay, note, version, { findings: draft?.findingsForAbsent.take() ?? [] });
+      this.#neighbourhood.sendVersion(forwarder, note, version, { findings: draft?.findingsForAbsent.take() ?? [] });
     }
     this.#toConfirm.clear();
-    this.#toRelay.clear();
+    this.#toForward.clear();
   }
 
   /** Shares a draft that has changed locally since version `before`. */
@@ -359,6 +359,6 @@ export class DraftExchange {
   #changed(note: NoteId): void {
     if (this.#neighbourhood.isEmpty) return;
     this.#toConfirm.add(note);
-    if (this.#neighbourhood.relay !== null) this.#toRelay.add(note);
+    if (this.#neighbourhood.forwarder !== null) this.#toForward.add(note);
   }
 }

@@ -3,7 +3,7 @@ import type { DraftMessage } from '../drafts/messages.ts';
 import type { EditorId } from '../types.ts';
 import type { DraftExchange } from './draft-exchange.ts';
 import type { DraftKeeper } from './draft-keeper.ts';
-import type { DraftRelay } from './draft-relay.ts';
+import type { DraftForwarder } from './draft-forwarder.ts';
 import type { LogContact } from './log-contact.ts';
 import type { Neighbourhood } from './neighbourhood.ts';
 import type { LaptopParts } from './notes-in-use.ts';
@@ -16,7 +16,7 @@ interface Receivers {
   readonly neighbourhood: Neighbourhood;
   readonly drafts: DraftKeeper;
   readonly exchange: DraftExchange;
-  readonly relay: DraftRelay;
+  readonly forwarder: DraftForwarder;
 }
 
 /** Hands neighbours' messages to the exchange while this laptop is leaderless, and to the forwarder otherwise. */
@@ -71,8 +71,8 @@ export class DraftMessages {
   }
 
   #answerSummary(peer: EditorId, { hashes }: MessageOfType<'summary'>): void {
-    const { neighbourhood, relay } = this.#to;
-    if (!neighbourhood.hasNoLeader) relay.serve(peer);
+    const { neighbourhood, forwarder } = this.#to;
+    if (!neighbourhood.hasNoLeader) forwarder.serve(peer);
     neighbourhood.answerSummary(peer, hashes);
   }
 
@@ -85,7 +85,7 @@ export class DraftMessages {
   }
 
   #takeVersion(peer: EditorId, link: DraftLink, message: MessageOfType<'version'>): void {
-    const { neighbourhood, exchange, relay } = this.#to;
+    const { neighbourhood, exchange, forwarder } = this.#to;
     const { note } = message;
     const version = link.unpack(note, message);
     if (version === null) {
@@ -93,7 +93,7 @@ export class DraftMessages {
     } else if (neighbourhood.hasNoLeader) {
       exchange.receivedVersion(peer, note, version.note, { ...message, findings: version.findings });
     } else if (neighbourhood.neighbours.hasNoLeader(peer)) {
-      relay.receivedVersion(peer, note, version);
+      forwarder.receivedVersion(peer, note, version);
     }
   }
 }

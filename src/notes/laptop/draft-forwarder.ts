@@ -10,7 +10,7 @@ import type { Neighbourhood } from './neighbourhood.ts';
  * Serves neighbours that cannot reach this laptop's leader. They receive the committed notes and do all the merging;
  * this laptop only proposes the results.
  */
-export class DraftRelay {
+export class DraftForwarder {
   readonly #parts: LaptopParts;
   readonly #neighbourhood: Neighbourhood;
   readonly #proposer: DraftProposer;
@@ -33,13 +33,13 @@ export class DraftRelay {
     this.#parts.wantsTick();
   }
 
-  receivedVersion(from: EditorId, note: NoteId, relayed: VersionWithFindings): void {
+  receivedVersion(from: EditorId, note: NoteId, forwarded: VersionWithFindings): void {
     const { notes } = this.#parts;
-    const version = relayed.note;
+    const version = forwarded.note;
     const clock = notes.clock(note);
     if (clock !== null && !covers(version.clock, clock)) this.#send(from, note);
     else if (clock === null ? !notes.isDeleted(note) : !covers(clock, version.clock))
-      this.#proposer.relay(note, relayed);
+      this.#proposer.forward(note, forwarded);
   }
 
   tick(): void {
