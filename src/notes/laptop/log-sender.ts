@@ -15,7 +15,7 @@ import { routeOf, type EditCaller } from './route.ts';
 export class LogSender {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
-  readonly #contact: Pick<LogContact, 'standingOf'>;
+  readonly #contact: Pick<LogContact, 'syncStateOf'>;
   readonly #committed: Pick<CommittedChanges, 'settled'>;
   /** Notes whose next command didn't fit in the proposal queue, or is giving way to a merge. */
   readonly #postponed = new Set<NoteSession>();
@@ -29,7 +29,7 @@ export class LogSender {
 
   /** Saves a session's change, and proposes it ahead of the fsync if its route and caller allow. */
   changed(open: NoteInUse, caller: EditCaller): void {
-    const isEarly = caller !== 'elsewhere' && routeOf(this.#contact.standingOf(open.session), 'key') === 'send-early';
+    const isEarly = caller !== 'elsewhere' && routeOf(this.#contact.syncStateOf(open.session), 'key') === 'send-early';
     const edit = isEarly ? open.session.log.takeSoleEdit() : null;
     if (edit === null) return this.#inUse.changed(open);
     open.proposal = edit;
@@ -49,9 +49,9 @@ export class LogSender {
   launch(session: NoteSession): void {
     const open = this.#inUse.open.get(session.note);
     if (open?.session !== session) return;
-    const standing = this.#contact.standingOf(session);
-    if (standing === 'giving-way') this.#postpone(session);
-    if (routeOf(standing, 'key') !== 'send') return;
+    const syncState = this.#contact.syncStateOf(session);
+    if (syncState === 'giving-way') this.#postpone(session);
+    if (routeOf(syncState, 'key') !== 'send') return;
     const command = session.log.takeForSending();
     if (command === null) return;
     open.proposal = command;
@@ -66,7 +66,7 @@ export class LogSender {
   sendPostponed(): void {
     for (const session of [...this.#postponed]) {
       this.#postponed.delete(session);
-      if (this.#contact.standingOf(session) === 'giving-way') this.#postpone(session);
+      if (this.#contact.syncStateOf(session) === 'giving-way') this.#postpone(session);
       else if (this.#inUse.has(session)) this.#parts.outbox.save(session);
     }
   }

@@ -14,9 +14,9 @@ import { routeOf, type RouteEvent } from './route.ts';
  */
 export class RebaseGuard {
   readonly #parts: LaptopParts;
-  readonly #contact: Pick<LogContact, 'standingOf'>;
+  readonly #contact: Pick<LogContact, 'syncStateOf'>;
 
-  constructor(parts: LaptopParts, contact: Pick<LogContact, 'standingOf'>) {
+  constructor(parts: LaptopParts, contact: Pick<LogContact, 'syncStateOf'>) {
     this.#parts = parts;
     this.#contact = contact;
   }
@@ -25,7 +25,7 @@ export class RebaseGuard {
   needsDraft(session: NoteSession, event: RouteEvent, edit?: AcceptedEdit): boolean {
     const { log, hasDraft, hasWaitingText, base } = session;
     const hasPositions = hasDraft ? hasWaitingText : base !== null;
-    const route = routeOf(this.#contact.standingOf(session), event);
+    const route = routeOf(this.#contact.syncStateOf(session), event);
     switch (route) {
       case 'send':
       case 'send-early':
@@ -66,7 +66,7 @@ export class RebaseGuard {
   }
 
   #isLate(session: NoteSession): boolean {
-    const isLive = routeOf(this.#contact.standingOf(session), 'news') === 'draft-if-line-is-harmed';
+    const isLive = routeOf(this.#contact.syncStateOf(session), 'news') === 'draft-if-line-is-harmed';
     return !isLive || session.log.isLate(this.#parts.host.now());
   }
 

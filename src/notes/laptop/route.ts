@@ -1,7 +1,7 @@
 /** The routing table for edits. A test checks it against the copy in `docs/development/merging.md`. */
 
 /** How closely a laptop is in sync with the log, for one note. Computed by `LogContact`. */
-export type Standing =
+export type SyncState =
   /** The laptop has a leader, and has caught up. */
   | 'following'
   /** Like `following`, and the note has nothing else waiting for the log or the disk. */
@@ -59,7 +59,7 @@ export type EditCaller =
    */
   | 'awaits-commit';
 
-export const routes: Readonly<Record<Standing, Routes>> = {
+export const routes: Readonly<Record<SyncState, Routes>> = {
   following: {
     key: 'send',
     late: 'hold',
@@ -113,6 +113,6 @@ export const routes: Readonly<Record<Standing, Routes>> = {
   },
 };
 
-export function routeOf<Event extends RouteEvent>(standing: Standing, event: Event): Routes[Event] {
-  return routes[standing][event];
+export function routeOf<Event extends RouteEvent>(syncState: SyncState, event: Event): Routes[Event] {
+  return routes[syncState][event];
 }
