@@ -36,7 +36,7 @@ export const editTiming = {
    * A neighbour must be present this long before it gets a private draft. Laptops that reconnect together have a leader
    * by then.
    */
-  companyMs: 3_000,
+  shareAfterMs: 3_000,
   /**
    * After a long outage, a neighbour must have had a leader this long before it forwards drafts. This laptop usually
    * hears from that leader sooner.

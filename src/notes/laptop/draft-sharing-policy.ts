@@ -14,7 +14,7 @@ const mostNeighboursAskedEarly = 8;
  * drafts exchanged just before an election get merged twice, so during a short outage the laptop waits for a leader
  * first.
  */
-export class Company {
+export class DraftSharingPolicy {
   readonly #contact: LogContact;
   readonly #neighbourhood: Neighbourhood;
   readonly #inUse: NotesInUse;
@@ -35,7 +35,7 @@ export class Company {
 
   /** How long a neighbour must have had a leader before it is used to forward this laptop's drafts. */
   get forwardAfterMs(): number {
-    return this.#contact.isInShortBreak ? editTiming.companyMs : editTiming.forwardAfterMs;
+    return this.#contact.isInShortBreak ? editTiming.shareAfterMs : editTiming.forwardAfterMs;
   }
 
   /**
@@ -50,7 +50,7 @@ export class Company {
   /** Returns true if this laptop should now share its drafts with a neighbour. */
   accepts(peer: EditorId, announcement: Announcement): boolean {
     if (!this.#contact.isInShortBreak) return announcement.type === 'apart';
-    const hasStayed = this.#neighbourhood.neighbours.hasStayed(peer, editTiming.companyMs);
+    const hasStayed = this.#neighbourhood.neighbours.hasStayed(peer, editTiming.shareAfterMs);
     // The election is over, and this laptop cannot reach the winner.
     if (announcement.type === 'led') return hasStayed;
     if (this.#contact.expectsLeader) return false;
