@@ -2,7 +2,7 @@
 import { textOf } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
 import { textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 
@@ -13,7 +13,11 @@ export interface DoubtedPlace {
   readonly texts: Both<string | null>;
 }
 
-export function doubtedPlaces({ places }: AlignedLines, passages: readonly Passage[], effort: Effort): DoubtedPlace[] {
+export function doubtedPlaces(
+  { places }: AlignedLines,
+  passages: readonly Passage[],
+  budget: DiffBudget,
+): DoubtedPlace[] {
   const byHost = new Map(passages.map((passage) => [passage.host, passage]));
   const dropped = places.filter(({ result, isChanged }) => result.length === 0 && isChanged.includes(true));
   return places
@@ -22,7 +26,7 @@ export function doubtedPlaces({ places }: AlignedLines, passages: readonly Passa
       const passage = byHost.get(place);
       const texts = forBoth((side) => {
         const lines = passage?.lines[side] ?? [place.lines[side]].filter((line) => line !== null);
-        const all = [...lines, ...carriedLines(place, side, dropped, effort).filter((line) => !lines.includes(line))];
+        const all = [...lines, ...carriedLines(place, side, dropped, budget).filter((line) => !lines.includes(line))];
         return all.length === 0 ? null : textOf(all);
       });
       return { place, base: passage?.base ?? place.base, texts };
@@ -34,12 +38,12 @@ function carriedLines(
   holder: LinePlace,
   side: Side,
   dropped: readonly LinePlace[],
-  effort: Effort,
+  budget: DiffBudget,
 ): NonNullable<LinePlace['lines'][Side]>[] {
   const gained = WordBag.of(textOn(holder, otherSide(side))).without(WordBag.of(holder.base ?? ''));
   return dropped.flatMap(({ lines, base }) => {
     const line = lines[side];
-    if (line === null || base === null || !effort.spend(base.length)) return [];
+    if (line === null || base === null || !budget.spend(base.length)) return [];
     return hasMostOf(WordBag.of(base), gained) ? [line] : [];
   });
 }

@@ -7,7 +7,7 @@ import { doubtId } from '../../text/doubt-reasons.ts';
 import { doubtLimits, withinLimit } from '../../text/doubts.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
-import { Effort } from '../words/effort.ts';
+import { DiffBudget } from '../words/diff-budget.ts';
 import { forBoth, type Both, type Side } from '../words/sides.ts';
 import { doubtedPlaces } from './doubted-places.ts';
 import { DoubtedRanges, type DoubtedRange } from './doubted-ranges.ts';
@@ -20,14 +20,14 @@ export function doubtsOfMerge(
   passages: readonly Passage[],
   merged: StampedNote,
 ): DraftDoubt[] {
-  const effort = new Effort();
-  const doubted = doubtedPlaces(alignment, passages, effort);
+  const budget = new DiffBudget();
+  const doubted = doubtedPlaces(alignment, passages, budget);
   const repetitions = repetitionsIn(
     merged.text,
     forBoth((side) => alignment.notes[side].text),
   );
   if (doubted.length + repetitions.length === 0) return [];
-  const [judge, ranges] = [new RealDoubts(alignment, effort), new DoubtedRanges(alignment, merged)];
+  const [judge, ranges] = [new RealDoubts(alignment, budget), new DoubtedRanges(alignment, merged)];
   const chosen: DoubtedRange[] = [];
   const add = (range: DoubtedRange | null): void => {
     if (range === null || range.from === range.to || chosen.some((each) => overlap(each, range))) return;

@@ -4,7 +4,7 @@
  */
 import { sharedEnds } from '../../stamps/pair-lines.ts';
 import { hasWords, tokensOf, wordsOf } from '../../text/tokens.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { smallestChanges } from '../words/word-changes.ts';
@@ -29,9 +29,14 @@ const itemSeparator = /^\s*(?:[,，、&和]|and\b)|(?:[,，、&和]|\band)\s*$/;
  *     adds or removes an item of a list  does the same
  *     replaces a word in several lines   adds words at the end
  */
-export function areHarmless(base: string, texts: Both<string>, isEverywhere: IsEverywhere, effort: Effort): boolean {
+export function areHarmless(
+  base: string,
+  texts: Both<string>,
+  isEverywhere: IsEverywhere,
+  budget: DiffBudget,
+): boolean {
   if (texts.includes(base)) return false;
-  const changes = forBoth((side) => rewordingsOf(base, texts[side], effort));
+  const changes = forBoth((side) => rewordingsOf(base, texts[side], budget));
   if (changes.every((ofSide) => ofSide.length > 0 && ofSide.every(isItem))) return true;
   return sides.some((side) => {
     const [own, other] = [changes[side], changes[otherSide(side)]];
@@ -43,10 +48,10 @@ export function areHarmless(base: string, texts: Both<string>, isEverywhere: IsE
 }
 
 /** Ignores the line's marker, and changes to formatting marks and spaces. */
-export function rewordingsOf(base: string, text: string, effort: Effort): Rewording[] {
+export function rewordingsOf(base: string, text: string, budget: DiffBudget): Rewording[] {
   const tokens = tokensOf(splitMarker(base).body);
   const wordsEnd = tokens.map(hasWords).lastIndexOf(true) + 1;
-  return smallestChanges(tokens, tokensOf(splitMarker(text).body), effort)
+  return smallestChanges(tokens, tokensOf(splitMarker(text).body), budget)
     .map(({ from, to, insert }) => ({
       removed: tokens.slice(from, to).join(''),
       added: insert.join(''),

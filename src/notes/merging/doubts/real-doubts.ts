@@ -6,7 +6,7 @@ import { withoutCriticMarks } from '../../text/critic-marks.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { newLine, parentsIn, parentsOnSides, resultText, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isFence, isListItem, isRow, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
@@ -20,7 +20,7 @@ const linesOfRenaming = 3;
 
 export class RealDoubts {
   readonly #places: readonly LinePlace[];
-  readonly #effort: Effort;
+  readonly #budget: DiffBudget;
   /** The places whose line each side has changed or added. */
   readonly #changed: Both<readonly LinePlace[]>;
   readonly #parentsBefore: Both<Parents>;
@@ -29,10 +29,10 @@ export class RealDoubts {
   /** The old parent of each text that both sides deleted. */
   readonly #parentsOfDeleted: ReadonlyMap<string, LinePlace | undefined>;
 
-  constructor(alignment: AlignedLines, effort: Effort) {
+  constructor(alignment: AlignedLines, budget: DiffBudget) {
     const kept = alignment.places.filter(({ result }) => result.length > 0);
     this.#places = alignment.places;
-    this.#effort = effort;
+    this.#budget = budget;
     this.#changed = forBoth((side) => kept.filter((place) => place.isChanged[side]));
     this.#parentsBefore = parentsOnSides(alignment);
     this.#parentsNow = parentsIn(kept, resultText);
@@ -57,7 +57,7 @@ export class RealDoubts {
     const result = withoutCriticMarks(textOf(place.result));
     // One side has put another text into the line, and both stay. A list can take another item, but a paragraph may contradict itself.
     if (result === texts.join('\n') || result === `${texts[1]}\n${texts[0]}`) return texts.every(isListItem);
-    if (base !== null && areHarmless(withoutCriticMarks(base), texts, this.#isEverywhere, this.#effort)) return true;
+    if (base !== null && areHarmless(withoutCriticMarks(base), texts, this.#isEverywhere, this.#budget)) return true;
     if (!place.isChanged.includes(false)) return false;
     // A changed sentence has followed its line into another one.
     const sentences = new Set(texts.flatMap(sentencesOf).map((sentence) => sentence.trim()));
@@ -101,7 +101,7 @@ export class RealDoubts {
   #wasTakenElsewhere(base: string, side: Side): boolean {
     const words = WordBag.of(base);
     return this.#changed[side].some((place) => {
-      if (!this.#effort.spend(textOn(place, side).length)) return true;
+      if (!this.#budget.spend(textOn(place, side).length)) return true;
       const gained = WordBag.of(textOn(place, side)).without(WordBag.of(place.base ?? ''));
       return hasMostOf(words, gained) || hasMostOf(gained, words);
     });
@@ -110,8 +110,8 @@ export class RealDoubts {
   readonly #isEverywhere = ({ removed, added }: Rewording, side: Side): boolean => {
     const hasSameChange = (place: LinePlace): boolean =>
       place.base?.includes(removed) === true &&
-      this.#effort.spend(place.base.length) &&
-      rewordingsOf(place.base, textOn(place, side), this.#effort).some(
+      this.#budget.spend(place.base.length) &&
+      rewordingsOf(place.base, textOn(place, side), this.#budget).some(
         (change) => change.removed === removed && change.added === added,
       );
     return removed !== '' && added !== '' && this.#changed[side].filter(hasSameChange).length >= linesOfRenaming;

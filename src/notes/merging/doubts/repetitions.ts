@@ -4,7 +4,7 @@
  */
 import type { Text } from '@codemirror/state';
 import { groupBy } from '../places/group-by.ts';
-import { Effort } from '../words/effort.ts';
+import { DiffBudget } from '../words/diff-budget.ts';
 import { forBoth, type Both } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { areNearlyEqual, wordingOf, type Wording } from './nearly-equal.ts';
@@ -14,7 +14,7 @@ import { paragraphsIn, sectionsOf, sentencesIn, type NoteStatement, type TextSpa
 type Readings = readonly (readonly NoteStatement[])[];
 
 /** The cost of reading one character, in comparisons. */
-const effortOfCharacter = 20;
+const costPerCharacter = 20;
 /** A statement is compared only with the first few that have one of its rarest words. */
 const [rareWords, mostCandidates] = [4, 16];
 
@@ -56,18 +56,18 @@ function withSimilarHeadings(sections: Readings): Readings {
 }
 
 function twinsIn([first = [], second = [], merged = []]: Readings): Both<TextSpan>[] {
-  const effort = new Effort();
+  const budget = new DiffBudget();
   const length = [...first, ...second, ...merged].reduce((sum, { text }) => sum + text.length, 0);
-  if (merged.length < 2 || !effort.spend(effortOfCharacter * length)) return [];
-  const written = [new WordingIndex(first, effort), new WordingIndex(second, effort)] as const;
-  const result = new WordingIndex(merged, effort);
+  if (merged.length < 2 || !budget.spend(costPerCharacter * length)) return [];
+  const written = [new WordingIndex(first, budget), new WordingIndex(second, budget)] as const;
+  const result = new WordingIndex(merged, budget);
   const paired = new Set<Wording>();
   return result.wordings.flatMap((one): Both<TextSpan>[] => {
     const [other, ...more] = result.like(one);
     if (other === undefined || paired.has(one) || paired.has(other)) return [];
     // If a side already has the statement twice, its author intended that or has at least seen it.
     const counts = forBoth((side) => new Set([one, other].flatMap((each) => written[side].like(each))).size);
-    if (counts.some((count) => count === 0 || count >= 2 + more.length) || effort.remaining === 0) return [];
+    if (counts.some((count) => count === 0 || count >= 2 + more.length) || budget.remaining === 0) return [];
     const fit = (a: Wording, b: Wording): number => Number(written[0].has(a)) + Number(written[1].has(b));
     if (written.some((side) => one.text !== other.text && side.has(one) && side.has(other))) return [];
     paired.add(one).add(other);
@@ -94,12 +94,12 @@ class WordingIndex {
   readonly wordings: readonly Wording[];
   readonly #texts: ReadonlySet<string>;
   readonly #byWord = new Map<string, Wording[]>();
-  readonly #effort: Effort;
+  readonly #budget: DiffBudget;
 
-  constructor(statements: readonly NoteStatement[], effort: Effort) {
+  constructor(statements: readonly NoteStatement[], budget: DiffBudget) {
     this.wordings = statements.map(wordingOf);
     this.#texts = new Set(statements.map(({ text }) => text));
-    this.#effort = effort;
+    this.#budget = budget;
     for (const wording of this.wordings)
       for (const word of new Set(wording.bag.words))
         if (this.#byWord.get(word)?.push(wording) === undefined) this.#byWord.set(word, [wording]);
@@ -118,7 +118,7 @@ class WordingIndex {
       .slice(0, rareWords)
       .flatMap((list) => list.slice(0, mostCandidates));
     return [...new Set(candidates)].filter(
-      (each) => each !== wording && this.#effort.spend(each.text.length) && areNearlyEqual(wording, each),
+      (each) => each !== wording && this.#budget.spend(each.text.length) && areNearlyEqual(wording, each),
     );
   }
 }

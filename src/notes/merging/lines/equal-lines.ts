@@ -7,7 +7,7 @@ import type { Stamp } from '../../stamps/clock.ts';
 import { sameEdit } from '../../stamps/lines.ts';
 import { isPasted } from '../places/origins.ts';
 import { isInCode, resultText, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isHeading, saysSomething } from '../words/line-syntax.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
@@ -31,10 +31,10 @@ export type AmountTest = (a: LinePlace, b: LinePlace) => boolean;
 /**
  * A line with a number isn't a separate entry if both sides restored it, or both used it to replace the same old line.
  */
-export function amountTest(alignment: AlignedLines, parents: Both<Parents>, effort: Effort): AmountTest {
+export function amountTest(alignment: AlignedLines, parents: Both<Parents>, budget: DiffBudget): AmountTest {
   const { deletedByBoth, wasDeleted } = alignment;
   const isCorrection = (text: string): boolean =>
-    effort.spend(deletedByBoth.length * text.length) &&
+    budget.spend(deletedByBoth.length * text.length) &&
     deletedByBoth.some((old) => saysSomething(old.text) && !isReplaced(old.text, text));
   return (a, b) => {
     const text = resultText(a);

@@ -5,7 +5,7 @@
  */
 import { groupBy } from '../places/group-by.ts';
 import { newLine, textOn, type LinePlace } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isRow, saysSomething } from '../words/line-syntax.ts';
 import type { Side } from '../words/sides.ts';
 import { sentencesOf, WordBag } from '../words/word-bag.ts';
@@ -19,7 +19,7 @@ export function findAgain(
   oldTexts: readonly OldText[],
   order: readonly LinePlace[],
   side: Side,
-  effort: Effort,
+  budget: DiffBudget,
 ): Map<OldText, LinePlace> {
   const found = new Map<OldText, LinePlace>();
   const free = new Set(order.filter((place) => saysSomething(newLine(place, side)?.text ?? '')));
@@ -39,7 +39,7 @@ export function findAgain(
   const bySentence = groupBy(sentences, ({ key }) => key);
   for (const old of missing()) {
     const candidates = sentencesOf(old.text).flatMap((key) => bySentence.get(key) ?? []);
-    if (!effort.spend(candidates.length * old.text.length)) break;
+    if (!budget.spend(candidates.length * old.text.length)) break;
     const places = [...new Set(candidates.map(({ place }) => place))];
     const [only, ...more] = places.filter((place) => keepsAll(old.text, textOn(place, side)));
     if (more.length === 0) pair(old, only);

@@ -15,7 +15,7 @@ import { textOf } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
 import { firstAddedId, type Signer } from '../passages/settle-passage.ts';
 import { isTouchedBy, resultText, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isRow, saysSomething, splitMarker } from '../words/line-syntax.ts';
 import { mergeWords } from '../words/merge-words.ts';
@@ -29,16 +29,21 @@ const fewestWords = 2;
 interface Context {
   readonly stamp: Stamp;
   readonly sign: Signer;
-  readonly effort: Effort;
+  readonly budget: DiffBudget;
 }
 
-export function followJoins(alignment: AlignedLines, passages: readonly Passage[], sign: Signer, effort: Effort): void {
+export function followJoins(
+  alignment: AlignedLines,
+  passages: readonly Passage[],
+  sign: Signer,
+  budget: DiffBudget,
+): void {
   const { places, deletedByBoth, stamp } = alignment;
-  const context = { stamp, sign, effort };
+  const context = { stamp, sign, budget };
   const isCandidate = (place: LinePlace, side: Side): boolean =>
     place.isChanged[side] && place.result.length === 1 && !resultText(place).startsWith('>');
   const candidates = forBoth((side) => places.filter((place) => isCandidate(place, side)));
-  const find = (old: string, side: Side): LinePlace | undefined => holderOf(old, candidates[side], side, effort);
+  const find = (old: string, side: Side): LinePlace | undefined => holderOf(old, candidates[side], side, budget);
   for (const side of sides) {
     for (const place of candidates[side]) {
       if (place.base === null || place.lines[otherSide(side)] !== null) continue;
@@ -56,11 +61,16 @@ export function followJoins(alignment: AlignedLines, passages: readonly Passage[
 }
 
 /** Returns the only line into which a side has put all words of an old text, or the only old line that has gained most of it. */
-function holderOf(old: string, candidates: readonly LinePlace[], side: Side, effort: Effort): LinePlace | undefined {
+function holderOf(
+  old: string,
+  candidates: readonly LinePlace[],
+  side: Side,
+  budget: DiffBudget,
+): LinePlace | undefined {
   const [body, words] = [bodyOf(old), WordBag.of(old)];
   if (words.size < fewestWords || isRow(old) || mayHaveCriticMarks(old)) return undefined;
   const [holder, ...more] = candidates.filter((place) => {
-    if (place.result.length !== 1 || !effort.spend(textOn(place, side).length)) return false;
+    if (place.result.length !== 1 || !budget.spend(textOn(place, side).length)) return false;
     const gained = WordBag.of(textOn(place, side)).without(WordBag.of(place.base ?? ''));
     const shared = gained.shared(words);
     if (shared === words.size || resultText(place).includes(body)) return shared === words.size;
@@ -88,14 +98,14 @@ function isJoinedTo(holder: LinePlace, old: string, side: Side): boolean {
  *     Go home.                         Go straight home.
  */
 function carryChange(place: LinePlace, holder: LinePlace, context: Context): void {
-  const { stamp, effort } = context;
+  const { stamp, budget } = context;
   const [[changed], [target], base] = [place.result, holder.result, place.base ?? ''];
   if (changed === undefined || target === undefined) return;
   // A tick stays with its own task, and a line that keeps none of its words is a different line.
   const hasOtherBox = splitMarker(changed.text).marker[2] !== splitMarker(base).marker[2];
   if (hasOtherBox || WordBag.of(base).shared(WordBag.of(changed.text)) === 0) return;
   const { marker, body } = splitMarker(target.text);
-  const merged = mergeWords(bodyOf(base), [body, bodyOf(changed.text)], effort);
+  const merged = mergeWords(bodyOf(base), [body, bodyOf(changed.text)], budget);
   if (isAgreed(merged) && !isReplaced(base, changed.text)) {
     holder.result = [{ ...target, text: marker.join('') + merged.versions[0], stamp }];
     holder.finding ??= 'doubt';
@@ -152,14 +162,14 @@ function keeperFirst(body: string, [first, second]: Both<LinePlace>): Both<LineP
  *     Pack up. Go.    Pack all up.    Pack up. Go.    Pack all up.
  *     Go.             Go.                             Go.
  */
-function keepAsLines(dropped: readonly LinePlace[], holder: Passage, side: Side, { stamp, effort }: Context): void {
+function keepAsLines(dropped: readonly LinePlace[], holder: Passage, side: Side, { stamp, budget }: Context): void {
   const { host, base, lines } = holder;
   const lost = WordBag.of(textOf(lines[side])).without(WordBag.of(textOf(host.result)));
   if (lost.size === 0) return;
   const takenOut = WordBag.of(base ?? '').without(WordBag.of(textOf(lines[otherSide(side)])));
   for (const place of dropped) {
     const line = place.lines[otherSide(side)];
-    if (line === null || !effort.spend(line.text.length)) return;
+    if (line === null || !budget.spend(line.text.length)) return;
     const words = WordBag.of(line.text);
     if (3 * words.shared(takenOut) < 2 * words.size || words.shared(lost) === 0) continue;
     // Under its old edit, the line would count as a copy and be deleted again by the next merge.

@@ -12,7 +12,7 @@ import type { LineHistories } from '../places/line-histories.ts';
 import { isPasted } from '../places/origins.ts';
 import { haveSameParent, newLine, parentsOnSides, textOn, vacate } from '../places/places.ts';
 import type { AlignedLines, DeletedLine, LinePlace, Parents } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { saysSomething, splitMarker } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
@@ -31,13 +31,13 @@ interface Move {
 }
 
 /** Returns the new places of the moved lines. Afterwards, each of them has the lines of both sides. */
-export function pairMoves(alignment: AlignedLines, effort: Effort): Set<LinePlace> {
+export function pairMoves(alignment: AlignedLines, budget: DiffBudget): Set<LinePlace> {
   const { places, orders, deletedByBoth, histories } = alignment;
   const parents = parentsOnSides(alignment);
   const left = forBoth((mover) =>
     places.filter((place) => hasLeft(place, mover)).map((place) => ({ place, text: place.base ?? '' })),
   );
-  const destinations = forBoth((mover) => findAgain([...left[mover], ...deletedByBoth], orders[mover], mover, effort));
+  const destinations = forBoth((mover) => findAgain([...left[mover], ...deletedByBoth], orders[mover], mover, budget));
   const ofOneSide = sides.flatMap((mover) =>
     left[mover].flatMap(
       (old) => moveOfOneSide(old.place, destinations[mover].get(old), mover, parents, histories) ?? [],

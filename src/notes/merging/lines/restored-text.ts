@@ -16,7 +16,7 @@ import { groupBy } from '../places/group-by.ts';
 import { isPasted } from '../places/origins.ts';
 import { haveSameParent, newLine, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isBlank, isFence, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
@@ -31,7 +31,7 @@ export function keepRestoredTextOnce(
   alignment: AlignedLines,
   parents: Both<Parents>,
   areTwoAmounts: AmountTest,
-  effort: Effort,
+  budget: DiffBudget,
 ): void {
   const blocks = forBoth((side) => blocksOf(alignment.orders[side], side));
   const linesOfSecond = blocks[1].flatMap((block) => block.map((place) => ({ block, text: textOn(place, 1) })));
@@ -41,11 +41,11 @@ export function keepRestoredTextOnce(
   for (const block of blocks[0]) {
     const texts = new Set(block.map((place) => textOn(place, 0)).filter(saysSomething));
     const sharing = [...texts].flatMap((text) => byText.get(text) ?? []);
-    if (!effort.spend(sharing.length)) return;
+    if (!budget.spend(sharing.length)) return;
     for (const other of new Set(sharing.map((each) => each.block))) {
-      if (used.has(other) || !effort.spend(block.length + other.length)) continue;
+      if (used.has(other) || !budget.spend(block.length + other.length)) continue;
       const twins = twinsIn([block, other], parents);
-      if (!isOneText([block, other], twins, regions) || !effort.spend(alignment.places.length)) continue;
+      if (!isOneText([block, other], twins, regions) || !budget.spend(alignment.places.length)) continue;
       if (!isBroughtBack(twins, alignment) && !isOneNewText([block, other], twins, areTwoAmounts, alignment)) continue;
       unite([block, other], twins, alignment);
       used.add(other);

@@ -7,7 +7,7 @@ import {
   suggestionsAmong,
   type Suggestion,
 } from '../../text/suggestions.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { hasWordsInPlace } from '../words/later-base.ts';
 import type { Both } from '../words/sides.ts';
 
@@ -22,15 +22,15 @@ const mostThreads = 200;
  *     side 0    at nine sharp today
  *     side 1    at nine o'clock sharp
  */
-export function withAcceptedByBoth(base: string, texts: Both<string>, effort: Effort): string {
+export function withAcceptedByBoth(base: string, texts: Both<string>, budget: DiffBudget): string {
   if (!mayHaveSuggestions(base)) return base;
   const [old = '', ...changed] = [base, ...texts].map(withoutCriticMarks);
   const isAccepted = (suggestion: Suggestion): boolean => {
     const words = differingWords(suggestion).insert.trim();
     const isDecided = texts.every((text) => !text.includes(suggestion.thread.comments[0]?.source ?? ''));
-    if (!isDecided || words === '' || !effort.spend(base.length)) return false;
+    if (!isDecided || words === '' || !budget.spend(base.length)) return false;
     const accepted = withoutCriticMarks(accepting([suggestion], base));
-    return changed.every((text) => hasWordsInPlace(old, accepted, text, effort));
+    return changed.every((text) => hasWordsInPlace(old, accepted, text, budget));
   };
   const threads = threadsOf(criticMarksIn(base)).threads.slice(0, mostThreads);
   return accepting(suggestionsAmong(threads, base).filter(isAccepted), base);

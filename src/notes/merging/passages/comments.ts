@@ -7,7 +7,7 @@ import { numbering, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
 import { tokensOf } from '../../text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import type { MergedText } from '../words/merged-text.ts';
 import { otherSide, type Both, type Side } from '../words/sides.ts';
@@ -23,7 +23,12 @@ interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
 }
 
 /** `merged`: the merge of `texts` without their marks. Without a `base`, no mark counts as removed. */
-export function withComments(merged: MergedText, base: string | null, texts: Both<string>, effort: Effort): MergedText {
+export function withComments(
+  merged: MergedText,
+  base: string | null,
+  texts: Both<string>,
+  budget: DiffBudget,
+): MergedText {
   const oldMarks = placedMarks(base ?? '');
   const old = new Set(oldMarks.map(({ id }) => id));
   const marks = [placedMarks(texts[0]), placedMarks(texts[1])] as const;
@@ -31,7 +36,7 @@ export function withComments(merged: MergedText, base: string | null, texts: Bot
   const isKept = ({ id }: PlacedMark): boolean => !old.has(id) || ids.every((side) => side.has(id));
   const versionOf = (first: Side, text: string): string => {
     const kept = [first, otherSide(first)].flatMap((side) => {
-      const map = positionsIn(text, withoutCriticMarks(texts[side]), effort);
+      const map = positionsIn(text, withoutCriticMarks(texts[side]), budget);
       const own = marks[side].filter((mark) => isKept(mark) && (side === first || ids[first]?.has(mark.id) !== true));
       return own.map((mark) => ({ ...mark, at: map(mark) }));
     });
@@ -66,11 +71,11 @@ function placedMarks(text: string): PlacedMark[] {
  * Returns a function that maps a mark's position into `after`. A commented range grows to include words that replace
  * its edge.
  */
-function positionsIn(after: string, before: string, effort: Effort): (mark: PlacedMark) => number {
+function positionsIn(after: string, before: string, budget: DiffBudget): (mark: PlacedMark) => number {
   const tokens = tokensOf(before);
   const offsets = [0];
   for (const token of tokens) offsets.push((offsets.at(-1) ?? 0) + token.length);
-  const changes = wordChanges(tokens, tokensOf(after), effort);
+  const changes = wordChanges(tokens, tokensOf(after), budget);
   return ({ type, at }) => {
     let shift = 0;
     for (const change of changes) {

@@ -2,7 +2,7 @@
 import { sameEdit, type StampedLine } from '../../stamps/lines.ts';
 import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks } from '../../text/critic-marks.ts';
 import { isVersionHeading } from '../../text/second-version.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { hasAllChanges, hasWordsInPlace, withTypedBeginnings } from '../words/later-base.ts';
 import { saysSomething } from '../words/line-syntax.ts';
 import { mergeLine } from '../words/merge-line.ts';
@@ -15,18 +15,18 @@ import { withComments } from './comments.ts';
 import type { Passage } from './passages.ts';
 import { guardEntries } from './replaced-entries.ts';
 
-export function mergePassage(passage: Passage, isTableHead: boolean, effort: Effort): MergedText {
+export function mergePassage(passage: Passage, isTableHead: boolean, budget: DiffBudget): MergedText {
   const texts = forBoth((side) => textOf(passage.lines[side]));
   // Laptops in different time zones generate different headings for the same conflict.
   if (texts.every(isVersionHeading)) return agreed(texts[0] < texts[1] ? texts[0] : texts[1]);
   const bare = forBoth((side) => withoutCriticMarks(texts[side]));
-  const base = passage.base === null ? null : withoutCriticMarks(withAcceptedByBoth(passage.base, texts, effort));
+  const base = passage.base === null ? null : withoutCriticMarks(withAcceptedByBoth(passage.base, texts, budget));
   const mergeTexts = (old: string, both: Both<string>): MergedText =>
-    mergeFromBase(passage, old, both, isTableHead, effort) ?? unmerged(both);
+    mergeFromBase(passage, old, both, isTableHead, budget) ?? unmerged(both);
   let merged = unmerged(bare);
   if (base !== null)
-    merged = passage.areParagraphs === true ? mergeWrapped(base, bare, mergeTexts, effort) : mergeTexts(base, bare);
-  return texts.some(mayHaveCriticMarks) ? withComments(merged, baseOfComments(passage, texts), texts, effort) : merged;
+    merged = passage.areParagraphs === true ? mergeWrapped(base, bare, mergeTexts, budget) : mergeTexts(base, bare);
+  return texts.some(mayHaveCriticMarks) ? withComments(merged, baseOfComments(passage, texts), texts, budget) : merged;
 }
 
 export function textOf(lines: readonly StampedLine[]): string {
@@ -39,35 +39,35 @@ function mergeFromBase(
   old: string,
   texts: Both<string>,
   isTableHead: boolean,
-  effort: Effort,
+  budget: DiffBudget,
 ): MergedText | null {
   const { host, places } = passage;
-  const base = latestBase(old, passage, texts, effort);
-  const merged = mergeLine(base, texts, effort);
+  const base = latestBase(old, passage, texts, budget);
+  const merged = mergeLine(base, texts, budget);
   const { linkUpdate } = host;
   if (linkUpdate !== null && places.every((place) => place === host || !place.isChanged[linkUpdate]))
     return agreed(merged.versions[otherSide(linkUpdate)]);
   // With an outdated base, words that both sides have would count as two insertions.
   if (merged.needsReading && places.some(({ baseDoubts }) => baseDoubts.isOutdated)) return null;
-  if (!rivalsAgree(passage, texts, merged, effort)) return fromMergedBases(passage, old, texts, effort);
+  if (!rivalsAgree(passage, texts, merged, budget)) return fromMergedBases(passage, old, texts, budget);
   if (isSameEntryOfTwoPeople(base, passage, texts))
     return { ...merged, needsReading: true, ...(hasNumber(texts[0]) && { areTwoEntries: true }) };
   return isTableHead ? merged : guardEntries(base, texts, merged);
 }
 
 /** Extends the base with the keystrokes that reached the other side before the connection dropped. */
-function latestBase(base: string, { host, places }: Passage, texts: Both<string>, effort: Effort): string {
+function latestBase(base: string, { host, places }: Passage, texts: Both<string>, budget: DiffBudget): string {
   const { unanswered, typedOnBy } = host.baseDoubts;
   if (unanswered !== null && places.length === 1) {
     const typed = withoutCriticMarks(unanswered.text);
     // A side that has accepted a suggestion has received it.
-    const accepted = withoutCriticMarks(withAcceptedByBoth(unanswered.text, texts, effort));
+    const accepted = withoutCriticMarks(withAcceptedByBoth(unanswered.text, texts, budget));
     if (accepted !== typed && typed === base) return accepted;
     const other = texts[otherSide(unanswered.side)];
-    if (hasAllChanges(base, typed, other, effort)) return typed;
-    if (unanswered.isInLog && hasWordsInPlace(base, typed, other, effort)) return typed;
+    if (hasAllChanges(base, typed, other, budget)) return typed;
+    if (unanswered.isInLog && hasWordsInPlace(base, typed, other, budget)) return typed;
   }
-  return typedOnBy === null ? base : withTypedBeginnings(base, texts[typedOnBy], texts[otherSide(typedOnBy)], effort);
+  return typedOnBy === null ? base : withTypedBeginnings(base, texts[typedOnBy], texts[otherSide(typedOnBy)], budget);
 }
 
 /**
@@ -86,10 +86,10 @@ function baseOfComments({ base, host, places }: Passage, texts: Both<string>): s
 }
 
 /** With the wrong one of two possible bases, words that a side has put into another line would count as deleted. */
-function rivalsAgree({ places }: Passage, texts: Both<string>, merged: MergedText, effort: Effort): boolean {
+function rivalsAgree({ places }: Passage, texts: Both<string>, merged: MergedText, budget: DiffBudget): boolean {
   const givesSameResult = (rival: string): boolean => {
-    if (places.length > 1 || !effort.spend(texts[0].length + texts[1].length)) return false;
-    const { versions } = mergeLine(withoutCriticMarks(rival), texts, effort);
+    if (places.length > 1 || !budget.spend(texts[0].length + texts[1].length)) return false;
+    const { versions } = mergeLine(withoutCriticMarks(rival), texts, budget);
     return sides.every((side) => versions[side] === merged.versions[side]);
   };
   return places.every(({ baseDoubts }) => baseDoubts.rivals.every(givesSameResult));
@@ -103,13 +103,13 @@ function fromMergedBases(
   { host, places }: Passage,
   base: string,
   texts: Both<string>,
-  effort: Effort,
+  budget: DiffBudget,
 ): MergedText | null {
   const { ancestor, rivals } = host.baseDoubts;
   if (ancestor === null || places.length > 1) return null;
   let common = base;
   for (const rival of rivals) {
-    const merged = mergeLine(withoutCriticMarks(ancestor), [common, withoutCriticMarks(rival)], effort);
+    const merged = mergeLine(withoutCriticMarks(ancestor), [common, withoutCriticMarks(rival)], budget);
     if (!isAgreed(merged)) return null;
     [common] = merged.versions;
   }

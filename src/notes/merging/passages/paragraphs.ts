@@ -9,7 +9,7 @@
  */
 import { wordsOf } from '../../text/tokens.ts';
 import { newLine, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isFence, isProse, parentsOf, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
@@ -30,15 +30,20 @@ export class Paragraphs {
   readonly #orders: AlignedLines['orders'];
   readonly #flows: WordFlows;
   readonly #quoted: ReadonlySet<LinePlace>;
-  readonly #effort: Effort;
+  readonly #budget: DiffBudget;
   #indexesOfSides: Both<ParagraphIndex> | undefined;
 
-  constructor({ oldOrder, orders }: AlignedLines, flows: WordFlows, quoted: ReadonlySet<LinePlace>, effort: Effort) {
+  constructor(
+    { oldOrder, orders }: AlignedLines,
+    flows: WordFlows,
+    quoted: ReadonlySet<LinePlace>,
+    budget: DiffBudget,
+  ) {
     this.#old = new ParagraphIndex(oldOrder, ({ base }) => base);
     this.#orders = orders;
     this.#flows = flows;
     this.#quoted = quoted;
-    this.#effort = effort;
+    this.#budget = budget;
   }
 
   /** Returns the old hard-wrapped paragraphs that cannot be merged line by line. */
@@ -58,7 +63,7 @@ export class Paragraphs {
     for (let size = 0; size < places.size;) {
       size = places.size;
       for (const index of [this.#old, ...this.#ofSides]) {
-        if (places.size > mostLinesInPassage || !this.#effort.spend(places.size)) return null;
+        if (places.size > mostLinesInPassage || !this.#budget.spend(places.size)) return null;
         for (const place of index.span(places)) places.add(place);
       }
     }
@@ -119,7 +124,7 @@ export class Paragraphs {
     ];
     const paragraphs = new Set(near.map((place) => this.#ofSides[side].paragraphOf(place)));
     const fresh = [...paragraphs].filter((each) => each.length > 0 && each.every(({ base }) => base === null));
-    if (!this.#effort.spend(near.length * old.length)) return [];
+    if (!this.#budget.spend(near.length * old.length)) return [];
     const lost = phrasesIn(touched.map(({ base }) => base ?? ''));
     const similar = fresh.filter((paragraph) => {
       const phrases = phrasesIn(paragraph.map((place) => textOn(place, side)));

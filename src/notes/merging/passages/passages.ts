@@ -9,7 +9,7 @@
  */
 import type { StampedLine } from '../../stamps/lines.ts';
 import { isTouchedBy, newLine, type AlignedLines, type LinePlace } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isBlank } from '../words/line-syntax.ts';
 import { forBoth, sides, type Both } from '../words/sides.ts';
 import { Paragraphs, type ParagraphSpan } from './paragraphs.ts';
@@ -27,9 +27,13 @@ export interface Passage {
 }
 
 /** `quoted`: the lines of second versions. They repeat the words of a line, so they are never part of a split or join. */
-export function changedPassages(alignment: AlignedLines, quoted: ReadonlySet<LinePlace>, effort: Effort): Passage[] {
-  const flows = new WordFlows(alignment, quoted, effort);
-  const paragraphs = new Paragraphs(alignment, flows, quoted, effort);
+export function changedPassages(
+  alignment: AlignedLines,
+  quoted: ReadonlySet<LinePlace>,
+  budget: DiffBudget,
+): Passage[] {
+  const flows = new WordFlows(alignment, quoted, budget);
+  const paragraphs = new Paragraphs(alignment, flows, quoted, budget);
   const taken = new Set<LinePlace>();
   const passages: Passage[] = [];
   const take = (passage: Passage | null): boolean => {

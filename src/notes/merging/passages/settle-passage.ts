@@ -5,7 +5,7 @@ import { quoteMark, quoteVersion, type VersionAuthor } from '../../text/second-v
 import { hasWords } from '../../text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import { newLine, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isRuler } from '../words/line-syntax.ts';
 import { isAgreed } from '../words/merged-text.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
@@ -25,7 +25,7 @@ interface OldQuote extends Quote<LinePlace> {
 interface Context {
   readonly stamp: Stamp;
   readonly sign: Signer;
-  readonly effort: Effort;
+  readonly budget: DiffBudget;
   readonly tableHeads: ReadonlySet<LinePlace>;
   /** The quotes to whose first or second version a place belongs. */
   readonly quotesAt: (place: LinePlace) => OldQuote[];
@@ -41,7 +41,7 @@ export function settlePassages(
   alignment: AlignedLines,
   properties: readonly LinePlace[],
   sign: Signer,
-  effort: Effort,
+  budget: DiffBudget,
 ): Passage[] {
   const { orders, stamp } = alignment;
   const quotes = sides.flatMap((side) =>
@@ -52,8 +52,8 @@ export function settlePassages(
   const quotesAt = (place: LinePlace): OldQuote[] => byPlace.get(place)?.map(({ quote }) => quote) ?? [];
   const quoted = forBoth((side) => new Set(quotes.flatMap((quote) => (quote.side === side ? quote.all : []))));
   const isQuoted = (place: LinePlace, side: Side): boolean => quoted[side].has(place);
-  const context = { stamp, sign, effort, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
-  const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1], ...properties]), effort);
+  const context = { stamp, sign, budget, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
+  const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1], ...properties]), budget);
   for (const passage of passages) {
     const deleter = sides.find((side) => passage.areParagraphs === true && !hasWords(textOf(passage.lines[side])));
     if (deleter === undefined) {
@@ -72,7 +72,7 @@ export function firstAddedId({ id, stamp }: StampedLine): LineId {
 function settle(passage: Passage, context: Context): void {
   const { host, lines } = passage;
   const newest = forBoth((side) => lastChanged(lines[side]));
-  const merged = mergePassage(passage, context.tableHeads.has(host), context.effort);
+  const merged = mergePassage(passage, context.tableHeads.has(host), context.budget);
   const first = sideThatComesFirst(newest);
   const [kept, other] = [newest[first], newest[otherSide(first)]];
   if (kept === undefined || other === undefined) return;
@@ -219,7 +219,7 @@ function versionAround(
  * Chen changed “We” to “All” without knowing that the line has a conflict between “at ten” and “at eight”. The change
  * is applied to the quote too, so that it survives either choice.
  */
-function updateUnseenQuotes(passage: Passage, { quotesAt, isQuoted, effort, stamp }: Context): void {
+function updateUnseenQuotes(passage: Passage, { quotesAt, isQuoted, budget, stamp }: Context): void {
   const { host, places, lines } = passage;
   for (const { first, second, side } of quotesAt(host)) {
     const [place] = second;
@@ -229,7 +229,7 @@ function updateUnseenQuotes(passage: Passage, { quotesAt, isQuoted, effort, stam
       if (each === side) return [withoutQuoteMark(line)];
       return isQuoted(host, each) ? lines[each].map(withoutQuoteMark) : lines[each];
     });
-    const text = quoteMark + mergePassage({ ...passage, lines: versions }, false, effort).versions[side];
+    const text = quoteMark + mergePassage({ ...passage, lines: versions }, false, budget).versions[side];
     if (text !== line.text && !text.includes('\n')) place.result = [{ ...line, text, stamp }];
   }
 }

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../places/group-by.ts';
 import { isTouchedBy, textOn, type AlignedLines, type DeletedLine, type LinePlace } from '../places/places.ts';
-import type { Effort } from '../words/effort.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isBlank, isRow, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
@@ -26,20 +26,20 @@ export class WordFlows {
   readonly #orders: Both<readonly LinePlace[]>;
   readonly #oldOrder: readonly LinePlace[];
   readonly #quoted: ReadonlySet<LinePlace>;
-  readonly #effort: Effort;
+  readonly #budget: DiffBudget;
   readonly #indexes = new Map<readonly LinePlace[], Map<LinePlace, number>>();
   readonly #flows = forBoth(() => new Map<LinePlace, Flow>());
 
   constructor(
     { places, orders, oldOrder, deletedByBoth }: AlignedLines,
     quoted: ReadonlySet<LinePlace>,
-    effort: Effort,
+    budget: DiffBudget,
   ) {
     this.places = withDeletedLines(places, deletedByBoth);
     this.#orders = orders;
     this.#oldOrder = oldOrder;
     this.#quoted = quoted;
-    this.#effort = effort;
+    this.#budget = budget;
   }
 
   /** Returns a place and all places that are linked with it, directly or through others. */
@@ -100,14 +100,14 @@ export class WordFlows {
   /** Rows are merged by cell, and never split or joined. */
   #canFlow(place: LinePlace, side: Side): boolean {
     const text = place.lines[side]?.text ?? place.base ?? '';
-    return isTouchedBy(place, side) && !isRow(text) && !this.#quoted.has(place) && this.#effort.remaining > 0;
+    return isTouchedBy(place, side) && !isRow(text) && !this.#quoted.has(place) && this.#budget.remaining > 0;
   }
 
   #gaveWords(from: LinePlace, to: LinePlace, side: Side): boolean {
     const [{ lost }, { gained }] = [this.#flowOf(from, side), this.#flowOf(to, side)];
     const smaller = Math.min(lost.size, gained.size);
     const [isDeleted, isNew] = [from.lines[side] === null, to.base === null];
-    if (smaller === 0 || !this.#effort.spend(smaller)) return false;
+    if (smaller === 0 || !this.#budget.spend(smaller)) return false;
     const shared = lost.shared(gained);
     if (isDeleted && from.lines[otherSide(side)] === null) return this.#wasJoined(from, to, side);
     const isMostOf = (size: number): boolean => 3 * shared >= 2 * size;

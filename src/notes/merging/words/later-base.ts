@@ -4,15 +4,15 @@
  * side received the typist's keystrokes; similar text isn't enough.
  */
 import { hasWords, tokensOf } from '../../text/tokens.ts';
-import type { Effort } from './effort.ts';
+import type { DiffBudget } from './diff-budget.ts';
 import { applied, smallestChanges, type WordChange } from './word-changes.ts';
 
 /** A shorter prefix, such as the “a” of “apples”, could happen to be someone else's word. */
 const shortestTellingText = 4;
 
 /** Returns true if `other` has each change from `base` to `typed`, possibly with further words behind it. */
-export function hasAllChanges(base: string, typed: string, other: string, effort: Effort): boolean {
-  const [own, others] = [changesOf(base, typed, effort), changesOf(base, other, effort)];
+export function hasAllChanges(base: string, typed: string, other: string, budget: DiffBudget): boolean {
+  const [own, others] = [changesOf(base, typed, budget), changesOf(base, other, budget)];
   const contains = (whole: WordChange, { insert }: WordChange): boolean =>
     insert.every((token, i) => token === whole.insert[i]) &&
     (whole.insert.length === insert.length || insert.join('').length >= shortestTellingText);
@@ -23,8 +23,8 @@ export function hasAllChanges(base: string, typed: string, other: string, effort
  * Like `hasAllChanges`, but also within a larger change: `tea` → `coffee and milk` has the words of `tea` → `tea and milk`. That can be
  * chance, so the caller must know that the other side has seen these words.
  */
-export function hasWordsInPlace(base: string, typed: string, other: string, effort: Effort): boolean {
-  const [own, others] = [changesOf(base, typed, effort), changesOf(base, other, effort)];
+export function hasWordsInPlace(base: string, typed: string, other: string, budget: DiffBudget): boolean {
+  const [own, others] = [changesOf(base, typed, budget), changesOf(base, other, budget)];
   // A comparison can put the space of an inserted word on either side of it.
   const isAround = (whole: WordChange, { from, to }: WordChange): boolean =>
     whole.from <= from + 1 && to - 1 <= whole.to;
@@ -39,17 +39,17 @@ function wordsOf({ insert }: WordChange): string {
 }
 
 /** For `Bring tea`, `Bring tea and milk` and `Bring green tea and mi`, returns `Bring tea and mi`. */
-export function withTypedBeginnings(base: string, typed: string, other: string, effort: Effort): string {
-  const own = changesOf(base, typed, effort);
-  const beginnings = changesOf(base, other, effort).filter((change) => {
+export function withTypedBeginnings(base: string, typed: string, other: string, budget: DiffBudget): string {
+  const own = changesOf(base, typed, budget);
+  const beginnings = changesOf(base, other, budget).filter((change) => {
     const start = change.insert.join('');
     return hasWords(start) && own.some((each) => isAtSamePlace(each, change) && each.insert.join('').startsWith(start));
   });
   return applied(tokensOf(base), beginnings);
 }
 
-function changesOf(base: string, text: string, effort: Effort): WordChange[] {
-  return smallestChanges(tokensOf(base), tokensOf(text), effort);
+function changesOf(base: string, text: string, budget: DiffBudget): WordChange[] {
+  return smallestChanges(tokensOf(base), tokensOf(text), budget);
 }
 
 function isAtSamePlace(a: WordChange, b: WordChange): boolean {

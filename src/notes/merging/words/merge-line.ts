@@ -1,5 +1,5 @@
 /** Merges two versions of a line: its marker part by part, a row cell by cell, and the rest by word. */
-import type { Effort } from './effort.ts';
+import type { DiffBudget } from './diff-budget.ts';
 import { withoutLeftoverLines } from './line-breaks.ts';
 import {
   isBlank,
@@ -16,10 +16,10 @@ import { agreed, isAgreed, unmerged, type MergedText } from './merged-text.ts';
 import { forBoth, type Both, type Side } from './sides.ts';
 
 /** The texts have several lines if a side has split or joined lines. */
-export function mergeLine(base: string, texts: Both<string>, effort: Effort): MergedText {
+export function mergeLine(base: string, texts: Both<string>, budget: DiffBudget): MergedText {
   if (texts[0] === texts[1] || texts[1] === base) return agreed(texts[0]);
   if (texts[0] === base) return agreed(texts[1]);
-  const merged = mergeRow(base, texts, effort) ?? mergeText(base, texts, effort);
+  const merged = mergeRow(base, texts, budget) ?? mergeText(base, texts, budget);
   if (!saysSomething(base)) return texts.every(saysSomething) ? filledByBoth(base, texts, merged) : merged;
   // Emptying a line counts as deleting it, and a change wins over a deletion: `- ` and `- Pay 1250` give `- Pay 1250`.
   const [kept, ...more] = texts.filter(saysSomething);
@@ -36,10 +36,10 @@ function filledByBoth(base: string, texts: Both<string>, merged: MergedText): Me
 }
 
 /** `- [x] Book the bus` and `- [ ] Book the bus for 14` give `- [x] Book the bus for 14`. */
-function mergeText(base: string, texts: Both<string>, effort: Effort): MergedText {
+function mergeText(base: string, texts: Both<string>, budget: DiffBudget): MergedText {
   const [old, parts] = [splitMarker(base), forBoth((side) => splitMarker(texts[side]))];
   const marker = mergeMarker(old.marker, [parts[0].marker, parts[1].marker]);
-  const { versions, needsReading } = mergeWords(old.body, [parts[0].body, parts[1].body], effort);
+  const { versions, needsReading } = mergeWords(old.body, [parts[0].body, parts[1].body], budget);
   const versionOf = (side: Side): string =>
     withoutLeftoverLines((marker ?? parts[side].marker.join('')) + versions[side], texts);
   return { versions: forBoth(versionOf), needsReading };
@@ -70,14 +70,14 @@ function mergeMarker(base: Marker, [a, b]: Both<Marker>): string | null {
  * From `| bus | 12 | open |`, the rows `| bus | 15 | open |` and `| bus | 12 | paid |` give `| bus | 15 | paid |`. Returns null
  * unless all three texts are rows with the same number of cells.
  */
-function mergeRow(base: string, texts: Both<string>, effort: Effort): MergedText | null {
+function mergeRow(base: string, texts: Both<string>, budget: DiffBudget): MergedText | null {
   const [old, a, b] = [base, ...texts].map((text) => (text.includes('\n') ? null : rowOf(text)));
   if (!old?.start.endsWith('|') || a?.cells.length !== old.cells.length || b?.cells.length !== old.cells.length)
     return null;
   const areRulers = texts.every(isRuler);
   const cells = old.cells.map((cell, i) => {
     const both = [a.cells[i] ?? '', b.cells[i] ?? ''] as const;
-    return areRulers ? mergeRulerCell(cell, both) : mergeCell(cell, both, effort);
+    return areRulers ? mergeRulerCell(cell, both) : mergeCell(cell, both, budget);
   });
   const edge = (name: keyof Omit<TableRow, 'cells'>): string => changedOne(old[name], [a[name], b[name]]);
   const versionOf = (side: Side): string =>
@@ -86,12 +86,12 @@ function mergeRow(base: string, texts: Both<string>, effort: Effort): MergedText
 }
 
 /** Alignment padding isn't a change. Two values for an empty cell, such as “Dan” and “Daniela”, conflict. */
-function mergeCell(base: string, cells: Both<string>, effort: Effort): MergedText {
+function mergeCell(base: string, cells: Both<string>, budget: DiffBudget): MergedText {
   const [old, a, b] = [base.trim(), cells[0].trim(), cells[1].trim()];
   if (a === b) return agreed(changedOne(base, cells));
   if (a === old || b === old) return agreed(cells[a === old ? 1 : 0]);
   if (isBlank(base)) return unmerged(cells);
-  const { versions, needsReading } = mergeWords(old, [a, b], effort);
+  const { versions, needsReading } = mergeWords(old, [a, b], budget);
   return { versions: [` ${versions[0]} `, ` ${versions[1]} `], needsReading };
 }
 

@@ -10,20 +10,20 @@
  */
 import { endsSentence, hasWords, isPairedMark, tokensOf } from '../../text/tokens.ts';
 import { groupsOf, mergeGroup } from './change-groups.ts';
-import type { Effort } from './effort.ts';
+import type { DiffBudget } from './diff-budget.ts';
 import { reconcileLineBreaks } from './line-breaks.ts';
 import { agreed, type MergedText } from './merged-text.ts';
 import { changesInOneName } from './names-and-numbers.ts';
 import { forBoth, otherSide, type Both, type Side } from './sides.ts';
 import { applied, wordChanges, type SideChange, type WordChange } from './word-changes.ts';
 
-export function mergeWords(baseText: string, texts: Both<string>, effort: Effort): MergedText {
+export function mergeWords(baseText: string, texts: Both<string>, budget: DiffBudget): MergedText {
   if (texts[0] === texts[1] || texts[1] === baseText) return agreed(texts[0]);
   if (texts[0] === baseText) return agreed(texts[1]);
   const base = tokensOf(baseText);
   const changes = reconcileLineBreaks(
     base,
-    forBoth((side) => wordChanges(base, tokensOf(texts[side]), effort).map((change) => ({ ...change, side }))),
+    forBoth((side) => wordChanges(base, tokensOf(texts[side]), budget).map((change) => ({ ...change, side }))),
   );
   const oneSided = withoutCommonChanges(changes);
   const groups = groupsOf(changes.flat()).map((group) => ({ ...group, text: mergeGroup(base, group) }));

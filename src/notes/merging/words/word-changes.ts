@@ -1,7 +1,7 @@
 /** Finds the changes of one side as a person would describe them: in whole words, phrases and sentences. */
 import { diffArrays } from 'diff';
 import { endsSentence, hasWords, isUnspaced, weightOf } from '../../text/tokens.ts';
-import type { Effort } from './effort.ts';
+import type { DiffBudget } from './diff-budget.ts';
 import type { Side } from './sides.ts';
 
 /** Replaces the tokens `from` up to `to` of the base. */
@@ -22,8 +22,8 @@ const maximumChangedTokens = 1_000;
 const freeChangedTokens = 8;
 
 /** From `We take the red bus` to `We take the blue train`, there is one change: “red bus” becomes “blue train”. */
-export function wordChanges(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
-  const phrases = joinWhere(base, differences(base, changed, effort), (last, next) =>
+export function wordChanges(base: readonly string[], changed: readonly string[], budget: DiffBudget): WordChange[] {
+  const phrases = joinWhere(base, differences(base, changed, budget), (last, next) =>
     isCoincidence(base.slice(last.to, next.from)),
   );
   const placed = phrases.map((change, i) => {
@@ -35,8 +35,8 @@ export function wordChanges(base: readonly string[], changed: readonly string[],
 }
 
 /** Like `wordChanges`, but doesn't combine adjacent changes into phrases or sentences. */
-export function smallestChanges(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
-  return joinWhere(base, differences(base, changed, effort), (last, next) => next.from <= last.to);
+export function smallestChanges(base: readonly string[], changed: readonly string[], budget: DiffBudget): WordChange[] {
+  return joinWhere(base, differences(base, changed, budget), (last, next) => next.from <= last.to);
 }
 
 /** Returns the text after changes, which must be in order. */
@@ -53,7 +53,7 @@ export function applied(base: readonly string[], changes: readonly WordChange[])
  * Returns a minimal token diff. If that is too expensive, returns a single change from the first difference to the
  * last.
  */
-function differences(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
+function differences(base: readonly string[], changed: readonly string[], budget: DiffBudget): WordChange[] {
   const shorter = Math.min(base.length, changed.length);
   let [start, end] = [0, 0];
   while (start < shorter && base[start] === changed[start]) start += 1;
@@ -62,10 +62,10 @@ function differences(base: readonly string[], changed: readonly string[], effort
   if (removed.length + insert.length === 0) return [];
   const whole = [{ from: start, to: start + removed.length, insert }];
   if (removed.length === 0 || insert.length === 0) return whole;
-  const affordable = Math.min(maximumChangedTokens, effort.remaining / (removed.length + insert.length));
+  const affordable = Math.min(maximumChangedTokens, budget.remaining / (removed.length + insert.length));
   const parts = diffArrays(removed, insert, {
     comparator: (a, b) => {
-      effort.spend(1);
+      budget.spend(1);
       return a === b;
     },
     maxEditLength: Math.max(freeChangedTokens, affordable),

@@ -6,7 +6,7 @@
  *     gate at nine.       at nine.               door at nine.       at nine.
  */
 import { hasWords, isUnspaced, tokensOf, wordsOf } from '../../text/tokens.ts';
-import type { Effort } from './effort.ts';
+import type { DiffBudget } from './diff-budget.ts';
 import { isReplaced } from './likeness.ts';
 import {
   definedLabel,
@@ -70,7 +70,7 @@ export function mergeWrapped(
   base: string,
   texts: Both<string>,
   merge: (base: string, texts: Both<string>) => MergedText,
-  effort: Effort,
+  budget: DiffBudget,
 ): MergedText {
   if (texts[0] === texts[1]) return agreed(texts[0]);
   const [old, parts] = [unwrap(base), forBoth((side) => unwrap(texts[side]))];
@@ -80,14 +80,14 @@ export function mergeWrapped(
   const merged = merge(old.text, plain);
   if (!isAgreed(merged)) {
     const versions = forBoth((side) =>
-      wrap(merged.versions[side], movedBreaks(parts[side], merged.versions[side], effort)),
+      wrap(merged.versions[side], movedBreaks(parts[side], merged.versions[side], budget)),
     );
     return { ...merged, versions };
   }
   const [text] = merged.versions;
   const breaks = mergeBreaks(
-    movedBreaks(old, text, effort),
-    forBoth((side) => movedBreaks(parts[side], text, effort)),
+    movedBreaks(old, text, budget),
+    forBoth((side) => movedBreaks(parts[side], text, budget)),
   );
   return { ...merged, ...agreed(wrap(text, breaks)), needsReading: merged.needsReading };
 }
@@ -131,11 +131,11 @@ function needsSpace(left: string, right: string): boolean {
 }
 
 /** Maps the line breaks into a changed text. A break that followed a changed word still follows it. */
-function movedBreaks({ text, breaks }: Unwrapped, after: string, effort: Effort): LineBreaks {
+function movedBreaks({ text, breaks }: Unwrapped, after: string, budget: DiffBudget): LineBreaks {
   const tokens = tokensOf(text);
   const offsets = [0];
   for (const token of tokens) offsets.push((offsets.at(-1) ?? 0) + token.length);
-  const changes = smallestChanges(tokens, tokensOf(after), effort);
+  const changes = smallestChanges(tokens, tokensOf(after), budget);
   const positionOf = (at: number): number => {
     let shift = 0;
     for (const change of changes) {

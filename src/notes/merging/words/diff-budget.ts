@@ -2,7 +2,7 @@
  * Limits the work of one merge by counting comparisons rather than time, so that the result is deterministic. Once the
  * budget is spent, the merge reports more conflicts but loses nothing.
  */
-export class Effort {
+export class DiffBudget {
   #remaining = 3_000_000;
 
   get remaining(): number {
