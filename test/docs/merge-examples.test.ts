@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { planTagEdit, type TagEdit } from '../../src/notes/markdown/tags/tag-edits.ts';
 import { changeByWord } from '../../src/notes/merging/common-text.ts';
 import { mergeNotes } from '../../src/notes/merging/merge-notes.ts';
-import { nextStamp } from '../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence, type EditName } from '../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';

@@ -8,7 +8,7 @@ import {
   vouchingLogWriter,
   type Stamp,
   type Writer,
-} from '../stamps/clock.ts';
+} from '../stamps/version-vector.ts';
 import { joinEarlier } from '../stamps/earlier-lines.ts';
 import { LineRuns } from '../stamps/line-runs.ts';
 import type { EditName, Stamped } from '../stamps/lines.ts';

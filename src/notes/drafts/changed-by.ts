@@ -1,5 +1,5 @@
 import { differOnlyInTags, taggedLines, type TaggedLine } from '../markdown/tags/tagged-lines.ts';
-import { isLogWriter } from '../stamps/clock.ts';
+import { isLogWriter } from '../stamps/version-vector.ts';
 import { isMechanical, sameEdit, type LineId, type Stamped } from '../stamps/lines.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import type { EditorId } from '../types.ts';

@@ -2,7 +2,7 @@
 import type { WithAuthors } from '../text/edit-authors.ts';
 import type { ChangeJson, EditorId, NoteId } from '../types.ts';
 
-/** Names one version of a note: a hash of its clock, in 16 hexadecimal digits. */
+/** Names one version of a note: a hash of its version vector, in 16 hexadecimal digits. */
 export type VersionId = string;
 
 /** The notes are compared in this many groups, by the first two digits of their IDs. */

@@ -1,4 +1,4 @@
-import type { Clock, Stamp, Writer } from '../stamps/clock.ts';
+import type { VersionVector, Stamp, Writer } from '../stamps/version-vector.ts';
 import { derivedId } from '../stamps/lines.ts';
 
 /** Edits of drafts have numbers above this one, so that their names differ from those of the log's edits. */
@@ -13,14 +13,14 @@ const nameMarkLength = 5;
  * This laptop as a writer. No stamp may be used twice (rule 1 of docs/development/merging.md), and a disk can lose steps that neighbours
  * have. So each start takes a new random name.
  *
- * A clock that claims a future step would hide that step. So each name and each step ends with a mark that depends on a secret. The
+ * A version vector that claims a future step would hide that step. So each name and each step ends with a mark that depends on a secret. The
  * laptop recognises a forged step without a list of its names and steps, which an old outbox would lack.
  */
 export class OwnWriter {
   readonly #random: () => number;
   #secret: number;
   #name: Writer;
-  /** Counts the steps in all notes, so a clock that has forgotten this writer causes no second use of a number. */
+  /** Counts the steps in all notes, so a version vector that has forgotten this writer cannot cause a number to be reused. */
   #steps = 0;
   #lastSequence: number;
 
@@ -70,8 +70,8 @@ export class OwnWriter {
     return isOwn && step !== this.#stamp(writer, Math.floor(step / stepMarks)).step;
   }
 
-  /** Takes a new name if the clock makes a false claim about the present one. */
-  avoid(clock: Clock): void {
+  /** Switches to a new writer ID if the version vector makes a false claim about the current one. */
+  avoid(clock: VersionVector): void {
     const step = clock.get(this.#name);
     if (step !== undefined && this.isForged({ writer: this.#name, step })) this.renew();
   }

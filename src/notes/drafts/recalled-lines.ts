@@ -1,4 +1,4 @@
-import { covers, hasSeen, sameStamp, type Clock } from '../stamps/clock.ts';
+import { covers, hasSeen, sameStamp, type VersionVector } from '../stamps/version-vector.ts';
 import type { EarlierLine } from '../stamps/earlier-lines.ts';
 import type { StampedLine } from '../stamps/lines.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
@@ -9,7 +9,11 @@ import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
  *
  * @param recent the versions before `draft`, oldest first
  */
-export function withRecalledLines(draft: StampedNote, recent: readonly StampedNote[], theirs: Clock): StampedNote {
+export function withRecalledLines(
+  draft: StampedNote,
+  recent: readonly StampedNote[],
+  theirs: VersionVector,
+): StampedNote {
   const partedAt = recent.map(({ clock }) => covers(theirs, clock)).lastIndexOf(true);
   const parted = recent[partedAt];
   if (parted === undefined) return draft;
@@ -22,7 +26,7 @@ export function withRecalledLines(draft: StampedNote, recent: readonly StampedNo
         .slice()
         .find(({ id, count, stamp }) => id <= line.id && line.id < id + count && !sameStamp(stamp, line.stamp));
       if (heir === undefined) continue;
-      // Another writer would have kept the text. Its stamp here protects the line from a false clock.
+      // Another writer would have kept the text. Its stamp here protects the line from a false version vector.
       if (heir.stamp.writer !== line.stamp.writer) break;
       return [{ ...line, above: lines[i - 1]?.id ?? null, until: heir.stamp, replacedBy: heir.edit }];
     }

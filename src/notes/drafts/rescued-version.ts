@@ -1,4 +1,4 @@
-import { firstStamp, type Stamp, type Writer } from '../stamps/clock.ts';
+import { firstStamp, type Stamp, type Writer } from '../stamps/version-vector.ts';
 import { LineRuns } from '../stamps/line-runs.ts';
 import { derivedId, type Stamped } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';

@@ -1,13 +1,13 @@
 import { Hasher, hashToHex } from '../encoding/hash128.ts';
-import type { Clock } from '../stamps/clock.ts';
+import type { VersionVector } from '../stamps/version-vector.ts';
 import type { NoteId } from '../types.ts';
 import { groupCount, type ListedNote, type VersionId } from './messages.ts';
 
 const hasher = new Hasher();
-const known = new WeakMap<Clock, VersionId>();
+const known = new WeakMap<VersionVector, VersionId>();
 
-/** Versions with the same clock have the same lines and title. */
-export function versionId(clock: Clock): VersionId {
+/** Versions with the same version vector have the same lines and title. */
+export function versionId(clock: VersionVector): VersionId {
   let id = known.get(clock);
   if (id !== undefined) return id;
   for (const writer of [...clock.keys()].sort()) hasher.text(writer).number(clock.get(writer) ?? 0);

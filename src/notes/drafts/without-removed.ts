@@ -1,5 +1,12 @@
 /** Takes the changes of removed laptops out of a draft. docs/development/merging.md has the rules. */
-import { clockAfter, hasSeen, isLogWriter, sameStamp, type Clock, type Stamp } from '../stamps/clock.ts';
+import {
+  clockAfter,
+  hasSeen,
+  isLogWriter,
+  sameStamp,
+  type VersionVector,
+  type Stamp,
+} from '../stamps/version-vector.ts';
 import { orderOf } from '../stamps/draft-versions.ts';
 import type { EarlierLine } from '../stamps/earlier-lines.ts';
 import type { EditName, LineId, StampedLine, StampedText } from '../stamps/lines.ts';
@@ -200,7 +207,7 @@ class Screening {
 }
 
 /** True if the draft has merged a committed change that the `clean` texts lack. No later merge would bring that change back. */
-function wouldOverwrite(clean: LineTexts, committed: StampedLine, draftClock: Clock): boolean {
+function wouldOverwrite(clean: LineTexts, committed: StampedLine, draftClock: VersionVector): boolean {
   return hasSeen(draftClock, committed.stamp) && !clean.some(({ stamp }) => sameStamp(stamp, committed.stamp));
 }
 

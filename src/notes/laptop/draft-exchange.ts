@@ -6,7 +6,7 @@ import {
   type VersionId,
 } from '../drafts/messages.ts';
 import { versionId } from '../drafts/version-id.ts';
-import { covers, hasSeen, newestStamp, type Writer } from '../stamps/clock.ts';
+import { covers, hasSeen, newestStamp, type Writer } from '../stamps/version-vector.ts';
 import { findingsAbout, untoldFindings, type MergeFinding, type VersionWithFindings } from '../stamps/findings.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';

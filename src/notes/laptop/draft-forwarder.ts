@@ -1,6 +1,6 @@
 import { versionId } from '../drafts/version-id.ts';
 import type { VersionWithFindings } from '../stamps/findings.ts';
-import { covers } from '../stamps/clock.ts';
+import { covers } from '../stamps/version-vector.ts';
 import type { EditorId, NoteId } from '../types.ts';
 import type { DraftProposer } from './draft-proposer.ts';
 import type { LaptopParts } from './notes-in-use.ts';

@@ -2,7 +2,7 @@ import { ChangeSet } from '@codemirror/state';
 import { rulesOf } from '../feature-levels.ts';
 import { reviewRebase } from '../merging/review-rebase.ts';
 import type { LateEdits } from '../session/late-edits.ts';
-import { clockAfter, type Stamp } from '../stamps/clock.ts';
+import { clockAfter, type Stamp } from '../stamps/version-vector.ts';
 import { findingsOfKind, type VersionWithFindings } from '../stamps/findings.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { mergeCommands } from '../state/merge-commands.ts';

@@ -1,6 +1,6 @@
 import { isCount } from '../session/listed-commands.ts';
 import { decodeJson, encodeJson, rejectedKey, type OutboxEntries } from '../session/outbox-records.ts';
-import { covers, type Clock } from '../stamps/clock.ts';
+import { covers, type VersionVector } from '../stamps/version-vector.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
 import type { OutboxWriter } from './outbox-writer.ts';
@@ -14,7 +14,7 @@ const rememberedNotes = 200;
 export class RejectedDrafts {
   readonly #outbox: Pick<OutboxWriter, 'put'>;
   /** Oldest first. */
-  readonly #clocks = new Map<NoteId, Clock>();
+  readonly #clocks = new Map<NoteId, VersionVector>();
 
   constructor(outbox: Pick<OutboxWriter, 'put'>) {
     this.#outbox = outbox;

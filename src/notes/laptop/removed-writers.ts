@@ -1,7 +1,7 @@
 import { isRescuedFrom } from '../drafts/rescued-version.ts';
 import { withoutRemoved, type CleanedDraft } from '../drafts/without-removed.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
-import { hasSeen, type Stamp } from '../stamps/clock.ts';
+import { hasSeen, type Stamp } from '../stamps/version-vector.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
 import type { DraftKeeper } from './draft-keeper.ts';

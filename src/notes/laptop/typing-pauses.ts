@@ -1,5 +1,5 @@
 import { LineHistories } from '../merging/places/line-histories.ts';
-import { covers, firstStamp, hasSeen, isLogWriter, newestStamp, type Clock } from '../stamps/clock.ts';
+import { covers, firstStamp, hasSeen, isLogWriter, newestStamp, type VersionVector } from '../stamps/version-vector.ts';
 import { alignLines, type AlignedLine, type MergeSide } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
@@ -16,7 +16,7 @@ interface PlannedMerge {
 
 interface Wait {
   readonly overlap: Overlap;
-  readonly clocks: readonly [Clock, Clock];
+  readonly clocks: readonly [VersionVector, VersionVector];
   /** The start of the wait. */
   readonly sinceMs: number;
   /** When either version vector last showed typing. */
@@ -104,7 +104,7 @@ function withoutFalseConflict(aligned: AlignedLine, histories: LineHistories): A
  * Committing another laptop's draft doesn't count as typing. Otherwise laptops that reconnect together would each wait
  * for the previous one.
  */
-function wasTyped(before: Clock, after: Clock): boolean {
+function wasTyped(before: VersionVector, after: VersionVector): boolean {
   const newest = newestStamp(after);
   if (hasSeen(before, newest)) return false;
   const hasNewDraft = [...after].some(([writer, step]) => !isLogWriter(writer) && !hasSeen(before, { writer, step }));

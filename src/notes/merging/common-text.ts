@@ -1,7 +1,7 @@
 /** Reconstructs the common ancestor of two versions from the earlier lines that drafts keep. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { acrossLines } from '../stamps/across-lines.ts';
-import { hasSeen, isLogWriter, sameStamp, type Stamp } from '../stamps/clock.ts';
+import { hasSeen, isLogWriter, sameStamp, type Stamp } from '../stamps/version-vector.ts';
 import { changeBetweenTexts } from '../stamps/difference.ts';
 import { orderOf } from '../stamps/draft-versions.ts';
 import type { EarlierLine } from '../stamps/earlier-lines.ts';

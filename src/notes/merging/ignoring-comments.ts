@@ -5,7 +5,7 @@
  */
 import { ChangeSet, type Text } from '@codemirror/state';
 import { aroundComments } from '../review/around-comments.ts';
-import { sameStamp, type Stamp } from '../stamps/clock.ts';
+import { sameStamp, type Stamp } from '../stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { BareText } from '../text/bare-text.ts';
 import { threadsOf } from '../text/comment-threads.ts';

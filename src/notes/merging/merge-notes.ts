@@ -2,7 +2,7 @@
  * The three-way merge that a laptop performs as a step of its own. The state machine doesn't use it, so any release can
  * improve it.
  */
-import type { Stamp } from '../stamps/clock.ts';
+import type { Stamp } from '../stamps/version-vector.ts';
 import type { EditName } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { mergeChecked, type CheckedMerge } from './gate/gate.ts';

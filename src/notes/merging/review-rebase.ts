@@ -3,7 +3,7 @@
  * text, a conflict or a warning gets a warning. The text stays as it is, so a review cannot disturb people who are still typing.
  */
 import type { ChangeSet, Text } from '@codemirror/state';
-import type { Stamp } from '../stamps/clock.ts';
+import type { Stamp } from '../stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { reasonOf } from '../text/doubt-reasons.ts';

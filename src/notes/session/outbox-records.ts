@@ -8,7 +8,7 @@
  *
  * Two entries belong to no note:
  *
- *     /rejected     the clocks of the drafts that the log has rejected, as JSON
+ *     /rejected     the version vectors of the drafts that the log has rejected, as JSON
  *     /applied      the epoch, index and term of the last applied log entry, as JSON
  */
 import { replayRecords } from '../drafts/saved-draft.ts';

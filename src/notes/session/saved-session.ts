@@ -1,6 +1,6 @@
 /** Reads the result of `NoteSession.toSave` after a restart. */
 import { ChangeSet, Text } from '@codemirror/state';
-import { covers } from '../stamps/clock.ts';
+import { covers } from '../stamps/version-vector.ts';
 import type { EditName } from '../stamps/lines.ts';
 import type { NotesState } from '../state/state-machine.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../types.ts';
@@ -29,7 +29,7 @@ export interface SavedSession {
   /** The result of `toSave`, or null. May also have `base`: the version and the text of `NoteSession.base`. */
   readonly saved: unknown;
   /**
-   * True: edits with a saved base wait for a merge by line, and a draft stays until the laptop has checked the committed clock.
+   * True: edits with a saved base wait for a merge by line, and a draft stays until the laptop has checked the committed version vector.
    * Readers of archived edits get the edits rebased, and no draft that the committed note covers.
    */
   readonly willSend?: boolean;

@@ -6,7 +6,7 @@ import { withRecalledLines } from '../drafts/recalled-lines.ts';
 import { versionId } from '../drafts/version-id.ts';
 import type { Closeness } from '../merging/fit-by-position.ts';
 import { acrossLines } from '../stamps/across-lines.ts';
-import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/clock.ts';
+import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/version-vector.ts';
 import { changeBetween } from '../stamps/difference.ts';
 import { mechanicalSequence, type EditName } from '../stamps/lines.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
@@ -57,7 +57,7 @@ export class SessionDraft {
 
   #isOwn = false;
   #awaitsStandIn = false;
-  /** Own names as a writer about which a clock has made a false claim. */
+  /** This laptop's writer IDs about which a version vector has made a false claim. */
   readonly #distrusted = new Set<Writer>();
   #version: StampedNote;
   #waiting: WaitingCommands;

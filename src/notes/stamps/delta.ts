@@ -1,6 +1,6 @@
 /** The part of a draft that the log lacks. */
-import { firstStamp, hasSeen, newestStamp } from './clock.ts';
-import type { Clock, Stamp } from './clock.ts';
+import { firstStamp, hasSeen, newestStamp } from './version-vector.ts';
+import type { VersionVector, Stamp } from './version-vector.ts';
 import { unseenDoubts } from './draft-doubts.ts';
 import { draftVersions } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
@@ -15,7 +15,7 @@ export interface NoteDelta {
   /** The newest step of the committed version that the sender knew. */
   readonly base: Stamp;
   readonly title: StampedText;
-  readonly clock: Clock;
+  readonly clock: VersionVector;
   readonly repeated: readonly RepeatedEdit[];
   /** All lines of the draft. A line that `base` has seen has only its ID, and step 0 as its stamp. */
   readonly runs: LineRuns;
@@ -35,7 +35,7 @@ export function deltaOf(
   committed: StampedNote | null,
   findings: readonly MergeFinding[],
 ): NoteDelta {
-  const known: Clock = committed?.clock ?? new Map();
+  const known: VersionVector = committed?.clock ?? new Map();
   const lines = linesOf(draft);
   const runs = draft.runs.slice().map((run) => (hasSeen(known, run.stamp) ? onlyIds(run) : run));
   const { title, clock, repeated } = draft;

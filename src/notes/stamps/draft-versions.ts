@@ -8,7 +8,7 @@ import { deletesWordsOfOthers, typedAfter, type TypedChange, type TypedRange } f
 import { authorId } from '../text/author-ids.ts';
 import type { Splice } from '../text/splices.ts';
 import { limits } from '../types.ts';
-import { hasSeen } from './clock.ts';
+import { hasSeen } from './version-vector.ts';
 import { splicesOfLines } from './difference.ts';
 import type { EarlierLine } from './earlier-lines.ts';
 import { isMechanical, sameEdit } from './lines.ts';

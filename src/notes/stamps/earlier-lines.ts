@@ -1,6 +1,6 @@
 /** A draft keeps earlier texts of its changed and deleted lines: as the base of a merge by word, and to name who deleted them. */
 import { limits } from '../types.ts';
-import type { Stamp } from './clock.ts';
+import type { Stamp } from './version-vector.ts';
 import { isMechanical, type EditName, type LineId, type StampedLine } from './lines.ts';
 import { sharedEnds } from './pair-lines.ts';
 

@@ -29,7 +29,7 @@ import { doubtLimits, locateDoubts } from '../text/doubts.ts';
 import { isTitle } from '../text/names.ts';
 import { limits } from '../types.ts';
 import type { EditorId } from '../types.ts';
-import type { Clock } from './clock.ts';
+import type { VersionVector } from './version-vector.ts';
 import type { NoteDelta } from './delta.ts';
 import { readDoubt, writeDoubt } from './doubt-encoding.ts';
 import { versionLimits } from './draft-versions.ts';
@@ -131,13 +131,13 @@ export function readStamps(encoding: Uint8Array, title: string, text: Text, edit
   return { clock, title: { ...stamped, text: title }, runs, repeated, text, earlier: [], doubts: [] };
 }
 
-/** Returns the clock in the result of `writeStamps`, and ignores the rest. */
-export function readClock(encoding: Uint8Array, editors: Iterable<EditorId>): Clock {
+/** Returns the version vector in the result of `writeStamps`, and ignores the rest. */
+export function readClock(encoding: Uint8Array, editors: Iterable<EditorId>): VersionVector {
   return new StampReader(new ByteReader(encoding), editors).clock();
 }
 
 /** Like `readClock`, but throws a `SnapshotError` if any part is damaged. */
-export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterable<EditorId>): Clock {
+export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterable<EditorId>): VersionVector {
   const bytes = new ByteReader(encoding);
   const { lines, clock } = new StampReader(bytes, editors).listedStamps(text.lines);
   bytes.end();

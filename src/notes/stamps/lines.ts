@@ -1,7 +1,7 @@
 import { Hasher, type Hash128 } from '../encoding/hash128.ts';
 import type { Author } from '../text/author-ids.ts';
-import { firstStamp, sameStamp } from './clock.ts';
-import type { Stamp } from './clock.ts';
+import { firstStamp, sameStamp } from './version-vector.ts';
+import type { Stamp } from './version-vector.ts';
 
 /** Unique within a version of a note. The lines that one edit creates have consecutive IDs. */
 export type LineId = number;

@@ -2,8 +2,8 @@ import type { ByteReader } from '../encoding/byte-reader.ts';
 import { damaged } from '../encoding/snapshot-error.ts';
 import { isVisitorName } from '../text/edit-authors.ts';
 import { limits } from '../types.ts';
-import { firstStamp, isVouchingLog, isWriter, mostWriters } from './clock.ts';
-import type { Clock, Stamp } from './clock.ts';
+import { firstStamp, isVouchingLog, isWriter, mostWriters } from './version-vector.ts';
+import type { VersionVector, Stamp } from './version-vector.ts';
 import { LineRuns } from './line-runs.ts';
 import { firstIdOf } from './lines.ts';
 import type { EditName, LineId, LineRun, Stamped } from './lines.ts';
@@ -50,7 +50,7 @@ export class StampReader {
     return { clock, title, runs, repeated, lines: runs.reduce((sum, { count }) => sum + count, 0) };
   }
 
-  clock(): Clock {
+  clock(): VersionVector {
     const stamps = this.list(mostWriters, () => this.stamp());
     const clock = new Map(stamps.map(({ writer, step }) => [writer, step]));
     if (clock.size < stamps.length || stamps.includes(firstStamp)) throw damaged('a clock is invalid');

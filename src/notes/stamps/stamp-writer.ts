@@ -1,6 +1,6 @@
 import type { ByteWriter } from '../encoding/byte-writer.ts';
-import { isVouchingLog } from './clock.ts';
-import type { Clock, Stamp } from './clock.ts';
+import { isVouchingLog } from './version-vector.ts';
+import type { VersionVector, Stamp } from './version-vector.ts';
 import { firstIdOf } from './lines.ts';
 import type { EditName, LineRun } from './lines.ts';
 import type { StampedNote } from './stamped-note.ts';
@@ -44,7 +44,7 @@ export class StampWriter {
     });
   }
 
-  #clock(clock: Clock): void {
+  #clock(clock: VersionVector): void {
     this.list([...clock], ([writer, step]) => this.stamp({ writer, step }));
   }
 

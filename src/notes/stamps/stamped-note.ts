@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import type { Doubt } from '../text/doubts.ts';
-import { firstStamp } from './clock.ts';
-import type { Clock, Stamp } from './clock.ts';
+import { firstStamp } from './version-vector.ts';
+import type { VersionVector, Stamp } from './version-vector.ts';
 import type { EarlierLine } from './earlier-lines.ts';
 import { LineRuns } from './line-runs.ts';
 import { derivedId, runOf } from './lines.ts';
@@ -14,7 +14,7 @@ export interface StampedNote {
   readonly text: Text;
   /** Has as many lines as `text`. */
   readonly runs: LineRuns;
-  readonly clock: Clock;
+  readonly clock: VersionVector;
   readonly repeated: readonly RepeatedEdit[];
   /** Oldest first. Empty in a committed note. */
   readonly earlier: readonly EarlierLine[];

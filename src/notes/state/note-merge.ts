@@ -4,8 +4,8 @@ import type { Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
 import type { Revisions } from '../revisions/revisions.ts';
 import { acrossLines } from '../stamps/across-lines.ts';
-import { covers, firstStamp, hasSeen, isLogWriter, isVouchingLog } from '../stamps/clock.ts';
-import type { Clock, Stamp, Writer } from '../stamps/clock.ts';
+import { covers, firstStamp, hasSeen, isLogWriter, isVouchingLog } from '../stamps/version-vector.ts';
+import type { VersionVector, Stamp, Writer } from '../stamps/version-vector.ts';
 import { linesOfDelta } from '../stamps/delta.ts';
 import type { NoteDelta } from '../stamps/delta.ts';
 import { changeBetween, changeBetweenTexts } from '../stamps/difference.ts';
@@ -144,7 +144,7 @@ function storedDoubt({ id, from, text, sides: [first, second], isCut }: Doubt, l
  * For example, if entry 70 commits a line stamped (k3, 1), the stamp becomes (k3, 1, logged at 70). A draft started at
  * 90 is then known to have seen the line, long after k3 has been pruned from every version vector.
  */
-function vouchedFor(version: StampedNote, committed: Clock, logged: Stamp): StampedNote {
+function vouchedFor(version: StampedNote, committed: VersionVector, logged: Stamp): StampedNote {
   const vouch = <Part extends Stamped>(part: Part): Part => {
     const { writer, step, logged: earlier } = part.stamp;
     if (step === 0 || (earlier !== undefined && hasSeen(committed, earlier))) return part;

@@ -1,7 +1,7 @@
 /** The stamps of a committed note. */
 import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import type { Clock, Stamp, Writer } from '../stamps/clock.ts';
+import type { VersionVector, Stamp, Writer } from '../stamps/version-vector.ts';
 import { readClock, readStamps, verifiedClock, writeStamps } from '../stamps/encoding.ts';
 import type { EditName } from '../stamps/lines.ts';
 import { storableTime } from '../stamps/stamp-writer.ts';
@@ -10,7 +10,7 @@ import type { ApplyContext, EditorId } from '../types.ts';
 
 /** After a restart, stamps remain the bytes of the snapshot until they are needed: objects take ten times the memory. */
 interface PackedStamps {
-  readonly clock: Clock;
+  readonly clock: VersionVector;
   readonly bytes: Uint8Array;
 }
 

@@ -11,7 +11,7 @@ import { noEdits } from '../recent-edits/edit-window.ts';
 import { NoteHistory } from '../recent-edits/note-history.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import type { NotePast } from '../revisions/versions.ts';
-import type { Clock, Writer } from '../stamps/clock.ts';
+import type { VersionVector, Writer } from '../stamps/version-vector.ts';
 import { isMechanical, type EditName } from '../stamps/lines.ts';
 import { newNote, stampWhole } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -174,7 +174,7 @@ export class Note {
     return this.#history.version;
   }
 
-  get clock(): Clock | null {
+  get clock(): VersionVector | null {
     return this.#stamps?.clock ?? null;
   }
 

@@ -26,7 +26,7 @@ import type {
 import { judgeDraft } from './note-merge.ts';
 import type { BroughtDraft } from './note-merge.ts';
 import type { Revisions } from '../revisions/revisions.ts';
-import type { Clock, Writer } from '../stamps/clock.ts';
+import type { VersionVector, Writer } from '../stamps/version-vector.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { RevisionBudget } from './revision-budget.ts';
 import type { NotePast } from '../revisions/versions.ts';
@@ -352,7 +352,7 @@ export class Notebook {
     return this.#find(id)?.stamped() ?? null;
   }
 
-  clock(id: NoteId): Clock | null {
+  clock(id: NoteId): VersionVector | null {
     return this.#find(id)?.clock ?? null;
   }
 

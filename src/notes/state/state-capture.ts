@@ -5,7 +5,7 @@ import { noteBlocks, writeId } from './note-blocks.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { isRevokedAutomatically, type Invite } from './invite-table.ts';
 import { ownRegisterPrefix } from './registers.ts';
-import type { Writer } from '../stamps/clock.ts';
+import type { Writer } from '../stamps/version-vector.ts';
 import { stagedBlocks } from './staged-merges.ts';
 import type { StagedMerge } from './staged-merges.ts';
 import { deletedPerBlock, magic } from './state-format.ts';

@@ -1,8 +1,8 @@
 import type { Text } from '@codemirror/state';
 import { rulesOf, type LevelRules } from '../feature-levels.ts';
 import type { NotePast } from '../revisions/versions.ts';
-import { logWriter, vouchingLogWriter } from '../stamps/clock.ts';
-import type { Clock, Writer } from '../stamps/clock.ts';
+import { logWriter, vouchingLogWriter } from '../stamps/version-vector.ts';
+import type { VersionVector, Writer } from '../stamps/version-vector.ts';
 import { decodeDelta } from '../stamps/encoding.ts';
 import { derivedId } from '../stamps/lines.ts';
 import type { StampFormat } from '../stamps/stamp-writer.ts';
@@ -263,8 +263,8 @@ export class NotesState {
     return this.#notebook.stamped(id);
   }
 
-  /** Returns the clock of `stamped`, without unpacking the stamps of an unused note. */
-  clock(id: NoteId): Clock | null {
+  /** Returns the version vector of `stamped`, without unpacking the stamps of an unused note. */
+  clock(id: NoteId): VersionVector | null {
     return this.#notebook.clock(id);
   }
 

@@ -13,7 +13,7 @@ import type { InviteState } from './invite-table.ts';
 import { MemberColors } from './member-colors.ts';
 import { isId } from './valid-values.ts';
 import type { EditorProgress, HeldChange, NoteCapture } from './note-capture.ts';
-import { isLogWriter, isVouchingLog, isWriter } from '../stamps/clock.ts';
+import { isLogWriter, isVouchingLog, isWriter } from '../stamps/version-vector.ts';
 import { parseDoubts } from './note-doubts.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';

@@ -2,7 +2,7 @@ import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { Hasher } from '../encoding/hash128.ts';
 import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
-import { hasSeen, isLogWriter, mostWriters, stampKey, type Clock } from '../stamps/clock.ts';
+import { hasSeen, isLogWriter, mostWriters, stampKey, type VersionVector } from '../stamps/version-vector.ts';
 import { sameEdit, type EditName, type StampedLine } from '../stamps/lines.ts';
 import { isRepeated, repeatLimits } from '../stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
@@ -11,7 +11,7 @@ import type { NoteCapture } from './note-capture.ts';
 
 /** Records which changes a permanently deleted note contained, without any of their content. */
 export interface Tombstone {
-  readonly clock: Clock;
+  readonly clock: VersionVector;
   /** The last accepted edit and the `otherEdit` of each member. A member has only one change in flight, so no earlier one can be unconfirmed. */
   readonly lastEdits: readonly EditName[];
 }

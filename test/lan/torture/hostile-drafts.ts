@@ -4,7 +4,7 @@ import type { PeerFrame } from '../../../src/network/types.ts';
 import { DraftLink } from '../../../src/notes/drafts/link.ts';
 import { groupCount, type DraftEdit, type DraftMessage } from '../../../src/notes/drafts/messages.ts';
 import { versionId } from '../../../src/notes/drafts/version-id.ts';
-import { logWriter, type Clock, type Stamp } from '../../../src/notes/stamps/clock.ts';
+import { logWriter, type VersionVector, type Stamp } from '../../../src/notes/stamps/version-vector.ts';
 import { stampWhole, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
 import type { Command } from '../../../src/notes/types.ts';
@@ -30,7 +30,7 @@ export class HostileDrafts {
   readonly #self: MemberId;
   readonly #notes: AttackedNotes;
   /** The newest clock of the target that an honest member has sent. It names their writers. */
-  #heard: Clock = new Map();
+  #heard: VersionVector = new Map();
   #step = 0;
 
   constructor(values: HostileValues, self: MemberId, notes: AttackedNotes) {

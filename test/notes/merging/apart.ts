@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import type { CheckedMerge } from '../../../src/notes/merging/gate/gate.ts';
 import { mergeFinely } from '../../../src/notes/merging/merge-finely.ts';
 import type { Signer } from '../../../src/notes/merging/passages/settle-passage.ts';
-import { logWriter, nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { logWriter, nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import type { EditName } from '../../../src/notes/stamps/lines.ts';
 import { linesOf, stampWhole, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';

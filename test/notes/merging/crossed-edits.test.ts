@@ -1,7 +1,7 @@
 /** Two edits are on their way to the log when the group falls apart. The log gets them in one order, and a draft in the other. */
 import { ChangeSet } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
 import { committed, editBy, log, merge } from './apart.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { withoutRemoved } from '../../../src/notes/drafts/without-removed.ts';
 import { mergeChecked, type CheckedMerge } from '../../../src/notes/merging/gate/gate.ts';
 import { mergeNotes } from '../../../src/notes/merging/merge-notes.ts';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { committed, edited, log, sign, type Change } from './apart.ts';
 import { brokenMerger, type Damage } from './broken-merger.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { mergeNotes } from '../../../src/notes/merging/merge-notes.ts';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { BareText } from '../../../src/notes/text/bare-text.ts';

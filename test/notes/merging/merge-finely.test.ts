@@ -1,7 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import { expect, it, onTestFailed } from 'vitest';
 import { findingsAbout, summarize } from '../../../src/notes/stamps/findings.ts';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { mergeVersions } from '../../../src/notes/stamps/merge.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';

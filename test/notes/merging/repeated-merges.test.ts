@@ -1,7 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { commonText } from '../../../src/notes/merging/common-text.ts';
-import { clockAfter, nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { clockAfter, nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
 import { keepVersion, versionsAt } from '../../../src/notes/text/second-version.ts';

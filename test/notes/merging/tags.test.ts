@@ -2,7 +2,7 @@ import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { planTagEdit, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
 import { taggedLines } from '../../../src/notes/markdown/tags/tagged-lines.ts';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';

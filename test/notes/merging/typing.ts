@@ -2,7 +2,7 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import type { CheckedMerge } from '../../../src/notes/merging/gate/gate.ts';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { isVersionHeading } from '../../../src/notes/text/second-version.ts';

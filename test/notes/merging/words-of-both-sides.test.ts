@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { mergeChecked } from '../../../src/notes/merging/gate/gate.ts';
 import { positionMerger } from '../../../src/notes/merging/merge-by-position.ts';
 import { fineMerger } from '../../../src/notes/merging/merge-finely.ts';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
 import { changesOf, committed, editBy, log, merge, sign, type Change } from './apart.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { firstStamp } from '../../../src/notes/stamps/clock.ts';
+import { firstStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { LineRuns, type RunReplacement } from '../../../src/notes/stamps/line-runs.ts';
 import { runOf, type LineRun } from '../../../src/notes/stamps/lines.ts';
 

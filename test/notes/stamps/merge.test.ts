@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { covers, logWriter, mostWriters } from '../../../src/notes/stamps/clock.ts';
+import { covers, logWriter, mostWriters } from '../../../src/notes/stamps/version-vector.ts';
 import { changeBetween } from '../../../src/notes/stamps/difference.ts';
 import { decodeDraft, encodeDraft } from '../../../src/notes/stamps/encoding.ts';
 import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';

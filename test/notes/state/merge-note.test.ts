@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
 import { stepsBack } from '../../../src/notes/revisions/versions.ts';
-import { covers } from '../../../src/notes/stamps/clock.ts';
+import { covers } from '../../../src/notes/stamps/version-vector.ts';
 import { linesOf, newNote } from '../../../src/notes/stamps/stamped-note.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { retitle } from '../../../src/notes/stamps/steps.ts';

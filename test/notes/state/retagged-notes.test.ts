@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';

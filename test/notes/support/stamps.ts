@@ -1,8 +1,8 @@
 import { ChangeSet } from '@codemirror/state';
 import type { ChangeSpec } from '@codemirror/state';
 import { Text } from '@codemirror/state';
-import { logWriter } from '../../../src/notes/stamps/clock.ts';
-import type { Stamp } from '../../../src/notes/stamps/clock.ts';
+import { logWriter } from '../../../src/notes/stamps/version-vector.ts';
+import type { Stamp } from '../../../src/notes/stamps/version-vector.ts';
 import type { EditName } from '../../../src/notes/stamps/lines.ts';
 import { mergeVersions } from '../../../src/notes/stamps/merge.ts';
 import { stampWhole } from '../../../src/notes/stamps/stamped-note.ts';

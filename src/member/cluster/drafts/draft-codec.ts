@@ -1,7 +1,7 @@
 /** Encodes the messages about drafts, and checks their form. Their receiver in src/notes checks the meaning. */
 import { maxMembers, memberId } from '../../../network/codec/entry-codec.ts';
 import { groupCount, type DraftEdit, type DraftMessage, type NoteMessage } from '../../../notes/drafts/messages.ts';
-import { isWriter } from '../../../notes/stamps/clock.ts';
+import { isWriter } from '../../../notes/stamps/version-vector.ts';
 import { limits } from '../../../notes/types.ts';
 import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';

@@ -7,7 +7,7 @@ import {
 } from '../../../notes/drafts/abandoned-version.ts';
 import { OwnWriter } from '../../../notes/drafts/own-writer.ts';
 import { NoteSession } from '../../../notes/session/note-session.ts';
-import { covers, hasSeen, type Clock } from '../../../notes/stamps/clock.ts';
+import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import { derivedId } from '../../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -131,12 +131,12 @@ export class AbandonedNotes {
     const { epoch, commonIndex, hasRivalEntries, ofCommonEpoch } = this.#abandoned;
     const writer = ofCommonEpoch?.logWriter ?? null;
     if (!hasRivalEntries || writer === null) return version;
-    // The log rejects a clock that claims a step beyond the last one of its note.
+    // The log rejects a version vector that claims a step beyond the last one of its note.
     const step = Math.min(commonIndex, this.#surviving.notes.clock(note)?.get(writer) ?? 0);
     return withForkedWriter(version, { writer, step }, derivedId(writer, epoch));
   }
 
-  #hasLinesOfRemoved({ title, runs }: StampedNote, known: Clock): boolean {
+  #hasLinesOfRemoved({ title, runs }: StampedNote, known: VersionVector): boolean {
     return [title, ...runs.slice()].some(
       ({ edit, stamp }) => edit !== null && this.#removed.has(edit.editor) && !hasSeen(known, stamp),
     );

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { withForkedWriter } from '../../../notes/drafts/abandoned-version.ts';
-import { covers } from '../../../notes/stamps/clock.ts';
+import { covers } from '../../../notes/stamps/version-vector.ts';
 import { derivedId } from '../../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';

@@ -1,6 +1,6 @@
 /** Decides whether a permanently deleted note has a change in the other epoch that its deleter had not seen. Without proof, it has. */
 import { forkedWriter } from '../../../notes/drafts/abandoned-version.ts';
-import { covers, hasSeen, type Clock } from '../../../notes/stamps/clock.ts';
+import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import { derivedId } from '../../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -75,7 +75,7 @@ function containedLastChange({ lastEdits }: Tombstone, notes: NotesState, note: 
 function logClock(
   { notes, epoch, commonIndex, hasRivalEntries, ofCommonEpoch }: AbandonedEpoch,
   index: number,
-): Clock | null {
+): VersionVector | null {
   const own = notes.logWriter;
   const common = ofCommonEpoch?.logWriter ?? (hasRivalEntries ? null : own);
   if (own === null || common === null) return null;
@@ -90,7 +90,7 @@ function hasBroughtStep(
   note: NoteId,
   { title, runs, clock }: StampedNote,
   abandoned: AbandonedEpoch,
-  seen: Clock,
+  seen: VersionVector,
 ): boolean {
   const { base, commonIndex } = abandoned;
   if ([title, ...runs.slice()].some(({ stamp }) => (stamp.logged?.step ?? 0) > commonIndex)) return true;

@@ -1,5 +1,5 @@
 /** Turns suspect places and repeated text into persistent merge warnings, which record each side's text and author. */
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import { derivedId, type EditName, type LineId } from '../../stamps/lines.ts';
 import type { DraftDoubt, StampedNote } from '../../stamps/stamped-note.ts';
 import { withoutCriticMarks } from '../../text/critic-marks.ts';

@@ -2,7 +2,7 @@
  * Reviews a finished merge for passages that someone should check. The note is final by then, so no rule here can
  * change it.
  */
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import type { MergeFinding } from '../../stamps/findings.ts';
 import type { EditName } from '../../stamps/lines.ts';
 import { linesOf, type DraftDoubt, type StampedNote } from '../../stamps/stamped-note.ts';

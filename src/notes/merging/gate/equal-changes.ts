@@ -2,7 +2,7 @@
  * The gate's exceptions for text that both sides wrote and that was deduplicated. `dueWords` handles the usual case, in
  * which both sides have more copies of a word than the base.
  */
-import { sameStamp } from '../../stamps/clock.ts';
+import { sameStamp } from '../../stamps/version-vector.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import { textOn, type LinePlace } from '../places/places.ts';
 import { forBoth, type Both } from '../words/sides.ts';

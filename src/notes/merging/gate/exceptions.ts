@@ -1,5 +1,5 @@
 /** The documented cases in which a merge may drop a word. `countedWords` has one more: a footnote may be renumbered. */
-import { hasSeen, sameStamp } from '../../stamps/clock.ts';
+import { hasSeen, sameStamp } from '../../stamps/version-vector.ts';
 import { isMechanical, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { isRepeated } from '../../stamps/repeated-edits.ts';
 import { tagKey, withParentTags } from '../../text/tags-and-links.ts';

@@ -6,7 +6,7 @@
  * 3. Lines that both sides have in the same order keep that order.
  * 4. The IDs of each side keep their order.
  */
-import { covers, isLogWriter, newestStamp, type Clock, type Stamp } from '../../stamps/clock.ts';
+import { covers, isLogWriter, newestStamp, type VersionVector, type Stamp } from '../../stamps/version-vector.ts';
 import { joinEarlier } from '../../stamps/earlier-lines.ts';
 import { findingsOfKind, type MergeFinding, type VersionWithFindings } from '../../stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../../stamps/lines.ts';
@@ -89,7 +89,7 @@ export function needsRules(a: StampedNote, b: StampedNote): boolean {
  * miss its line.
  */
 export function asSides(a: StampedNote, b: StampedNote): Both<StampedNote> {
-  const logSteps = (clock: Clock): number =>
+  const logSteps = (clock: VersionVector): number =>
     [...clock].reduce((sum, [writer, step]) => (isLogWriter(writer) ? sum + step : sum), 0);
   const lead = logSteps(a.clock) - logSteps(b.clock);
   const isInOrder = lead === 0 ? newestStamp(a.clock).writer < newestStamp(b.clock).writer : lead > 0;

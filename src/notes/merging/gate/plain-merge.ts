@@ -1,6 +1,6 @@
 /** The gate's independent view of the two versions, based only on their stamps. No merge rule can affect it. */
 import { taggedLines } from '../../markdown/tags/tagged-lines.ts';
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import type { LineId, StampedLine } from '../../stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../stamps/merge.ts';
 import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';

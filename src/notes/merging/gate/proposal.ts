@@ -1,5 +1,5 @@
 /** The merge rules only make a proposal. Its lines have no stamps, so only the gate can turn them into a version. */
-import { sameStamp, type Stamp } from '../../stamps/clock.ts';
+import { sameStamp, type Stamp } from '../../stamps/version-vector.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import type { StampedNote } from '../../stamps/stamped-note.ts';
 import type { Review } from '../doubts/review.ts';

@@ -1,5 +1,5 @@
 /** Finds the lines in which the gate counts words. A line that nobody has touched is never among them. */
-import { sameStamp } from '../../stamps/clock.ts';
+import { sameStamp } from '../../stamps/version-vector.ts';
 import type { LineId, StampedLine } from '../../stamps/lines.ts';
 import type { AlignedLine } from '../../stamps/merge.ts';
 import { placeOf } from '../places/align.ts';

@@ -2,7 +2,7 @@
  * A word that both sides have may only be dropped if the base has it twice and each side deleted a different copy, as
  * often happens with “the”. This file detects the two cases in which that is still a loss.
  */
-import { stampKey } from '../../stamps/clock.ts';
+import { stampKey } from '../../stamps/version-vector.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import { groupBy } from '../places/group-by.ts';
 import { isTouchedBy, textOn, type LinePlace } from '../places/places.ts';

@@ -6,7 +6,7 @@
  *     | Bo | 30 |       | Bo | 0 | 30 |          | Bo | 35 |       | Bo | 0 | 35 |
  *                                                | Dee | 70 |      | Dee |  | 70 |
  */
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import { textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { cellsOf, isRuler, rowOf, rowText } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';

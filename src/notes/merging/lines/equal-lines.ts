@@ -3,7 +3,7 @@
  * lines are deduplicated with a notice. Entries with a number, such as `| bus ticket | 3 |`, are often separate
  * expenses, so both are kept, again with a notice.
  */
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import { sameEdit } from '../../stamps/lines.ts';
 import { isPasted } from '../places/origins.ts';
 import { isInCode, resultText, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';

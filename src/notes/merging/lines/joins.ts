@@ -7,7 +7,7 @@
  *     taken the line elsewhere      stay at one of the two places
  *     taken them from the holder    stay in the line
  */
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import { mayHaveCriticMarks } from '../../text/critic-marks.ts';
 import { quoteVersion } from '../../text/second-version.ts';

@@ -1,5 +1,5 @@
 /** Puts new lines where their authors meant them to be. A *gap* is the space between two lines that both sides have. */
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import { isVersionHeading } from '../../text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
 import { newLine, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';

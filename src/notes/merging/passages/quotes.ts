@@ -9,7 +9,7 @@
  *     > We meet at noon.
  */
 import { Text } from '@codemirror/state';
-import { sameStamp, type Stamp } from '../../stamps/clock.ts';
+import { sameStamp, type Stamp } from '../../stamps/version-vector.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import { isVersionHeading, versionsAt } from '../../text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';

@@ -1,5 +1,5 @@
 /** Turns each passage's merged texts into lines: a single text, two entries or a conflict. */
-import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
+import { isLogWriter, type Stamp } from '../../stamps/version-vector.ts';
 import { derivedId, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { quoteMark, quoteVersion, type VersionAuthor } from '../../text/second-version.ts';
 import { hasWords } from '../../text/tokens.ts';

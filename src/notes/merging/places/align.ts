@@ -2,7 +2,7 @@
  * Aligns the two sides into places. Stamps show which side changed or deleted each line, and the earlier texts supply
  * its base.
  */
-import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
+import { isLogWriter, type Stamp } from '../../stamps/version-vector.ts';
 import { orderOf } from '../../stamps/draft-versions.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import { sameEdit, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';

@@ -7,7 +7,7 @@
  *     - eggs                 - eggs
  *                            - milk     - milk
  */
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import type { MergeFinding } from '../../stamps/findings.ts';
 import type { LineId, StampedLine } from '../../stamps/lines.ts';

@@ -6,7 +6,7 @@
  *     We meet at ten.      We meet at noon.      no change    We meet at noon.
  *     > We meet at eight.
  */
-import { isLogWriter, sameStamp, stampKey, type Stamp } from '../../stamps/clock.ts';
+import { isLogWriter, sameStamp, stampKey, type Stamp } from '../../stamps/version-vector.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import { sameEdit, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import type { StampedNote } from '../../stamps/stamped-note.ts';

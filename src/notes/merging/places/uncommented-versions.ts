@@ -1,5 +1,5 @@
 /** Two versions of a note as they would be if nobody had commented: without the marks, and without the steps that only changed marks. */
-import { hasSeen, newestStamp, sameStamp } from '../../stamps/clock.ts';
+import { hasSeen, newestStamp, sameStamp } from '../../stamps/version-vector.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
 import { isRepeated, repeatedEdit } from '../../stamps/repeated-edits.ts';

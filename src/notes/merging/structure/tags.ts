@@ -11,7 +11,7 @@
 import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
 import { differOnlyInTags, linesAfter, taggedLines, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
 import { mayHaveTags } from '../../markdown/tags/written-tags.ts';
-import type { Stamp } from '../../stamps/clock.ts';
+import type { Stamp } from '../../stamps/version-vector.ts';
 import { isMechanical } from '../../stamps/lines.ts';
 import { tagKey, withParentTags } from '../../text/tags-and-links.ts';
 import { groupBy } from '../places/group-by.ts';

@@ -1,7 +1,7 @@
 /** Random stories with exactly one right answer: each person edits only their own section, which must end as they left it. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { mergeNotes } from '../../../../src/notes/merging/merge-notes.ts';
-import { nextStamp } from '../../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import { applyStep } from '../../../../src/notes/stamps/steps.ts';
 import { Random } from '../../../../src/simulation/shared/random.ts';
 import { noteOfSections, sectionOf, type SectionsResult } from '../../support/sections.ts';

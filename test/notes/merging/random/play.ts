@@ -1,7 +1,7 @@
 /** Plays a random story with the pure merge. */
 import { ChangeSet } from '@codemirror/state';
 import { mergeNotes, type MergeContext } from '../../../../src/notes/merging/merge-notes.ts';
-import { clockAfter, logWriter, nextStamp } from '../../../../src/notes/stamps/clock.ts';
+import { clockAfter, logWriter, nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence } from '../../../../src/notes/stamps/lines.ts';
 import { linesOf, newNote, type StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../../src/notes/stamps/steps.ts';

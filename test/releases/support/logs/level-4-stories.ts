@@ -1,6 +1,6 @@
 /** The logs for the rules of feature level 4, which the random days do not reach. */
 import { ChangeSet, type ChangeSpec } from '@codemirror/state';
-import { nextStamp } from '../../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence, type EditName } from '../../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../../src/notes/stamps/steps.ts';

@@ -1,7 +1,7 @@
 import { ChangeSet, type ChangeSpec } from '@codemirror/state';
 import { encodeCommand } from '../../../../src/member/raft/command-codec.ts';
 import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
-import { nextStamp } from '../../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import type { EditName } from '../../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../../src/notes/stamps/steps.ts';

@@ -1,6 +1,6 @@
 /** People edit, draft, merge, rename, link and delete a few notes. Their commands often arrive late, twice or damaged. */
 import { ChangeSet, type ChangeSpec, type Text } from '@codemirror/state';
-import { nextStamp } from '../../../../src/notes/stamps/clock.ts';
+import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import { mergeVersions } from '../../../../src/notes/stamps/merge.ts';
 import { newNote, type StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { repeatEdit, retitle } from '../../../../src/notes/stamps/steps.ts';

@@ -1,4 +1,4 @@
-/** Writers, stamps and clocks. docs/development/merging.md explains them. */
+/** Writers, stamps and version vectors. docs/development/merging.md explains them. */
 
 /** Orders edits: the log of one epoch, or a laptop under a random name. Has 1 to 32 letters, digits, `-` or `_`. */
 export type Writer = string;
@@ -8,21 +8,21 @@ export interface Stamp {
   readonly writer: Writer;
   readonly step: number;
   /**
-   * From feature level 3 on: the step of the log that committed this one. A clock that has seen that step has seen this one, even if
+   * From feature level 3 on: the step of the log that committed this one. A version vector that has seen that step has seen this one, even if
    * it has forgotten the writer.
    */
   readonly logged?: Stamp;
 }
 
-/** The last step that a version has seen of each writer. The writer of the newest step comes last. */
-export type Clock = ReadonlyMap<Writer, number>;
+/** Maps each writer to the last of its steps that a version has seen. The writer of the newest step comes last. */
+export type VersionVector = ReadonlyMap<Writer, number>;
 
-/** The stamp of a new note. Every clock has seen step 0. */
+/** The stamp of a new note. Every version vector has seen step 0. */
 export const firstStamp: Stamp = { writer: '-', step: 0 };
 
 /** A step of a draft forgets the oldest writers above this number. */
 const usualWriters = 256;
-/** No clock has more writers. */
+/** The hard limit on the size of a version vector. */
 export const mostWriters = 2 * usualWriters;
 
 const logPrefix = 'log-';
@@ -33,7 +33,7 @@ export function logWriter(epoch: number): Writer {
 }
 
 /**
- * Names a log that vouches for the steps that it commits (feature level 3). Level 2 rejects such a name. So each clock tells by itself
+ * Names a log that vouches for the steps that it commits (feature level 3). Level 2 rejects such a name. So each version vector tells by itself
  * which rules apply to it, also in a draft that began before the level rose, and on a laptop that has not seen the rise yet.
  */
 export function vouchingLogWriter(epoch: number): Writer {
@@ -52,12 +52,12 @@ export function isWriter(writer: string): boolean {
   return /^[\w-]{1,32}$/.test(writer);
 }
 
-export function hasSeen(clock: Clock, { writer, step, logged }: Stamp): boolean {
+export function hasSeen(clock: VersionVector, { writer, step, logged }: Stamp): boolean {
   return (clock.get(writer) ?? 0) >= step || (logged !== undefined && hasSeen(clock, logged));
 }
 
 /** Returns true if `clock` has seen all steps of `other`. */
-export function covers(clock: Clock, other: Clock): boolean {
+export function covers(clock: VersionVector, other: VersionVector): boolean {
   for (const [writer, step] of other) {
     // A writer may be missing because `clock` has forgotten it. The newest step stands for all earlier ones (rule 1).
     if (!hasSeen(clock, { writer, step })) return hasSeen(clock, newestStamp(other)) && hasVouchingLog(clock);
@@ -65,7 +65,7 @@ export function covers(clock: Clock, other: Clock): boolean {
   return true;
 }
 
-function hasVouchingLog(clock: Clock): boolean {
+function hasVouchingLog(clock: VersionVector): boolean {
   for (const writer of clock.keys()) if (isVouchingLog(writer)) return true;
   return false;
 }
@@ -80,24 +80,24 @@ export function stampKey({ writer, step }: Stamp): string {
   return `${writer} ${step}`;
 }
 
-/** Returns the next step of a writer, if the version with this clock contains all earlier steps of that writer. */
-export function nextStamp(clock: Clock, writer: Writer): Stamp {
+/** Returns a writer's next step, provided that `clock` includes all its earlier steps. */
+export function nextStamp(clock: VersionVector, writer: Writer): Stamp {
   return { writer, step: (clock.get(writer) ?? 0) + 1 };
 }
 
-/** Returns the step that made a version. A clock that has seen this step has seen the whole version. */
-export function newestStamp(clock: Clock): Stamp {
+/** Returns the step that made a version. A version vector that has seen this step has seen the whole version. */
+export function newestStamp(clock: VersionVector): Stamp {
   let writer: Writer | undefined;
   for (writer of clock.keys());
   return writer === undefined ? firstStamp : { writer, step: clock.get(writer) ?? 0 };
 }
 
 /**
- * Returns the clock after a step. `merged`: the clock of the version that the step takes in.
+ * Returns the version vector after a step. For a merge, `merged` is the vector of the other version.
  *
  * Forgetting a writer can bring a deleted line back, but loses none: only a step forgets, and no other version has seen that step.
  */
-export function clockAfter(clock: Clock, stamp: Stamp, merged?: Clock): Clock {
+export function clockAfter(clock: VersionVector, stamp: Stamp, merged?: VersionVector): VersionVector {
   const result = new Map(clock);
   const setLast = (writer: Writer, step: number): void => {
     result.delete(writer);
@@ -109,7 +109,7 @@ export function clockAfter(clock: Clock, stamp: Stamp, merged?: Clock): Clock {
   return result;
 }
 
-function forgetOldest(clock: Map<Writer, number>, newest: Writer, merged: Clock | undefined): void {
+function forgetOldest(clock: Map<Writer, number>, newest: Writer, merged: VersionVector | undefined): void {
   const forget = (limit: number, isKept: (writer: Writer) => boolean): void => {
     for (const writer of clock.keys()) {
       if (clock.size <= limit) return;
