@@ -5,14 +5,14 @@ import { decodeDraft, draftLimits, encodeDraft } from '../stamps/encoding.ts';
 import { readFindings, writeFindings, type MergeFinding, type VersionWithFindings } from '../stamps/findings.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
-import { differenceOf, withDifference } from './byte-difference.ts';
+import { encodeDelta, applyDelta } from './byte-delta.ts';
 import type { VersionId } from './messages.ts';
 import { versionId } from './version-id.ts';
 
 /**
  * The fields of the message `version`. The findings are those of the merge that made the version.
  *
- *     bytes = findings, the draft or its difference from `base`
+ *     bytes = findings, the draft or a delta against `base`
  */
 interface PackedVersion {
   readonly base: VersionId | null;
@@ -26,7 +26,7 @@ const summariesPerSecond = 5;
 /** All children get the same version. */
 const encodings = new WeakMap<StampedNote, Uint8Array>();
 
-/** The connection to one neighbour. A version travels as its difference from the previous one in the same direction. */
+/** The connection to one neighbour. A version travels as a delta against the previous one in the same direction. */
 export class DraftLink {
   readonly #sent = new LastVersions();
   readonly #received = new LastVersions();
@@ -51,7 +51,7 @@ export class DraftLink {
     this.#sent.set(note, { id: versionId(version.clock), bytes: whole });
     const bytes = new ByteWriter();
     writeFindings(bytes, findings);
-    bytes.bytes(base === undefined ? whole : differenceOf(whole, base.bytes));
+    bytes.bytes(base === undefined ? whole : encodeDelta(whole, base.bytes));
     return { base: base?.id ?? null, bytes: bytes.view().slice() };
   }
 
@@ -60,7 +60,7 @@ export class DraftLink {
     const base = packed.base === null ? undefined : this.#received.get(note);
     const start = packed.base === (base?.id ?? null) ? splitFindings(packed.bytes) : null;
     if (start === null) return null;
-    const bytes = base === undefined ? start.rest : withDifference(base.bytes, start.rest, draftLimits.bytes);
+    const bytes = base === undefined ? start.rest : applyDelta(base.bytes, start.rest, draftLimits.bytes);
     const version = bytes === null ? null : decodeDraft(bytes);
     if (bytes === null || version === null) return null;
     this.#received.set(note, { id: versionId(version.clock), bytes });

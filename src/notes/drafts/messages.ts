@@ -49,10 +49,10 @@ export type DraftMessage =
 
 /** `hops`: the number of laptops that have passed the message on towards the stand-in. */
 export type NoteMessage = { readonly note: NoteId } & (
-  | /** Asks for the receiver's version. `isWhole`: the sender could not read a difference. */
+  | /** Asks for the receiver's version. `isWhole`: the sender could not read a delta. */
     { readonly type: 'want'; readonly isWhole: boolean }
     /**
-     * A version, encoded as its difference from `base`, the previous version of this note on this link. `follows`: the
+     * A version, encoded as a delta against `base`, the previous version of this note on this link. `follows`: the
      * stand-in has replaced that version with this one, and rejects all edits that it has not ordered yet.
      */
   | {

@@ -4,17 +4,17 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep } from '../stamps/steps.ts';
 import { parseChanges } from '../text/change-json.ts';
 import { validAuthors } from '../text/edit-authors.ts';
-import { differenceOf, withDifference } from './byte-difference.ts';
+import { encodeDelta, applyDelta } from './byte-delta.ts';
 import type { DraftStep } from './messages.ts';
 
-const kinds = { whole: 1, difference: 2, steps: 3 } as const;
+const kinds = { whole: 1, delta: 2, steps: 3 } as const;
 
 export function wholeRecord(version: StampedNote): Uint8Array {
   return record(kinds.whole, encodeDraft(version));
 }
 
-export function differenceRecord(version: StampedNote, previous: StampedNote): Uint8Array {
-  return record(kinds.difference, differenceOf(encodeDraft(version), encodeDraft(previous)));
+export function deltaRecord(version: StampedNote, previous: StampedNote): Uint8Array {
+  return record(kinds.delta, encodeDelta(encodeDraft(version), encodeDraft(previous)));
 }
 
 export function stepsRecord(steps: readonly DraftStep[]): Uint8Array {
@@ -40,7 +40,7 @@ function afterRecord(version: StampedNote | null, kind: number | undefined, byte
   if (kind === kinds.whole) return decodeDraft(bytes);
   if (version === null) return null;
   if (kind === kinds.steps) return parseRows(bytes)?.reduce(afterRow, version) ?? null;
-  const whole = kind === kinds.difference ? withDifference(encodeDraft(version), bytes, draftLimits.bytes) : null;
+  const whole = kind === kinds.delta ? applyDelta(encodeDraft(version), bytes, draftLimits.bytes) : null;
   return whole === null ? null : decodeDraft(whole);
 }
 

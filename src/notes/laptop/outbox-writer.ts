@@ -1,4 +1,4 @@
-import { differenceRecord, stepsRecord, wholeRecord } from '../drafts/saved-draft.ts';
+import { deltaRecord, stepsRecord, wholeRecord } from '../drafts/saved-draft.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import { baseKey, draftKey, encodeJson, lateKey, savedSession, type OutboxEntries } from '../session/outbox-records.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
@@ -227,7 +227,7 @@ export class OutboxWriter {
     } else {
       const { first, count } = previous;
       stored = { draft, version, first, count: count + 1 };
-      put(draftKey(note, first + count), steps ? stepsRecord(steps) : differenceRecord(version, previous.version));
+      put(draftKey(note, first + count), steps ? stepsRecord(steps) : deltaRecord(version, previous.version));
     }
     this.#drafts.set(note, stored);
     return stored;

@@ -81,7 +81,7 @@ export function decodeDraft(encoding: Uint8Array): StampedNote | null {
   return draft && { ...draft, doubts: locateDoubts(draft.doubts, draft.text) };
 }
 
-export function encodeDelta(delta: NoteDelta): Uint8Array {
+export function encodeNoteDelta(delta: NoteDelta): Uint8Array {
   return encoded(delta.doubts, (bytes, out) => {
     out.stamps(delta);
     bytes.text(delta.title.text);
@@ -102,7 +102,7 @@ export function encodeDelta(delta: NoteDelta): Uint8Array {
 }
 
 /** Returns null if the bytes are damaged, exceed a limit, or have a format after `newest`. */
-export function decodeDelta(encoding: Uint8Array, newest: StampFormat = 3): NoteDelta | null {
+export function decodeNoteDelta(encoding: Uint8Array, newest: StampFormat = 3): NoteDelta | null {
   return decoded(encoding, newest, (bytes, input) => {
     const { title, clock, runs, repeated } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };

@@ -1,6 +1,6 @@
 import { Hasher } from '../encoding/hash128.ts';
 import { deltaOf } from '../stamps/delta.ts';
-import { encodeDelta } from '../stamps/encoding.ts';
+import { encodeNoteDelta } from '../stamps/encoding.ts';
 import type { MergeFinding } from '../stamps/findings.ts';
 import { derivedId } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -26,7 +26,7 @@ export function mergeCommands(
   { onlyIfCovers, atMs, findings = [] }: MergeOptions,
 ): MergeCommand[] {
   const whole = deltaOf(draft, committed, findings);
-  const bytes = encodeDelta(whole);
+  const bytes = encodeNoteDelta(whole);
   const delta = derivedId(
     ...new Hasher()
       .bytes(bytes)

@@ -3,7 +3,7 @@ import { rulesOf, type LevelRules } from '../feature-levels.ts';
 import type { NotePast } from '../revisions/versions.ts';
 import { logWriter, vouchingLogWriter } from '../stamps/version-vector.ts';
 import type { VersionVector, Writer } from '../stamps/version-vector.ts';
-import { decodeDelta } from '../stamps/encoding.ts';
+import { decodeNoteDelta } from '../stamps/encoding.ts';
 import { derivedId } from '../stamps/lines.ts';
 import type { StampFormat } from '../stamps/stamp-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -396,7 +396,7 @@ export class NotesState {
     const whole = this.#staged.add(command, context);
     if (whole === null) return applied();
     if (typeof whole === 'string') return noEffect(whole);
-    const delta = decodeDelta(whole.data, newestDeltaFormat(this.rules));
+    const delta = decodeNoteDelta(whole.data, newestDeltaFormat(this.rules));
     if (delta === null) return noEffect('bad-change');
     const isKnown = (editor: EditorId): boolean => this.#members.includes(editor) || this.member(editor) !== undefined;
     const result = this.#notebook.merge({ command, delta, indexes: whole.indexes, isKnown }, context, this.rules);

@@ -1,8 +1,8 @@
 /**
- * Describes bytes by their difference from earlier bytes, so that a small change of a long note stays small on the disk and
- * in the network.
+ * Delta-encodes bytes against an earlier version, so that a small change to a long note stays small on disk and
+ * on the network.
  *
- *     difference = (number of new bytes, new bytes, start and length of a part of the earlier bytes)*
+ *     delta = (number of new bytes, new bytes, start and length of a part of the earlier bytes)*
  */
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
@@ -11,16 +11,16 @@ import { SnapshotError } from '../encoding/snapshot-error.ts';
 /** Shorter common parts are not found. */
 const blockLength = 32;
 
-export function differenceOf(bytes: Uint8Array, earlier: Uint8Array): Uint8Array {
+export function encodeDelta(bytes: Uint8Array, earlier: Uint8Array): Uint8Array {
   const blocks = new Map<number, number>();
   for (let at = 0; at + blockLength <= earlier.length; at += blockLength) blocks.set(hashAt(earlier, at), at);
-  const difference = new ByteWriter();
+  const delta = new ByteWriter();
   let done = 0;
   const append = (at: number, start: number, length: number): void => {
-    difference.number(at - done);
-    difference.bytes(bytes.subarray(done, at));
-    difference.number(start);
-    difference.number(length);
+    delta.number(at - done);
+    delta.bytes(bytes.subarray(done, at));
+    delta.number(start);
+    delta.number(length);
     done = at + length;
   };
   for (let at = 0; blocks.size > 0 && at + blockLength <= bytes.length; at = Math.max(at + 1, done)) {
@@ -31,12 +31,12 @@ export function differenceOf(bytes: Uint8Array, earlier: Uint8Array): Uint8Array
     if (length >= blockLength) append(at, start, length);
   }
   append(bytes.length, 0, 0);
-  return difference.view().slice();
+  return delta.view().slice();
 }
 
-/** The reverse of `differenceOf`. Returns null if the difference is damaged, or the result is longer than `limit`. */
-export function withDifference(earlier: Uint8Array, difference: Uint8Array, limit: number): Uint8Array | null {
-  const [parts, bytes] = [new ByteReader(difference), new ByteWriter()];
+/** The reverse of `encodeDelta`. Returns null if the delta is damaged, or the result is longer than `limit`. */
+export function applyDelta(earlier: Uint8Array, delta: Uint8Array, limit: number): Uint8Array | null {
+  const [parts, bytes] = [new ByteReader(delta), new ByteWriter()];
   try {
     while (!parts.atEnd && bytes.length <= limit) {
       bytes.bytes(parts.bytes(parts.number()));
