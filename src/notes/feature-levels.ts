@@ -23,7 +23,7 @@ export interface LevelRules {
   readonly returnsEditsAtAddedLines: boolean;
   /** The edit of a merge keeps the words behind a new line break in place (stamps/across-lines.ts), and with them the cursors. */
   readonly followsSplitLines: boolean;
-  /** An edit from a break goes back to its author if it has missed another such edit or a merge (`afterBreak`). */
+  /** An edit from an outage goes back to its author if it has missed another such edit or a merge (`afterBreak`). */
   readonly guardsEditsAfterBreak: boolean;
   /** A note stores the places where a merge has guessed (text/doubts.ts), and `settle-doubt` exists. */
   readonly storesDoubts: boolean;

@@ -5,7 +5,7 @@ export const editTiming = {
   /** An unacknowledged edit is late after this long: its author is no longer seeing what others write. */
   lateAnswerMs: 3_000,
   /** Edits delayed this long are checked against other laptops' edits. Detecting an outage takes as long again. */
-  apartMs: 1_500,
+  offlineMs: 1_500,
   /** An ordinary election is over after this time. */
   electionMs: 3_000,
   /** A majority that is connected for this long without electing a leader is not just slow. */
@@ -13,7 +13,7 @@ export const editTiming = {
   /** A member that has not run for this long has slept. */
   sleepMs: 3_000,
   /** After this long, the edits made during an outage become a separate version, with their own time in the history. */
-  longBreakMs: 10 * 60_000,
+  longOutageMs: 10 * 60_000,
   /** How often a catch-up request is retried. */
   catchUpAgainMs: 3_000,
 

@@ -182,7 +182,7 @@ export type Command =
       readonly sequence: number;
       readonly changes: ChangeJson;
       readonly continues?: boolean; // absent: false
-      /** The edit was made in a break. Its author has checked it against the edits up to `base`, and wants to check later ones too. */
+      /** The edit was made during an outage. Its author has checked it against the edits up to `base`, and wants to check later ones too. */
       readonly afterBreak?: true;
       /** From feature level 4 on. Absent: no visitor has a part in the edit. */
       readonly authors?: readonly EditAuthor[];

@@ -27,15 +27,15 @@ export class DraftSharingPolicy {
 
   /** `place`: join a sequencer's tree, even if alone. `search`: only find out which neighbours are reachable. */
   get need(): 'place' | 'search' | 'none' {
-    const { hearsLeader, isInShortBreak, isLongLost, expectsLeader } = this.#contact;
-    if (this.#neighbourhood.hasNoLeader || (isLongLost && !isInShortBreak)) return 'place';
+    const { hearsLeader, isInShortOutage, isLongLost, expectsLeader } = this.#contact;
+    if (this.#neighbourhood.hasNoLeader || (isLongLost && !isInShortOutage)) return 'place';
     const isTooEarly = expectsLeader && this.#neighbourhood.size > mostNeighboursAskedEarly;
-    return hearsLeader || !isInShortBreak || isTooEarly ? 'none' : 'search';
+    return hearsLeader || !isInShortOutage || isTooEarly ? 'none' : 'search';
   }
 
   /** How long a neighbour must have had a leader before it is used to forward this laptop's drafts. */
   get forwardAfterMs(): number {
-    return this.#contact.isInShortBreak ? editTiming.shareAfterMs : editTiming.forwardAfterMs;
+    return this.#contact.isInShortOutage ? editTiming.shareAfterMs : editTiming.forwardAfterMs;
   }
 
   /**
@@ -49,7 +49,7 @@ export class DraftSharingPolicy {
 
   /** Returns true if this laptop should now share its drafts with a neighbour. */
   accepts(peer: EditorId, announcement: Announcement): boolean {
-    if (!this.#contact.isInShortBreak) return announcement.type === 'apart';
+    if (!this.#contact.isInShortOutage) return announcement.type === 'apart';
     const hasStayed = this.#neighbourhood.neighbours.hasStayed(peer, editTiming.shareAfterMs);
     // The election is over, and this laptop cannot reach the winner.
     if (announcement.type === 'led') return hasStayed;

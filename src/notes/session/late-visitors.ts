@@ -69,7 +69,7 @@ export class LateVisitors {
     const at = version - this.#start.version;
     const [clientId, firstMissed] = [updates[0]?.clientId, this.#updates[at]];
     if (clientId === undefined || firstMissed === undefined) return;
-    if (Math.abs(nowMs - (this.#updates[at - 1] ?? this.#start).atMs) < editTiming.apartMs) return;
+    if (Math.abs(nowMs - (this.#updates[at - 1] ?? this.#start).atMs) < editTiming.offlineMs) return;
     if (this.#updates.slice(at).every((each) => each.clientId === clientId)) return;
 
     const changes = parseAll(original === null ? updates : [original], firstMissed.changes.length);

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { fitByPosition } from '../merging/fit-by-position.ts';
 import type { NoteDocument } from '../state/notebook.ts';
-import { isFromBreak } from '../state/rebase-edit.ts';
+import { isFromOutage } from '../state/rebase-edit.ts';
 import type { NotesState } from '../state/state-machine.ts';
 import { parseChanges } from '../text/change-json.ts';
 import { deletedRanges } from '../text/deleted-ranges.ts';
@@ -84,7 +84,7 @@ export class LogMode {
     this.#state.closeness = this.#state.closenessOfWaiting();
   }
 
-  /** The waiting edits are from a break. The log will return them if they miss the edits from another laptop's break. */
+  /** The waiting edits are from an outage. The log will return them if they miss another laptop's offline edits. */
   guardEdits(): void {
     const state = this.#state;
     // The letters of a crowd fit anyway, and need not wait for each other.
@@ -95,7 +95,7 @@ export class LogMode {
   /** True if the waiting edits are from an outage, or have waited as long as one. */
   isLate(nowMs: number): boolean {
     const { waiting } = this.#state;
-    return waiting.isGuarded || waiting.waitedMs(nowMs) >= editTiming.apartMs;
+    return waiting.isGuarded || waiting.waitedMs(nowMs) >= editTiming.offlineMs;
   }
 
   /** Late edits are rebased over the versions up to this one, and need a review. Call this before `applied`. */
@@ -113,7 +113,7 @@ export class LogMode {
 
   /** Returns true if guarded edits do not fit with the next accepted edit. Ask before `applied`. */
   needsMergeWith(edit: AcceptedEdit): boolean {
-    if (!this.#state.waiting.isGuarded || !isFromBreak(edit)) return false;
+    if (!this.#state.waiting.isGuarded || !isFromOutage(edit)) return false;
     return this.isDisturbedBy(edit, (other, edits, text) => !fitByPosition(text, other, edits, this.#state.closeness));
   }
 

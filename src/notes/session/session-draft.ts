@@ -142,7 +142,7 @@ export class SessionDraft {
   /** True if edits have waited long, or if no step has arrived for as long: the next one may have been held up on its way. */
   isLate(nowMs: number): boolean {
     const silentMs = Math.abs(nowMs - (this.#recent.at(-1)?.appliedAtMs ?? 0));
-    return Math.max(silentMs, this.#waiting.waitedMs(nowMs)) >= editTiming.apartMs;
+    return Math.max(silentMs, this.#waiting.waitedMs(nowMs)) >= editTiming.offlineMs;
   }
 
   /** Keeps the waiting edits, and all that follow them, for a review. */

@@ -13,7 +13,7 @@ interface Turn {
 /** One correction by a colleague must not count, so it takes several turns. */
 const neededTurns = 3;
 
-/** Notices people who type in turn. Their letters are merged one by one, and a break does not change that. */
+/** Detects people taking turns to type. Their keystrokes are merged one by one, even across an outage. */
 export class TurnTaking {
   /** The edits of colleagues since the last own one. */
   #others: 'none' | 'elsewhere' | 'close' = 'none';

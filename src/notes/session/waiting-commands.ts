@@ -66,7 +66,7 @@ export class WaitingCommands {
   #isUnsent = false;
   #added = 0;
   #settled = 0;
-  /** The edits up to this value of `added` were made in a break, and are sent with `afterBreak` for so many more rounds. */
+  /** The edits up to this value of `added` were made during an outage, and are sent with `afterBreak` for so many more rounds. */
   #guard = { upTo: 0, rounds: 0 };
 
   /** @param lastSequence the last processed sequence number of this editor in the note */
@@ -192,7 +192,7 @@ export class WaitingCommands {
     this.sendAgain();
   }
 
-  /** True if the log returns the next edit when it has missed the edit of another laptop's break. */
+  /** True if the log returns the next edit when it has missed an edit that another laptop made during an outage. */
   get isGuarded(): boolean {
     return this.#settled < this.#guard.upTo && this.#guard.rounds > 0;
   }

@@ -11,8 +11,8 @@ import { keepsPairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
 import type { AcceptedEdit, Command, NoEffectReason } from '../types.ts';
 
-/** Returns true for an edit that was made in a break, and for a merge, also of renamed tags. An update of links looks like the latter. */
-export function isFromBreak({ sequence, afterBreak }: Pick<AcceptedEdit, 'sequence' | 'afterBreak'>): boolean {
+/** Returns true for an edit that was made during an outage, and for a merge, also of renamed tags. An update of links looks like the latter. */
+export function isFromOutage({ sequence, afterBreak }: Pick<AcceptedEdit, 'sequence' | 'afterBreak'>): boolean {
   return afterBreak === true || sequence === 0;
 }
 
@@ -31,7 +31,7 @@ export function rebaseEdit(
   const since = history.isTooMuchWork(json.length, base) ? null : history.since(base);
   if (since === null) return 'base-too-old';
   // Two laptops that return together cannot have checked their edits against each other.
-  if (afterBreak && rules.guardsEditsAfterBreak && since.some(isFromBreak)) return 'base-too-old';
+  if (afterBreak && rules.guardsEditsAfterBreak && since.some(isFromOutage)) return 'base-too-old';
   const made = parseChanges(json, since[0]?.changes.length ?? text.length);
   if (made === null) return 'bad-change';
   if (insertedLength(made) > limits.editLength) return 'too-large';

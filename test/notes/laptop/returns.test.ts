@@ -257,7 +257,7 @@ describe('an edit that is on its way while another one adds a line', () => {
   });
 });
 
-it('a word that is typed after a short break, but before the news of the others, is not glued', () => {
+it('a word that is typed after a short outage, but before the news of the others, is not glued', () => {
   const { office, ana, bo } = officeIn(['ABCD']);
   office.arrange('ACD');
   office.wait(500);

@@ -32,7 +32,7 @@ const merges = (office: Office): number =>
   office.log.filter(({ command }) => command.type === 'merge-note' && command.part === 0).length;
 const committed = (office: Office): string => office.laptop('E').notes.note(note)!.text;
 
-describe('after a short break', () => {
+describe('after a short outage', () => {
   it('edits of different sentences are rebased, without a merge', () => {
     const { office, a, b } = parted(['ACDE']);
     type(a, 'six.', ' Be early.\nWe wait for nobody.');
@@ -279,7 +279,7 @@ it('two nearly equal sentences in a split paragraph stay at their places, with a
   expect(a.notes.doubtsOf(note)).toHaveLength(1);
 });
 
-it('two changes of one word from a break of a second are not glued', () => {
+it('two changes of one word from an outage of a second are not glued', () => {
   const { office, a, b } = parted([everyone]);
   office.arrange();
   office.wait(500);
