@@ -90,7 +90,7 @@ export function makeEditor(options: EditorOptions): EditorView {
     selection: selection ?? { anchor: startOfBody(doc) },
     extensions: [
       options.extensions,
-      // Only local changes enter the history, so undo never takes back the text of other people.
+      // Only local changes enter the history, so undo never reverts other people's text.
       history({ minDepth: undoSteps }),
       writeProtection.of([]),
       openNoteLinks(options.targets),

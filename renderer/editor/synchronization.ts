@@ -98,7 +98,7 @@ function changeFromOutside(
       progress.of({ version, unconfirmed: edits }),
       Transaction.remote.of(true),
       ...(by === undefined ? [] : [author.of(by)]),
-      // Undo takes back one's own changes only.
+      // Undo only reverts the user's own changes.
       isUndoable ? isolateHistory.of('full') : Transaction.addToHistory.of(false),
     ],
     filter: false,

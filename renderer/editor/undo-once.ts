@@ -18,7 +18,7 @@ export const insertionsOfOthers = StateField.define<readonly Insertion[]>({
   },
 });
 
-/** The step counts as undone even if nothing is left of it, so the same key never takes back an earlier step by surprise. */
+/** The step counts as undone even if nothing is left of it, so the same key never undoes an earlier step by surprise. */
 export const undoOnce: StateCommand = ({ state, dispatch }) =>
   undo({
     state,

@@ -78,7 +78,7 @@ export class RunNetwork {
   }
 }
 
-/** Going back to a step also takes back the faults after it. Those after the last step of the run are its present. */
+/** Going back to a step also undoes the faults after it. Those after the last step of the run are its present. */
 export function faultsUntil(run: CheckedRun, step: number): TimedFault[] {
   return faultsOf(run).filter(({ afterStep }) => afterStep < step || step >= run.steps.length);
 }

@@ -27,7 +27,7 @@ export const tagMethods = {
   'tags.rename': z.object({ tag, to: tag, shareMore: z.boolean().optional() }).strict(),
   /** Removes a tag and its children from all notes, or only from `notes`. */
   'tags.remove': z.object({ tag, notes: notes.optional() }).strict(),
-  /** Takes back one of the last ten changes of tags since this member started. Keeps what people have typed since. */
+  /** Undoes one of the last ten changes of tags since this member started. Keeps what people have typed since. */
   'tags.undo': z.object({ change: z.string().max(64) }).strict(),
 } as const;
 

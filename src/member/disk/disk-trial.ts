@@ -1,4 +1,4 @@
-/** Tries the disk before a step that cannot be taken back, such as leaving a cluster. */
+/** Tries the disk before a step that cannot be undone, such as leaving a cluster. */
 import { join } from 'node:path';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { isDiskFull } from '../../storage/errors.ts';

@@ -215,7 +215,7 @@ export class NotesInUse {
     const { self, host } = this.#parts;
     if (!session.isDeleted || changedBy === self) return;
     host.report({ type: 'settled', note: session.note, upTo: session.accepted, result: 'note-changed' });
-    session.takeBackDeletion(host.now());
+    session.withdrawDeletion(host.now());
     this.changed(open);
     host.report({ type: 'returned', note: session.note, title: this.#titleOf(open), changedBy });
   }

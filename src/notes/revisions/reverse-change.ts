@@ -15,7 +15,7 @@ export const noChange: ReverseChange = { splices: [], textBytes: 0 };
 const encoder = new TextEncoder();
 
 /**
- * Returns a reverse change that first takes back `changes`, which were made to `text`. This equals
+ * Returns a reverse change that first undoes `changes`, which were made to `text`. This equals
  * `changes.invert(text).compose(reverse)`, but counts the size on the way, which the budgets need after every keystroke.
  */
 export function extendReverse(reverse: ReverseChange, changes: ChangeSet, text: Text): ReverseChange {

@@ -78,7 +78,7 @@ export class DraftMode {
   }
 
   /** Ends a private draft, and rebases its edits over all missed ones. Returns null, and changes nothing, if they need a merge. */
-  takeBack(notes: SessionNotes): DocumentChange | null {
+  withdraw(notes: SessionNotes): DocumentChange | null {
     const state = this.#state;
     if (state.mode.type !== 'has-private-draft' || state.waiting.deletes || notes.document(state.note) === null)
       return null;

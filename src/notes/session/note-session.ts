@@ -358,8 +358,8 @@ export class NoteSession {
   }
 
   /** Requires `isDeleted`. */
-  takeBackDeletion(atMs: number): void {
-    this.#state.waiting.takeBackDeletion(atMs);
+  withdrawDeletion(atMs: number): void {
+    this.#state.waiting.withdrawDeletion(atMs);
   }
 
   /** Takes the note out of the bin. */

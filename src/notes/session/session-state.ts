@@ -22,7 +22,7 @@ import type { WaitingCommands } from './waiting-commands.ts';
  * | from                | event                                                                       | to                  |
  * | ------------------- | --------------------------------------------------------------------------- | ------------------- |
  * | `follows-log`       | `DraftMode.begin`: edits cannot reach the log, in a short outage            | `has-private-draft` |
- * | `has-private-draft` | `DraftMode.takeBack`: the laptop has caught up, and the edits fit           | `follows-log`       |
+ * | `has-private-draft` | `DraftMode.withdraw`: the laptop has caught up, and the edits fit           | `follows-log`       |
  * | `has-private-draft` | `DraftMode.share`: neighbours or the log may get the draft; or a new title  | `has-draft`         |
  * | `follows-log`       | `DraftMode.begin`: in any other break, or a neighbour has a draft           | `has-draft`         |
  * | either draft        | `DraftMode.end`: the committed note covers the draft, or the log rejects it | `follows-log`       |

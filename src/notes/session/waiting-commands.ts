@@ -214,7 +214,7 @@ export class WaitingCommands {
   }
 
   /** Requires `deletes`. A deletion in flight may be in the log already, so a restoration follows it. */
-  takeBackDeletion(atMs: number): void {
+  withdrawDeletion(atMs: number): void {
     const at = this.#commands.map(({ type }) => type).lastIndexOf('delete-note');
     if (at === 0 && this.#inFlight !== null) return this.add({ type: 'restore-note' }, atMs);
     this.#commands = this.#commands.filter((_, i) => i !== at);

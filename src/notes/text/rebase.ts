@@ -57,8 +57,8 @@ function acceptedAfter(accepted: Edit, edit: Edit): ChangeSet {
   const copies = commonReplacements(edit.changes, accepted.changes);
   const { newLength } = edit.changes;
   // The replaced text is unknown here. Spaces can stand in for it, because the accepted edit deletes it again.
-  const takenBack = copies.map(({ from, to, made }) => ({ ...made, insert: ' '.repeat(to - from) }));
-  const exchange = ChangeSet.of(takenBack, newLength).compose(afterRest);
+  const undone = copies.map(({ from, to, made }) => ({ ...made, insert: ' '.repeat(to - from) }));
+  const exchange = ChangeSet.of(undone, newLength).compose(afterRest);
   // A copy that doesn't move is left alone, so that later edits can still change it.
   const unmoved = copies.map(({ made, insert }) => ({ ...made, insert }));
   return withoutCommonReplacements(exchange, ChangeSet.of(unmoved, newLength));

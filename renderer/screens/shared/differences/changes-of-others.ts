@@ -20,7 +20,7 @@ export const isByOthers = (transaction: Transaction): boolean =>
 
 export class ChangesOfOthers {
   #doc: Text;
-  /** Takes back the changes of others. The person's own writing stays, so it never counts as a difference. */
+  /** Reverts other people's changes. The person's own writing stays, so it never counts as a difference. */
   #back: ChangeSet;
 
   /** `seen` null: the person opens the note for the first time. */

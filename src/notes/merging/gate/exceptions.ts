@@ -16,7 +16,7 @@ import { countedWords, WordCounts } from './word-counts.ts';
  * - `side` has moved a line that the other side has deleted.
  * - Two rooms have made the same merge, and a person in the other room has settled it.
  * - An unanswered edit has reached `side`, and its author has changed it since.
- * - An early merge of `side` has repeated the beginning of an entry, and is taken back.
+ * - An early merge of `side` has repeated the beginning of an entry, and is undone.
  */
 export function knownWords(places: readonly LinePlace[], side: Side, plain: PlainMerge): WordCounts {
   const { histories, notes } = plain;
