@@ -1,4 +1,4 @@
-/** Undo for people who write together: text that someone else has brought back meanwhile does not come a second time. */
+/** Undo for people who write together: text that someone else has restored meanwhile is not duplicated. */
 import { undo } from '@codemirror/commands';
 import { StateField, Transaction, type StateCommand } from '@codemirror/state';
 import { insertionsIn, isSameMend, mapInsertions, secondCopy } from '../../src/notes/text/mends.ts';

@@ -62,10 +62,10 @@ export const revealFold: StateEffectType<number> = StateEffect.define();
 
 export const replacementEvent = 'input.replacement';
 
-export const putBackEvent = 'put-back';
+export const restoreEvent = 'put-back';
 
 /** A card, or the changes view, has shown the Markdown that these events change. They add and remove only whole marks of comments. */
-const reviewedEvents = ['comment', putBackEvent];
+const reviewedEvents = ['comment', restoreEvent];
 
 /**
  * Refuses a change that breaks the rule. A fold opens instead, so that the same key works the second time.

@@ -4,7 +4,7 @@ import { stepsBack, type NotePast } from '../revisions/versions.ts';
 import type { NotesState } from '../state/state-machine.ts';
 import type { AcceptedEdit, NoteId } from '../types.ts';
 
-/** People bring back what was deleted lately. An older equal line is rather a recurring entry. */
+/** People restore recent deletions. An older identical line is more likely a recurring entry. */
 const searchedRevisions = 20;
 const searchedEdits = 1_000;
 

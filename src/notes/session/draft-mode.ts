@@ -86,7 +86,7 @@ export class DraftMode {
     const missed = notes.history(state.note, state.waiting.version);
     if (missed === null || !positions.fitWith(missed, state.confirmed, state.waiting.editor, state.closeness))
       return null;
-    state.waiting.putBack(positions.text);
+    state.waiting.requeue(positions.text);
     state.mode = { type: 'follows-log' };
     // As one update, because a window can only follow a limited number of them.
     const changes = composed(missed.flatMap((edit) => state.rebaseOver(edit, null) ?? []));

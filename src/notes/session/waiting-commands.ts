@@ -186,7 +186,7 @@ export class WaitingCommands {
   }
 
   /** The reverse of `takeText`. */
-  putBack({ commands, sent }: TakenText): void {
+  requeue({ commands, sent }: TakenText): void {
     this.resume(this.#version, commands);
     this.#inFlight ??= sent;
     this.sendAgain();

@@ -117,7 +117,7 @@ function forgetOldest(clock: Map<Writer, number>, newest: Writer, merged: Versio
     }
   };
   if (hasVouchingLog(clock)) {
-    // The log remembers twice as many writers as a draft, so a draft does not bring back those that the log has just forgotten.
+    // The log remembers twice as many writers as a draft, so a draft does not reintroduce those that the log has just forgotten.
     forget(isLogWriter(newest) ? mostWriters : usualWriters, isLogWriter);
   } else {
     // At level 2, a merge covers the version that it took in only if it keeps all writers of that version.

@@ -18,7 +18,7 @@ const mostDeletions = 20;
 const shortestDeletion = 4;
 
 /**
- * Follows the local text of one note, and finds text that this laptop and another one brought back at the same time.
+ * Follows the local text of one note, and finds text that this laptop and another one restored at the same time.
  *
  * Example: Bo deletes a paragraph. He presses Ctrl+Z while Ana restores the last version, and the log takes both edits.
  */

@@ -1,4 +1,4 @@
-/** Recognises text that two people have both brought back after an accident, so that it stays once. */
+/** Recognises text that two people have both restored after an accident, so that only one copy is kept. */
 import type { ChangeSet, Text } from '@codemirror/state';
 
 export interface MendRange {

@@ -64,7 +64,7 @@ function lineChanges(base: readonly string[], changed: readonly string[], side: 
   let [from, fromChanged] = [0, 0];
   for (const [to, toChanged] of [...matchLines(base, changed), [base.length, changed.length] as const]) {
     if (toChanged > fromChanged) changes.push({ side, from, to, growth: toChanged - fromChanged - (to - from) });
-    // Single deletions, so that a change by the other side brings back only its own line.
+    // Single deletions, so that a change by the other side restores only its own line.
     else for (let line = from; line < to; line += 1) changes.push({ side, from: line, to: line + 1, growth: -1 });
     if (base[to] !== changed[toChanged]) changes.push({ side, from: to, to: to + 1, growth: 0 });
     [from, fromChanged] = [to + 1, toChanged + 1];

@@ -28,7 +28,7 @@ export class Rewrite {
     this.pairs = pairs;
   }
 
-  /** All steps as one change. Marks that were removed and put back stay untouched, so that the edits of others merge. */
+  /** All steps as one change. Marks that were removed and restored stay untouched, so that the edits of others merge. */
   get changes(): ChangeSet {
     const changes: ChangeSpec[] = [];
     this.#changes.iterChanges((from, to, _from, _to, insert) => {

@@ -41,7 +41,7 @@ export function segmentsOf({ blocks, footnotes }: WordDocument): Segment[] {
       const content = cells.flatMap((cell): Segment[] => [{ type: 'cell', ...whole }, ...cell]).slice(1);
       const deleted = deletions.get(line);
       if (whole.deleted === undefined) {
-        // Joining two paragraphs brings back the space that was trimmed between them.
+        // Joining two paragraphs restores the space that was trimmed between them.
         if (deleted !== undefined && (previous.endsWith(' ') || line.untrimmed.startsWith(' ')))
           content.unshift({ type: 'run', run: plainRun(' '), inserted: deleted });
         previous = line.untrimmed;

@@ -71,11 +71,11 @@ describe('An older copy of a data directory', () => {
       },
     ],
   ];
-  it.each(ways)('is detected if it was restored %s', async (_way, putBack) => {
+  it.each(ways)('is detected if it was restored %s', async (_way, restoreFrom) => {
     const { member } = await start();
     const older = copy();
     const { file: latest } = await start();
-    putBack(older);
+    restoreFrom(older);
 
     const { member: same, file } = await start();
 

@@ -28,7 +28,7 @@ function visit(seen: string | null, doc: string) {
 function restoredText(seen: string, present: string, random = new Random(1)): string {
   const { changes, apply, differences } = visit(seen, present);
   for (let turn = 0; turn < 50 && differences().length > 0; turn += 1)
-    present = apply(changes.putBack(changes.texts, random.pick(differences()))!);
+    present = apply(changes.restoreChange(changes.texts, random.pick(differences()))!);
   return present;
 }
 
@@ -69,8 +69,8 @@ it('restoring swaps one passage, and never words that the person has not been sh
   const { changes, apply, differences } = visit('We lost 950 books. We open at 9.', 'We lost 905 books. We open at 8.');
   const [{ texts }, [books, hour]] = [changes, differences()];
   apply({ changes: { from: 30, to: 31, insert: '7' }, annotations });
-  expect(changes.putBack(texts, hour!)).toBeNull();
-  expect(apply(changes.putBack(texts, books!)!)).toBe('We lost 950 books. We open at 7.');
+  expect(changes.restoreChange(texts, hour!)).toBeNull();
+  expect(apply(changes.restoreChange(texts, books!)!)).toBe('We lost 950 books. We open at 7.');
 });
 
 it('own writing is no change, until a colleague deletes it', () => {
@@ -86,8 +86,8 @@ it('own writing is no change, until a colleague deletes it', () => {
   const [{ texts }, [removal]] = [changes, differences()];
   expect([changes.hasRemovals, texts]).toEqual([true, { seen: 'Tents. Boats.', present: 'Tents.' }]);
   apply({ changes: { from: 0, insert: 'Soup\n' }, annotations });
-  expect(apply(changes.putBack(texts, removal!)!)).toBe('Soup\nTents. Boats.');
-  expect(changes.putBack(texts, removal!)).toBeNull();
+  expect(apply(changes.restoreChange(texts, removal!)!)).toBe('Soup\nTents. Boats.');
+  expect(changes.restoreChange(texts, removal!)).toBeNull();
 });
 
 it.each(['before', 'during'])('accepting a suggestion that came %s the visit is no change of others', (when) => {

@@ -56,8 +56,8 @@
     lastSeen?.show();
   }
 
-  function putBack(difference: Difference): void {
-    if (lastSeen?.putBack(difference) === true)
+  function restoreChange(difference: Difference): void {
+    if (lastSeen?.restoreChange(difference) === true)
       app.toast.showStep(t.comments.undoes(t.history.isBack, shortcutName(editorKeys.undo)));
   }
 
@@ -79,7 +79,7 @@
   function keydown(event: KeyboardEvent): void {
     if (app.notes.selected !== note) return;
     const isInside = event.target instanceof Element && event.target.closest('.history, .version') !== null;
-    // The focus stays in the history after a version was brought back.
+    // The focus stays in the history after a version was restored.
     if (isInside && shown === null && isShortcut(event, 'Mod-z')) {
       event.preventDefault();
       app.openNotes.sessionOf(note)?.undo();
@@ -106,7 +106,7 @@
     {#if shown !== null}
       <VersionText {note} {title} {shown} />
     {:else if sinceSeen !== null}
-      <VersionText {note} {title} shown={{ text: sinceSeen.present, other: sinceSeen.seen }} {putBack} />
+      <VersionText {note} {title} shown={{ text: sinceSeen.present, other: sinceSeen.seen }} {restoreChange} />
     {/if}
   </div>
 {/if}

@@ -20,9 +20,9 @@
     note: string;
     title: string;
     shown: Pick<ShownVersion, 'text' | 'other'>;
-    putBack?: (difference: Difference) => void;
+    restoreChange?: (difference: Difference) => void;
   }
-  let { note, title, shown, putBack }: Props = $props();
+  let { note, title, shown, restoreChange }: Props = $props();
 
   // Edits of the note load the same texts again. The view must then keep its scroll position.
   const text = $derived(withSpelledOutComments(shown.text));
@@ -31,17 +31,17 @@
   let sheet: HTMLDivElement;
   let parent: HTMLDivElement;
   let scrollTop = 0;
-  /** The place of the passage that was put back last. The person goes on reading there. */
+  /** The position of the last restored passage, where the user continues reading. */
   let lastPlace: number | null = null;
 
-  function putBackHere(difference: Difference): void {
+  function restoreHere(difference: Difference): void {
     lastPlace = difference.fromB;
-    putBack?.(difference);
+    restoreChange?.(difference);
   }
 
   $effect(() => {
     const doc = Text.of(text.split('\n'));
-    const { marks, first } = differences(other, doc, putBack && putBackHere);
+    const { marks, first } = differences(other, doc, restoreChange && restoreHere);
     const view = new EditorView({
       parent,
       doc,

@@ -84,9 +84,9 @@ class LastSeen {
   }
 
   /** Returns false if the note has not changed. */
-  putBack(difference: Difference): boolean {
+  restoreChange(difference: Difference): boolean {
     const { doc, readOnly } = this.#view.state;
-    const step = this.shown === null || readOnly ? null : this.#changes.putBack(this.shown, difference);
+    const step = this.shown === null || readOnly ? null : this.#changes.restoreChange(this.shown, difference);
     if (step !== null) this.#view.dispatch(step);
     this.show();
     return this.#view.state.doc !== doc;

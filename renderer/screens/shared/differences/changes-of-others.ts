@@ -6,7 +6,7 @@ import { BareText } from '../../../../src/notes/text/bare-text.ts';
 import { criticMarksIn, withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { wordDifferences, wordSplices, type Difference } from '../../../../src/notes/text/word-diff.ts';
 import { headlessEditor } from '../../../../src/notes/typing/headless-editor.ts';
-import { putBackEvent } from '../../../editor/marks/hidden-text.ts';
+import { restoreEvent } from '../../../editor/marks/hidden-text.ts';
 
 /** Both texts are without comments, which have their own sign of being new. */
 export interface SeenAndPresent {
@@ -53,14 +53,14 @@ export class ChangesOfOthers {
   follow(transaction: Transaction): void {
     const { changes } = transaction;
     if (changes.empty) return;
-    // The seen text already has the words that are put back.
-    const leavesSeenText = isByOthers(transaction) || transaction.isUserEvent(putBackEvent);
+    // The seen text already has the words that are restored.
+    const leavesSeenText = isByOthers(transaction) || transaction.isUserEvent(restoreEvent);
     this.#back = leavesSeenText ? wayBackFrom(transaction).compose(this.#back) : this.#back.map(changes);
     this.#doc = transaction.newDoc;
   }
 
   /** Swaps a passage for its earlier text. `wanted` is a difference of `shown`. Null: someone has changed the passage since. */
-  putBack(shown: SeenAndPresent, wanted: Difference): TransactionSpec | null {
+  restoreChange(shown: SeenAndPresent, wanted: Difference): TransactionSpec | null {
     const { seen, present } = this.texts;
     const [removed, added] = [
       shown.seen.slice(wanted.fromA, wanted.toA),
@@ -73,7 +73,7 @@ export class ChangesOfOthers {
     if (seen.slice(start, toA) !== removed || present.slice(from, to) !== added) return null;
     const edit = headlessEditor(present).update({ changes: { from, to, insert: removed } });
     const changes = aroundComments(new BareText(this.#doc.toString()), edit);
-    return { changes, userEvent: putBackEvent, annotations: isolateHistory.of('full') };
+    return { changes, userEvent: restoreEvent, annotations: isolateHistory.of('full') };
   }
 }
 

@@ -20,16 +20,16 @@ const changedLine = Decoration.line({ class: 'cm-changed' });
  *
  * The marks of `unifiedMergeView` would enclose the cells of a formatted table and break its grid.
  *
- * @param putBack gives each difference a button
+ * @param restoreChange gives each difference a button
  */
 export function differences(
   other: string,
   doc: Text,
-  putBack?: (difference: Difference) => void,
+  restoreChange?: (difference: Difference) => void,
 ): { readonly marks: Extension; readonly first: number | null } {
   const text = doc.toString();
   const changes = wordDifferences(other, text);
-  const parsed = putBack && headlessEditor(text);
+  const parsed = restoreChange && headlessEditor(text);
   const ranges: Range<Decoration>[] = [];
   const lines = new Set<number>();
   for (const change of changes) {
@@ -41,13 +41,13 @@ export function differences(
     const hiding = parsed && blockHiding(parsed, at);
     const line = hiding ?? doc.lineAt(at);
     const isBlock = hiding !== undefined || /[\n|]/.test(removed);
-    if (removed !== '' || putBack !== undefined) {
+    if (removed !== '' || restoreChange !== undefined) {
       const isBelow = isBlock && at > line.from;
       const widget = Decoration.widget({
         widget: new RemovedText(
           removed,
           isBlock,
-          putBack && (() => putBackButton(removed, inserted, () => putBack(change))),
+          restoreChange && (() => restoreButton(removed, inserted, () => restoreChange(change))),
         ),
         block: isBlock,
         side: isBelow ? 1 : -1,
@@ -103,7 +103,7 @@ class RemovedText extends WidgetType {
   }
 }
 
-function putBackButton(removed: string, inserted: string, putBack: () => void): HTMLElement {
+function restoreButton(removed: string, inserted: string, restoreChange: () => void): HTMLElement {
   const t = i18n.messages.history;
   const button = document.createElement('button');
   button.className = 'button cm-put-back';
@@ -114,7 +114,7 @@ function putBackButton(removed: string, inserted: string, putBack: () => void): 
     : t.putBackWords((removed || inserted).slice(0, 80));
   button.setAttribute('aria-label', label);
   button.dataset['testid'] = 'put-back';
-  button.addEventListener('click', putBack);
+  button.addEventListener('click', restoreChange);
   return button;
 }
 

@@ -232,7 +232,7 @@ export class NoteVersions {
 }
 
 /**
- * Text that was overwritten comes back in one piece, also if the new text happens to share a word with it. Ctrl+Z brings back the
+ * Text that was overwritten comes back in one piece, also if the new text happens to share a word with it. Ctrl+Z restores the
  * same piece, so the two are recognised as one mend.
  */
 function splicesBetween(present: string, wanted: string): Splice[] {

@@ -11,7 +11,7 @@ const historyDelayMs = 3_000;
 
 /**
  * Decides which images this laptop fetches: those that another member has and that are in use. Fetching unused ones
- * would bring back each image that this laptop has deleted. Reads no text while this laptop has all announced images.
+ * would restore each image that this laptop has deleted. Reads no text while this laptop has all announced images.
  */
 export class MissingImages {
   readonly #store: AttachmentStore;

@@ -60,7 +60,7 @@ function earlierMemberFile(text: string): MemberFile | null {
  */
 async function gatherFiles(directory: DataDirectory, file: MemberFile): Promise<void> {
   const { path, leftPath, damagedPath, memberFilePath, files } = directory;
-  const bringBack = async (from: string, to: string): Promise<boolean> => {
+  const moveBack = async (from: string, to: string): Promise<boolean> => {
     const hasConvertedLog = (await exists(join(to, 'log'), files)) && !(await hasEarlierLog(to, files));
     if (!hasConvertedLog && (await hasEarlierLog(from, files))) await replaceFiles(from, to, files);
     return await hasEarlierLog(to, files);
@@ -69,14 +69,14 @@ async function gatherFiles(directory: DataDirectory, file: MemberFile): Promise<
   let { repair } = file;
   if (repair !== undefined) {
     const keptIn = join(repair.damage === null ? leftPath : damagedPath, basename(repair.keptIn));
-    if (await bringBack(keptIn, path)) repair = undefined;
+    if (await moveBack(keptIn, path)) repair = undefined;
   }
   const kept = [...(file.kept ?? [])];
   for (const [position, { damaged, ...record }] of kept.entries()) {
     const folder = join(leftPath, record.folder);
     const isMoving = file.leaving === true && position === kept.length - 1;
     if (isMoving) await moveToArchive(directory, clusterPaths(directory), folder);
-    if (damaged !== undefined && (await bringBack(join(damagedPath, damaged), folder))) kept[position] = record;
+    if (damaged !== undefined && (await moveBack(join(damagedPath, damaged), folder))) kept[position] = record;
   }
   await writeMemberFile(memberFilePath, { ...file, repair, kept }, files);
 }

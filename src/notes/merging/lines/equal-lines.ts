@@ -41,7 +41,7 @@ export function amountTest(alignment: AlignedLines, parents: Both<Parents>, budg
     if (!hasNumber(text) || isHeading(text) || isInCode(a, parents)) return false;
     const lines = [...a.lines, ...b.lines].filter((line) => line !== null);
     const isOneEdit = lines.every(({ edit }) => sameEdit(edit, lines[0]?.edit ?? null));
-    const isBroughtBack = lines.every(isPasted) && wasDeleted(text);
-    return !isOneEdit && !isBroughtBack && !isCorrection(text);
+    const isRestoredText = lines.every(isPasted) && wasDeleted(text);
+    return !isOneEdit && !isRestoredText && !isCorrection(text);
   };
 }

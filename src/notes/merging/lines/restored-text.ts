@@ -46,7 +46,7 @@ export function keepRestoredTextOnce(
       if (used.has(other) || !budget.spend(block.length + other.length)) continue;
       const twins = twinsIn([block, other], parents);
       if (!isOneText([block, other], twins, regions) || !budget.spend(alignment.places.length)) continue;
-      if (!isBroughtBack(twins, alignment) && !isOneNewText([block, other], twins, areTwoAmounts, alignment)) continue;
+      if (!isRestoredText(twins, alignment) && !isOneNewText([block, other], twins, areTwoAmounts, alignment)) continue;
       unite([block, other], twins, alignment);
       used.add(other);
       break;
@@ -128,7 +128,7 @@ function isOneText(blocks: Both<Block>, twins: readonly Twins[], regions: Readon
   return twins.length > 1 || isEntry(text) || isTelling(text) || regions.get(first[0]) === regions.get(first[1]);
 }
 
-function isBroughtBack(twins: readonly Twins[], { wasDeleted }: AlignedLines): boolean {
+function isRestoredText(twins: readonly Twins[], { wasDeleted }: AlignedLines): boolean {
   const equal = twins.filter(([a, b]) => textOn(a, 0) === textOn(b, 1));
   return equal.length > 0 && equal.every(([a]) => wasDeleted(textOn(a, 0)));
 }
