@@ -42,7 +42,7 @@ describe('the end of access', () => {
         await app.get('sidebar').waitFor();
       });
 
-      await step('a laptop of the earlier epoch can be barred, and the return of another one is shown', async () => {
+      await step('a laptop of the earlier epoch can be blocked, and the return of another one is shown', async () => {
         await app.get('nav-cluster').click();
         await app.get('former-member').filter({ hasText: 'Dana' }).waitFor();
         await checkScreen(app, 'ends-2-former');

@@ -131,7 +131,7 @@ describe('an open invite', () => {
     expect(await join(bo, link)).toBe('joined');
   });
 
-  it('does not admit a laptop that was barred after a recovery', async () => {
+  it('does not admit a laptop that was blocked after a recovery', async () => {
     const [ana, bo] = await groupAndStranger();
     const { link } = await invite(ana);
     office.arrange();

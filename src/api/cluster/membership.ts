@@ -75,7 +75,7 @@ export const membershipMethods = {
   leave: z.object({ force: z.boolean().optional(), ...wait }).strict(),
   /**
    * Removes other members, in one change of membership. A leader among them transfers its leadership first. A laptop from
-   * `cluster.recovery.former` is barred: it needs an approval or an invite from now on. No invite that exists now admits any of them.
+   * `cluster.recovery.former` is blocked: it needs an approval or an invite from now on. No invite that exists now admits any of them.
    */
   remove: z.object({ members: z.array(memberId).min(1).max(64), ...wait }).strict(),
   /** Transfers leadership to the voter `to`, or to the voter with the longest log. Works on every member. */

@@ -125,7 +125,7 @@ export type RepairStep =
   | { readonly type: 'recovered'; readonly by: string; readonly elsewhere: readonly RecoveredElsewhere[] }
   /** The member `by` answers, but too few members are reachable to admit this laptop. */
   | { readonly type: 'no-majority'; readonly by: string }
-  /** This laptop was a guest or is barred, so a person must approve its rejoin. `code`: as in the phase `asking`. */
+  /** This laptop was a guest or is blocked, so a person must approve its rejoin. `code`: as in the phase `asking`. */
   | { readonly type: 'approval'; readonly by: string; readonly code: string | null }
   /** The request for an approval has ended. Use an invite, or `cancelRejoin`. */
   | { readonly type: 'refused'; readonly by: string }

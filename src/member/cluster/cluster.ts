@@ -129,7 +129,7 @@ export class Cluster {
     const { removals, former, rejoins } = this.parts.admissions;
     return removals.around(laptops, timeoutMs, async () => {
       await former.bar(laptops, timeoutMs);
-      // A barred laptop may have returned in the last moment.
+      // A blocked laptop may have returned in the last moment.
       const present = laptops.filter((laptop) => this.members().includes(laptop));
       if (present.length > 0) await this.remove(present, timeoutMs);
       await rejoins.decided(laptops);

@@ -1,4 +1,4 @@
-<!-- Asks before laptops are removed or barred, and offers to end the open invites too. -->
+<!-- Asks before laptops are removed or blocked, and offers to end the open invites too. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

@@ -48,11 +48,11 @@
 </div>
 
 {#if asked !== null}
-  {@const barred = asked}
+  {@const blocked = asked}
   <RemoveDialog
-    title={words.barTitle(barred.map(({ name }) => name))}
+    title={words.barTitle(blocked.map(({ name }) => name))}
     confirmLabel={words.barAction}
-    members={barred.map(({ member }) => member)}
+    members={blocked.map(({ member }) => member)}
     onclose={() => (asked = null)}
   >
     <p>{words.barText}</p>

@@ -17,7 +17,7 @@ export interface TargetEpoch {
   readonly laptops: readonly { readonly member: string }[];
 }
 
-/** Asks a person to let this laptop into a recovered cluster that does not take it back by itself, because it was a guest or is barred. */
+/** Asks a person to let this laptop into a recovered cluster that does not take it back by itself, because it was a guest or is blocked. */
 export class ApprovalRequest {
   /** Null: no known laptop is nearby any more. */
   readonly #request: JoinByRequest | null;

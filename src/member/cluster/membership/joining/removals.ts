@@ -15,7 +15,7 @@ export interface RemovalsOptions {
 const mostLaptops = 200;
 
 /**
- * Remembers which invites were open when a person removed or barred a laptop. The record lists the IDs of invites and laptops, and an
+ * Remembers which invites were open when a person removed or blocked a laptop. The record lists the IDs of invites and laptops, and an
  * invite admits no laptop that comes after it. A laptop that leaves by itself, or is repaired, is not listed.
  *
  * Example: after `invite 1, Bo, invite 2, Chen`, Bo can use the second invite, and Chen neither of them.

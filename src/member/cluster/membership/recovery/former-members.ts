@@ -28,7 +28,7 @@ const settleTimeoutMs = 15_000;
 const firstAwaitedLevel = 5;
 
 /**
- * The members that a recovery has left out. Each may return once without an approval, unless it was a guest or a person has barred it.
+ * The members that a recovery has left out. Each may return once without an approval, unless it was a guest or a person has blocked it.
  */
 export class FormerMembers {
   readonly #options: FormerMembersOptions;
@@ -39,7 +39,7 @@ export class FormerMembers {
     this.#options = options;
   }
 
-  /** True for a laptop that has neither returned nor been barred. */
+  /** True for a laptop that has neither returned nor been blocked. */
   has(peer: MemberId): boolean {
     return this.#isListed(peer) && !this.#isMember(peer);
   }

@@ -76,7 +76,7 @@ it('after a recovery, a guest returns only with an approval or a new invite, and
   }
 });
 
-it('barred laptops must ask like strangers, and keep their old notes after a refusal', async () => {
+it('blocked laptops must ask like strangers, and keep their old notes after a refusal', async () => {
   const [ana, ...others] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, ...MemberProcess[]];
   await writeNote(ana, 'Camp', 'tent');
   for (const other of others) await notesOf(other);

@@ -89,7 +89,7 @@ describe('Readmissions', () => {
     expect(steps).toEqual(['read', 'broadcast', 'remove', 'add-learner', 'introduce', 'read']);
   });
 
-  it('a laptop whose return after a recovery failed is not readmitted after it was barred', async () => {
+  it('a laptop whose return after a recovery failed is not readmitted after it was blocked', async () => {
     members.delete(chen);
     former.add(chen);
     readmissions.requestedElsewhere(request(bo));
