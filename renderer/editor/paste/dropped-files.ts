@@ -39,7 +39,7 @@ interface FileWords extends DroppedFileWords {
 const fileWords = Facet.define<FileWords>();
 
 /** A dropped or pasted file of this kind and size becomes text of the note. */
-const textEnding = /\.(?:txt|text|md|markdown)$/i;
+const textExtension = /\.(?:txt|text|md|markdown)$/i;
 const largestTextBytes = 1_000_000;
 
 /** Inserts dropped and pasted images and files, or explains why a file cannot go into a note. */
@@ -133,7 +133,7 @@ async function convert(file: File, insertsText: boolean, state: EditorState, wor
   const buffer = await file.arrayBuffer().catch(() => null);
   if (buffer === null) return problem(words.unreadable(file.name));
   const content = new Uint8Array(buffer);
-  const mayBeText = insertsText && textEnding.test(file.name) && file.size <= largestTextBytes;
+  const mayBeText = insertsText && textExtension.test(file.name) && file.size <= largestTextBytes;
   const text = mayBeText ? (await import('../../../src/api/files/text-encoding.ts')).decodeText(content) : null;
   if (text !== null) return { type: 'text', text };
   try {
@@ -141,7 +141,7 @@ async function convert(file: File, insertsText: boolean, state: EditorState, wor
     const name = await state.facet(attachmentHost)?.add(content, file.name);
     if (name === undefined) return failed('internal');
     const isImage = isImageName(name);
-    // The ending tells the name of a file from a caption.
+    // The extension distinguishes a file name from a caption.
     const pictureLabel = savedFileName(name, file.name);
     return {
       type: isImage ? 'picture' : 'file',

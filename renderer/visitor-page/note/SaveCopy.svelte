@@ -11,7 +11,7 @@
   import { download } from '../state/download.ts';
   import type { VisitState } from '../state/visit-state.svelte.ts';
 
-  /** On a page without HTTPS, Chrome holds back all but a few endings, such as `txt`. */
+  /** On a page without HTTPS, Chrome holds back all but a few extensions, such as `txt`. */
   type CopyFormat = 'html' | 'md' | 'txt';
 
   let { visit, note, onclose }: { visit: VisitState; note: string; onclose: () => void } = $props();

@@ -34,10 +34,10 @@ const maxTypeLength = 12;
 const typePattern = `[0-9a-z]{1,${maxTypeLength}}`;
 const namePattern = `[0-9a-f]{64}\\.${typePattern}`;
 const wholeName = new RegExp(`^${namePattern}$`);
-const fileEnding = new RegExp(`\\.(${typePattern})$`);
+const fileExtension = new RegExp(`\\.(${typePattern})$`);
 const prefix = 'attachments/';
 const addresses = new RegExp(prefix + namePattern, 'g');
-/** The type of a file without a usable ending. */
+/** The type of a file without a usable extension. */
 const unknownType = 'bin';
 
 export const maxAddressLength = prefix.length + 64 + '.'.length + maxTypeLength;
@@ -60,7 +60,7 @@ export function isImageName(name: string): boolean {
 
 /** Returns the type for a file that is no accepted image, from the name that people gave it. */
 export function typeOfFile(fileName: string): string {
-  const type = fileEnding.exec(fileName.trim().toLowerCase())?.[1];
+  const type = fileExtension.exec(fileName.trim().toLowerCase())?.[1];
   return type === undefined || isImageType(type) ? unknownType : type;
 }
 
@@ -96,7 +96,7 @@ export function fileMarkdown(name: string, label: string): string {
   return `[${label.replace(invisible, ' ').trim().replace(marks, '\\$&')}](${attachmentAddress(name)})`;
 }
 
-/** Returns the name under which people save an attachment. Anyone can edit the label, so the type decides the ending. */
+/** Returns the name under which people save an attachment. Anyone can edit the label, so the type decides the extension. */
 export function savedFileName(name: string, label: string): string {
   const type = typeOfAttachment(name);
   const [, stem = label, ending = ''] = /^(.*)(\.[0-9a-z]{1,12})$/is.exec(label.trim()) ?? [];

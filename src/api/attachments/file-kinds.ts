@@ -15,20 +15,22 @@ const shortcuts = endings(`
   lnk url scf website library-ms search-ms searchconnector-ms settingcontent-ms local desktop directory inetloc fileloc
 `);
 const folderSettings = /^(?:desktop\.ini|autorun\.inf)$/i;
-const harmlessEnding = '.download';
+const harmlessExtension = '.download';
 
-/** Returns the type that a person should see, in capitals. Empty: the name has no ending. */
+/** Returns the type that a person should see, in capitals. Empty: the name has no extension. */
 export function shownTypeOf(fileName: string): string {
-  return endingOf(fileName.replace(/(?<=\.[\w-]+)\.download$/, '')).toUpperCase();
+  return extensionOf(fileName.replace(/(?<=\.[\w-]+)\.download$/, '')).toUpperCase();
 }
 
 export function isProgram(fileName: string): boolean {
-  return programs.has(endingOf(fileName));
+  return programs.has(extensionOf(fileName));
 }
 
-/** Adds an ending to a name on which a file manager would act by itself: `Offer.url` becomes `Offer.url.download`. */
+/** Adds an extension to a name on which a file manager would act by itself: `Offer.url` becomes `Offer.url.download`. */
 export function withoutEffect(fileName: string): string {
-  return shortcuts.has(endingOf(fileName)) || folderSettings.test(fileName) ? fileName + harmlessEnding : fileName;
+  return shortcuts.has(extensionOf(fileName)) || folderSettings.test(fileName)
+    ? fileName + harmlessExtension
+    : fileName;
 }
 
-const endingOf = (fileName: string): string => /\.([\w-]{1,20})$/.exec(fileName)?.[1]?.toLowerCase() ?? '';
+const extensionOf = (fileName: string): string => /\.([\w-]{1,20})$/.exec(fileName)?.[1]?.toLowerCase() ?? '';

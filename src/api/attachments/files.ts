@@ -8,7 +8,7 @@ const attachmentName = z.string().refine(isAttachmentName, 'the name of an attac
 
 export const fileMethods = {
   /**
-   * Like `images.add`, for a file of any type. The ending of `fileName` or of the path becomes the type. An image that
+   * Like `images.add`, for a file of any type. The extension of `fileName` or of the path becomes the type. An image that
    * `images.add` accepts is stored as that image.
    */
   'files.add': z.union([

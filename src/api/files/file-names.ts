@@ -1,13 +1,13 @@
 /** The rule for each file name that Raftpad chooses or proposes. */
 
-/** In UTF-8. Most systems allow 255 bytes, including the ending and a number. */
+/** In UTF-8. Most systems allow 255 bytes, including the extension and a number. */
 const maxNameBytes = 200;
 /** Characters that some systems reject in file names, and invisible ones that make two names look the same. */
 const forbidden = /[\p{Cc}\p{Cs}\p{NChar}<>:"/\\|?*\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/gu;
-/** The names of devices on Windows, also with an ending. */
+/** Windows device names, with or without an extension. */
 const device = /^(con|conin\$|conout\$|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])(?=$|[. ])/i;
 
-/** Converts a title into a file name, without an ending, that Linux, macOS and Windows accept. The result may be empty. */
+/** Converts a title into a file name, without an extension, that Linux, macOS and Windows accept. The result may be empty. */
 export function safeFileName(title: string, maxBytes = maxNameBytes): string {
   const fit = title.normalize('NFC').replace(forbidden, ' ').replace(/\s+/gu, ' ');
   // A dot at the start hides a file, and Windows removes dots and spaces at the end.

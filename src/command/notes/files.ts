@@ -17,7 +17,7 @@ import { remarkShared } from './newly-shared.ts';
 import { remarkUnsettled } from './unsettled-notes.ts';
 
 const untitled = 'Untitled';
-const backupEnding = '.raftpad';
+const backupExtension = '.raftpad';
 /** Follows the title of an imported note if another note has it. */
 const mark = ' (imported)';
 
@@ -41,7 +41,7 @@ export const importNotes = subcommand({
       return 'done';
     }
     const isFile = existsSync(source) && statSync(source).isFile();
-    if (isFile && source.toLowerCase().endsWith(backupEnding)) {
+    if (isFile && source.toLowerCase().endsWith(backupExtension)) {
       const result = await callWithFile(member, terminal, 'backup.import', { path: source, mark });
       terminal.result(result, [importSummary(result.imported, result.skipped)]);
       await remarkShared(member, terminal, result.shared);
@@ -116,8 +116,11 @@ export const backup = subcommand({
     const { member, status } = await findMember(options);
     const isFolder =
       given.endsWith('/') || given.endsWith(path.sep) || (existsSync(target) && statSync(target).isDirectory());
-    if (!isFolder && !target.toLowerCase().endsWith(backupEnding) && existsSync(target))
-      await terminal.confirm(`The backup replaces ${target}, whose name does not end in ${backupEnding}.`, options.yes);
+    if (!isFolder && !target.toLowerCase().endsWith(backupExtension) && existsSync(target))
+      await terminal.confirm(
+        `The backup replaces ${target}, whose name does not end in ${backupExtension}.`,
+        options.yes,
+      );
     const name = `${safeFileName(groupNameOf(status) ?? '') || 'Raftpad'} ${localTime(Date.now()).slice(0, 10)}`;
     const result = await (isFolder
       ? saveInFolder(member, terminal, path.join(target, name))
@@ -153,11 +156,11 @@ async function exportFolder(
   remarkUnsettled(terminal, result.unsettled ?? [], untitled);
 }
 
-/** Takes the first name that no other group has taken. `stem`: the wanted path without its ending. */
+/** Takes the first name that no other group has taken. `stem`: the preferred path without its extension. */
 async function saveInFolder(member: RunningMember, terminal: Terminal, stem: string): Promise<Results['backup.save']> {
   for (let count = 1; ; count += 1) {
     try {
-      return await saveAs(member, terminal, numbered(stem, count) + backupEnding);
+      return await saveAs(member, terminal, numbered(stem, count) + backupExtension);
     } catch (error) {
       if (!(error instanceof CommandFailure) || error.details['code'] !== 'other-backup') throw error;
     }

@@ -13,7 +13,7 @@ import { oneLine, type Terminal } from '../shared/terminal.ts';
 import { remarkUnsettled } from './unsettled-notes.ts';
 
 export interface WordRequest {
-  /** A folder, or a file with the ending `.docx`. */
+  /** A folder, or a file with the extension `.docx`. */
   readonly target: string;
   /** Undefined: all notes. */
   readonly chosen: readonly string[] | undefined;
@@ -73,7 +73,7 @@ async function convert(
   return { ...file, title, notes: notes.length, unsettled };
 }
 
-/** Takes the first unused name, and returns it. `stem`: the wanted path without its ending. Throws system errors. */
+/** Takes the first unused name, and returns it. `stem`: the preferred path without its extension. Throws system errors. */
 async function writeNewFile(stem: string, bytes: Uint8Array): Promise<string> {
   await mkdir(path.dirname(stem + ending), { recursive: true });
   for (let count = 1; ; count += 1) {

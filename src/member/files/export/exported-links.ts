@@ -7,7 +7,7 @@ const sliceMs = 5;
 
 /**
  * Makes each `[[link]]` name the exported file of its note, because other apps look for files. The link shows the same words as
- * before. `stemOf` returns the file name without its ending, or undefined if the note is not exported.
+ * before. `stemOf` returns the file name without its extension, or undefined if the note is not exported.
  */
 export async function withFileLinks(text: string, stemOf: (title: string) => string | undefined): Promise<string> {
   if (!text.includes('[[')) return text;

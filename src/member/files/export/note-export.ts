@@ -95,7 +95,7 @@ async function place(temporary: string, wanted: string): Promise<string> {
   }
 }
 
-/** Returns the file names without an ending. A title that is a valid name comes before titles that only become this name. */
+/** Returns the file names without an extension. A title that is a valid name comes before titles that only become this name. */
 function fileStems(notes: readonly ExportedNote[], untitled: string): Map<ExportedNote, string> {
   const wanted = notes.map((note) => ({ note, stem: noteFileStem(note.title, untitled) }));
   wanted.sort((a, b) => Number(b.stem === b.note.title) - Number(a.stem === a.note.title));

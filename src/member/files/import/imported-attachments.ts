@@ -4,7 +4,7 @@ import type { ErrorCode } from '../../../api/errors.ts';
 import { ApiError } from '../../errors.ts';
 import type { EmbeddedFiles } from './embedded-files.ts';
 import type { ImportRemarks } from './import-remarks.ts';
-import { imageEnding } from '../shared/references.ts';
+import { imageExtension } from '../shared/references.ts';
 import type { SourceFiles } from './sources/source-files.ts';
 
 export interface AttachmentDestination {
@@ -70,7 +70,7 @@ export class ImportedAttachments {
       .catch(() => undefined);
     if (bytes === undefined) return this.#remarks.leaveOut('unreadable', file);
     if (bytes === null)
-      return this.#remarks.leaveOut(imageEnding.test(file) ? 'image-rejected' : 'file-too-large', file);
+      return this.#remarks.leaveOut(imageExtension.test(file) ? 'image-rejected' : 'file-too-large', file);
     return await this.#nameOrRemark(file, () => destination.addFile(bytes, file));
   }
 

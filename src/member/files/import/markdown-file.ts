@@ -12,7 +12,7 @@ import { joplinTitle, withJoplinTask } from './apps/joplin.ts';
 import { hasLogseqTitle, isLogseqBackup, logseqPage, type LogseqGraph } from './apps/logseq.ts';
 import { isNotionName, isNotionTable, notionPage, notionTable, withoutNotionIds } from './apps/notion.ts';
 import { EmbeddedFiles } from './embedded-files.ts';
-import { markdownEnding, type SourceFiles } from './sources/source-files.ts';
+import { markdownExtension, type SourceFiles } from './sources/source-files.ts';
 
 export interface MarkdownFile extends AppPage {
   /** The files behind the placeholders in `text`. */
@@ -35,7 +35,7 @@ type ReasonToLeaveOut = 'hidden' | 'unreadable' | 'too-long';
 
 export function isNoteFile(file: string, { source, graph }: FileContext): boolean {
   if (isKeepLabelList(file, source)) return false;
-  return markdownEnding.test(file) || isNotionTable(file) || (graph !== null && /\.org$/i.test(file));
+  return markdownExtension.test(file) || isNotionTable(file) || (graph !== null && /\.org$/i.test(file));
 }
 
 /** Returns the kind of a remark if the file is left out. Lines of the text end with `\n`. */
@@ -83,7 +83,7 @@ function hasBadProperties(text: string): boolean {
 async function pageOf(file: string, text: string, context: FileContext): Promise<AppPage | ReasonToLeaveOut> {
   const { source, graph } = context;
   const { dir, base, name: stem } = posix.parse(file);
-  const name = (markdownEnding.test(base) ? base.replace(markdownEnding, '') : stem).normalize('NFC').trim();
+  const name = (markdownExtension.test(base) ? base.replace(markdownExtension, '') : stem).normalize('NFC').trim();
   if (isNotionTable(file)) return notionTable(file, text, context.pageOf);
   if (isNotionName(name)) return notionPage(file, name, text);
   if (isBundleText(file, source)) return (await bearPage(file, text, source)) ?? 'hidden';

@@ -76,7 +76,7 @@ export class MirrorFiles {
     }
   }
 
-  /** `stem`: the wanted file name without its ending. */
+  /** `stem`: the preferred file name without its extension. */
   async write(note: NoteId, stem: string, text: string): Promise<void> {
     const hash = hashOf(text);
     const former = this.#nameOf.get(note);

@@ -18,7 +18,7 @@ export type MirrorSettings = z.output<typeof mirrorSettings>;
 const mirroredFile = z.object({
   /** Null: the note was deleted or renamed, and the file stayed because someone had changed it. */
   note: z.string().nullable(),
-  /** The name without its number and ending. */
+  /** The name without its number and extension. */
   stem: z.string(),
   /** The SHA-256 of the content that the mirror wrote. Two during a write, because a crash leaves either content. */
   hashes: z.array(z.string()),

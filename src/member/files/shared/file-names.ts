@@ -1,6 +1,6 @@
 import { safeFileName } from '../../../api/files/file-names.ts';
 
-/** Returns the file name of a note, without a number and an ending. `untitled`: for notes without a usable title. */
+/** Returns the file name of a note, without a number and an extension. `untitled`: for notes without a usable title. */
 export function noteFileStem(title: string, untitled: string): string {
   return safeFileName(title) || safeFileName(untitled) || 'Note';
 }

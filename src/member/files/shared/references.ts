@@ -34,7 +34,7 @@ export interface FileReference extends SourceRange {
   readonly isUsed?: boolean;
 }
 
-export const imageEnding = /\.(?:png|jpe?g|gif|webp|svg|bmp|tiff?|heic|avif)$/i;
+export const imageExtension = /\.(?:png|jpe?g|gif|webp|svg|bmp|tiff?|heic|avif)$/i;
 
 /**
  * Returns the references in the order of the text. One lies within another only in the `content` of the outer one. Skips code, web
@@ -172,7 +172,7 @@ function blockReferences(text: string, note: ParsedNote): FileReference[] {
 function propertyReferences(text: string): FileReference[] {
   const values = frontMatterOf(text)?.properties.flatMap((property) => (property.isList ? [] : property.values)) ?? [];
   return values.flatMap(({ text: address, from, to }) => {
-    const target = imageEnding.test(address) ? fileAt('property', address, '') : null;
+    const target = imageExtension.test(address) ? fileAt('property', address, '') : null;
     return target === null ? [] : { ...target, from, to, isEmbedded: true, place: 'front matter' as const };
   });
 }

@@ -12,7 +12,7 @@ export interface SourceFile {
 }
 
 /** Notepad adds `.txt` to `Plan.md`. */
-export const markdownEnding = /\.(?:(?:md|markdown)\.txt|md|markdown|txt)\s*$/i;
+export const markdownExtension = /\.(?:(?:md|markdown)\.txt|md|markdown|txt)\s*$/i;
 
 /** Ends the search early if someone chooses a whole disk. */
 export const maxEntries = 100_000;
@@ -73,7 +73,7 @@ export function tooManyFilesError(): ApiError {
   return new ApiError('too-many-files', 'This folder has too many files. Nothing was imported. Choose a smaller one.');
 }
 
-/** Ignores case, the encoding of accents, and stray spaces around a name or before its ending. */
+/** Ignores case, the encoding of accents, and stray spaces around a name or before its extension. */
 function keyOf(path: string): string {
   return comparable(path)
     .split('/')
