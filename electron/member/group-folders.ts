@@ -24,7 +24,7 @@ export class GroupFolders {
     const existing = groupFolders.filter((folder) => mayExist(this.pathOf(folder)));
     for (const folder of existing) {
       const contents = saved?.folders[folder] ?? null;
-      // An earlier release, or a member without a window, may have entered a group since.
+      // An earlier release, or a headless member, may have entered a group since.
       const isOutdated = contents?.groupName === null && mayExist(path.join(this.pathOf(folder), 'log'));
       this.#contents.set(folder, isOutdated ? null : contents);
     }

@@ -15,7 +15,7 @@ const endings: Readonly<Record<LastingKind, string>> = {
   'notes-differ': 'This member has the notes of the majority again.',
 };
 
-/** Logs each change of the phase, and the beginning and the end of each problem. For a member without a window. */
+/** Logs each change of the phase, and the beginning and the end of each problem. For a headless member. */
 export function logCondition(member: Member): void {
   let lastPhase = JSON.stringify({ type: 'member' });
   let logged = new Map<LastingKind, string>();

@@ -66,7 +66,7 @@ export async function visitors({ members, seconds }: BenchOptions): Promise<Repo
 }
 
 interface SharedNote {
-  /** The members without a window. */
+  /** The headless members. */
   readonly laptops: readonly MemberProcess[];
   readonly bo: DesktopApp;
   readonly note: string;

@@ -13,7 +13,7 @@ afterAll(() => laptops.close());
 const failure = (status: number, words: string) => ({ status, stderr: expect.stringContaining(words) });
 const unhealthy = (words: string) => ({ status: 2, stdout: expect.stringContaining(words) });
 
-describe('a member without a window', () => {
+describe('a headless member', () => {
   it('reports a lost majority and a recovery elsewhere, and follows only when it is told to', async () => {
     const ana = await laptops.start({ name: 'Ana' });
     await ana.call('create', { clusterName: 'Field team', votes: 'keep' });

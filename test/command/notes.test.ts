@@ -107,7 +107,7 @@ describe('notes from a shell', () => {
   });
 });
 
-it('finds the app and the member without a window, and does not guess between them', { tags: 'linux' }, async () => {
+it('finds the app and the headless member, and does not guess between them', { tags: 'linux' }, async () => {
   const home = await laptops.folder();
   const own = new Shell({ HOME: home, XDG_CONFIG_HOME: '', XDG_DATA_HOME: '' });
   const start = async (folder: string, clusterName: string): Promise<void> => {

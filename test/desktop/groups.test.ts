@@ -26,7 +26,7 @@ afterEach(async ({ task }) => {
   await desktop.close();
 });
 
-/** Starts a member without a window, alone in a group with one note. */
+/** Starts a headless member, alone in a group with one note. */
 async function hostOf(clusterName: string, title: string, text: string, mdns = false): Promise<MemberProcess> {
   const host = await desktop.members.start({
     name: `Host of ${clusterName}`,

@@ -7,7 +7,7 @@ import { setUpDesktop } from './support/set-up.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import { readPng } from './support/png.ts';
 
-/** The other laptops are members without a window. */
+/** The other laptops are headless members. */
 describe('an invite', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;

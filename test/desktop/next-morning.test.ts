@@ -7,7 +7,7 @@ import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
-/** Ana uses the app. The others run the same member without a window. */
+/** Ana uses the app. The others run the same member headless. */
 describe('in a group of five that the app created', () => {
   const desktop = setUpDesktop({ noOtherNote: 'the test compares all notes of the group' });
   let ana: DesktopApp;

@@ -9,7 +9,7 @@ import { checkScreen } from './support/appearance.ts';
 
 /**
  * Checks the appearance of all screens, except for storage problems (storage-problems.test.ts). The other laptops are
- * members without a window.
+ * headless members.
  */
 describe('screens are accessible:', () => {
   const desktop = setUpDesktop();

@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { MemberLine, MemberStatus } from '../../api/contract.ts';
 import { problemsOf, standingOf, warningsOf } from '../members/condition.ts';
-import { windowlessDataDirectory } from '../members/data-directories.ts';
+import { headlessDataDirectory } from '../members/data-directories.ts';
 import { findMember, memberOptions, type FoundMember, type MemberChoice } from '../members/find-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand } from '../shared/subcommand.ts';
@@ -49,7 +49,7 @@ export const invite = subcommand({
 
 function ownMember(choice: MemberChoice): Promise<FoundMember> {
   if (choice.group !== undefined || choice['data-dir'] !== undefined) return findMember(choice);
-  return findMember({ ...choice, 'data-dir': windowlessDataDirectory() });
+  return findMember({ ...choice, 'data-dir': headlessDataDirectory() });
 }
 
 function withStatusOne(error: unknown): never {

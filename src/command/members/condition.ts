@@ -1,4 +1,4 @@
-/** Describes a member in plain words, for `raftpad status` and for the log of a member without a window. */
+/** Describes a member in plain words, for `raftpad status` and for the log of a headless member. */
 import { rejoinOffers } from '../../api/cluster/left-behind.ts';
 import type { ClusterStatus, MemberStatus, Phase, RepairStep } from '../../api/contract.ts';
 import { protectionsLevel } from '../../api/visits/visitor.ts';

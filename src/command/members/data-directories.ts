@@ -22,14 +22,14 @@ export function defaultDataDirectory(): string {
   return path.join(folderIn('XDG_DATA_HOME', '.local', 'share'), 'raftpad', 'member');
 }
 
-/** Returns the folder of this account's member without a window. If it never had one, a service that it may use counts. */
-export function windowlessDataDirectory(): string {
+/** Returns the folder of this account's headless member. If it never had one, a service that it may use counts. */
+export function headlessDataDirectory(): string {
   const own = defaultDataDirectory();
   const isService = process.platform === 'linux' && !existsSync(own) && existsSync(controlSocketPath(serviceDirectory));
   return directoryFromEnvironment() ?? (isService ? serviceDirectory : own);
 }
 
-/** Returns the folders in which a member may run: without a window, and for each group of each profile of the app. */
+/** Returns the folders in which a member may run: the headless member's, and one per group in each app profile. */
 export function usualDataDirectories(): string[] {
   const parent = applicationData();
   const profiles = namesIn(parent).filter((name) => /^Raftpad(-|$)/.test(name));

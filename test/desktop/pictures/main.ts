@@ -1,4 +1,4 @@
-/** `npm run pictures`: takes the pictures in `docs/pictures/` in Ana's window. Bo and Chen are members without a window. */
+/** `npm run pictures`: takes the pictures in `docs/pictures/` in Ana's window. Bo and Chen are headless members. */
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { fill } from '../../member/support/filled-log.ts';

@@ -13,7 +13,7 @@ import { commonKeys, editAtRandom, type EditorUnderTest } from './support/random
 
 stopTheClock();
 
-class EditorWithoutWindow implements EditorUnderTest {
+class HeadlessTestEditor implements EditorUnderTest {
   readonly keys = [
     ...commonKeys,
     ...commonKeys,
@@ -69,15 +69,13 @@ class EditorWithoutWindow implements EditorUnderTest {
 it('hidden text changes only if it is chosen, an input method equals typing, and undo restores the text', async () => {
   const first = fixedSeed(1);
   for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 80); seed += 1)
-    expect.soft(await editAtRandom(new EditorWithoutWindow(), seed, 15)).toBe(null);
+    expect.soft(await editAtRandom(new HeadlessTestEditor(), seed, 15)).toBe(null);
 });
 
 it('the random person presses each key of the editor, except those that need the layout of a window', () => {
   const bindings = new FullKeyboard('').state.facet(keymap).flat();
   const bound = bindings.flatMap(({ key, shift }) => (key === undefined ? [] : shift ? [key, `Shift-${key}`] : key));
-  const pressed = [...new EditorWithoutWindow().keys, 'Mod-z', 'Mod-Shift-z'].map((key) =>
-    key.replace('Word-', 'Mod-'),
-  );
+  const pressed = [...new HeadlessTestEditor().keys, 'Mod-z', 'Mod-Shift-z'].map((key) => key.replace('Word-', 'Mod-'));
   const needsLayout = /^(?:Shift-)?(?:Arrow(?:Up|Down)|Page(?:Up|Down)|Mod-Arrow(?:Left|Right))$|^Alt-F10$/;
   const missing = bound.filter(
     (key) => !needsLayout.test(key) && !pressed.includes(key.replace('Shift-Mod', 'Mod-Shift')),
