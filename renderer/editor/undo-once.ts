@@ -2,12 +2,12 @@
 import { undo } from '@codemirror/commands';
 import { StateField, Transaction, type StateCommand } from '@codemirror/state';
 import { insertionsIn, isSameMend, mapInsertions, secondCopy } from '../../src/notes/text/mends.ts';
-import type { Insertion, MendRange } from '../../src/notes/text/mends.ts';
+import type { TrackedInsertion, MendRange } from '../../src/notes/text/mends.ts';
 
 const mostInsertions = 100;
 
 /** The longest insertions from outside of this editor. */
-export const insertionsOfOthers = StateField.define<readonly Insertion[]>({
+export const insertionsOfOthers = StateField.define<readonly TrackedInsertion[]>({
   create: () => [],
   update(insertions, transaction) {
     if (!transaction.docChanged) return insertions;
@@ -30,7 +30,7 @@ export const undoOnce: StateCommand = ({ state, dispatch }) =>
     },
   });
 
-function surplusOf(own: Insertion, { state }: Transaction): MendRange | null {
+function surplusOf(own: TrackedInsertion, { state }: Transaction): MendRange | null {
   for (const other of state.field(insertionsOfOthers, false) ?? []) {
     if (!isSameMend(own.text, other.text)) continue;
     // The members may delete a second copy too, and must choose the same one.

@@ -1,11 +1,11 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from './apply-changes.ts';
-import { insertionsIn, isSameMend, mapInsertions, secondCopy, type Insertion, type MendRange } from './mends.ts';
+import { insertionsIn, isSameMend, mapInsertions, secondCopy, type TrackedInsertion, type MendRange } from './mends.ts';
 
 /** `restore`: this laptop restores a version. `merge`: a change whose places may differ from laptop to laptop. */
 export type EditSource = 'own' | 'restore' | 'other' | 'merge';
 
-interface RecentInsertion extends Insertion {
+interface RecentInsertion extends TrackedInsertion {
   readonly source: EditSource;
   readonly atMs: number;
 }

@@ -7,15 +7,15 @@ export interface MendRange {
 }
 
 /** The text that one edit inserted at one place, and the range that this text has now. */
-export interface Insertion extends MendRange {
+export interface TrackedInsertion extends MendRange {
   readonly text: string;
 }
 
 /** A single letter or a line break that two people type at one place is meant twice. */
 const shortestMend = 2;
 
-export function insertionsIn(changes: ChangeSet): Insertion[] {
-  const insertions: Insertion[] = [];
+export function insertionsIn(changes: ChangeSet): TrackedInsertion[] {
+  const insertions: TrackedInsertion[] = [];
   changes.iterChanges((_fromA, _toA, from, to, inserted) => {
     const text = inserted.toString();
     if (text.trim().length >= shortestMend) insertions.push({ from, to, text });
@@ -24,7 +24,7 @@ export function insertionsIn(changes: ChangeSet): Insertion[] {
 }
 
 /** Moves insertions through a later change. Leaves out those that have lost half of their text. */
-export function mapInsertions<Each extends Insertion>(insertions: readonly Each[], changes: ChangeSet): Each[] {
+export function mapInsertions<Each extends TrackedInsertion>(insertions: readonly Each[], changes: ChangeSet): Each[] {
   return insertions
     .map((each) => ({ ...each, from: changes.mapPos(each.from, 1), to: changes.mapPos(each.to, -1) }))
     .filter(({ from, to, text }) => to - from > text.length / 2);
@@ -39,7 +39,7 @@ export function isSameMend(a: string, b: string): boolean {
  * Returns the range to delete if two insertions have put the same text twice in a row, and otherwise null. The range depends only on
  * the text, and is as far right as possible. So two laptops that both delete it still keep one copy.
  */
-export function secondCopy(text: Text, a: Insertion, b: Insertion): MendRange | null {
+export function secondCopy(text: Text, a: TrackedInsertion, b: TrackedInsertion): MendRange | null {
   const { length } = a.text;
   const [first, second] = a.from < b.from ? [a, b] : [b, a];
   const isWhole = ({ from, to }: MendRange): boolean => to - from === length;

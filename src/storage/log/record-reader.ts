@@ -20,7 +20,7 @@ import {
   recordKinds,
   voteRuleNames,
 } from './record-format.ts';
-import type { Frame, SegmentImage } from './segment-image.ts';
+import type { SegmentFrame, SegmentImage } from './segment-image.ts';
 import type { LogPosition } from '../types.ts';
 
 /** Receives the records of a frame in order. Throws if a record contradicts an earlier one. */
@@ -34,7 +34,7 @@ export interface RecordReader {
 }
 
 /** Reads the records of a frame. Throws if the frame is invalid. */
-export function readRecords(image: SegmentImage, { start, end }: Frame, reader: RecordReader): void {
+export function readRecords(image: SegmentImage, { start, end }: SegmentFrame, reader: RecordReader): void {
   const { view, bytes, members } = image;
   const index = (at: number): LogIndex => asLogIndex(view.getFloat64(at, true));
   let at = start;

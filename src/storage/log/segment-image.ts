@@ -11,7 +11,7 @@ import {
 } from './segment-format.ts';
 import type { Pad, SegmentHeader } from './segment-format.ts';
 
-export interface Frame {
+export interface SegmentFrame {
   /** The start of the payload. */
   readonly start: number;
   readonly end: number;
@@ -46,7 +46,7 @@ export class SegmentImage {
   }
 
   /** Returns the frame at `at` if it is valid and continues from `previousCheck` (null: from any check). */
-  frameAt(at: number, previousCheck: number | null): Frame | null {
+  frameAt(at: number, previousCheck: number | null): SegmentFrame | null {
     const length = this.#payloadLengthAt(at);
     if (length === null) return null;
     const start = at + frameHeaderBytes;
