@@ -4,7 +4,7 @@ import { routes } from '../../../src/notes/laptop/route.ts';
 
 it('the table of routes in the docs is that of the code', () => {
   const page = readFileSync(new URL('../../../docs/development/merging.md', import.meta.url), 'utf8');
-  const table = page.split('\n\n').find((block) => block.startsWith('| standing'))!;
+  const table = page.split('\n\n').find((block) => block.startsWith('| Sync state'))!;
   const rows = table.split('\n').slice(2);
   const documented = rows.map((row) => {
     const [, standing, , key, late, news, snapshot, restart] = row
