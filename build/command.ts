@@ -13,7 +13,7 @@ const usage = `${appUsage}
        raftpad COMMAND [ARGUMENTS]      see raftpad COMMAND --help
 
 Commands:
-  member   runs a member without a window
+  member   runs a headless member
 ${subcommands.map(({ name, summary }) => `  ${name.padEnd(8)} ${summary}`).join('\n')}
 
 ${appOptions}`;
@@ -32,7 +32,7 @@ async function main(args: readonly string[]): Promise<void> {
   } else if (intent === 'version') {
     console.log((await import('./project.ts')).appVersion);
   } else if (intent === 'subcommand') {
-    console.error(`Raftpad does not know this command.\n\n${usage}`);
+    console.error(`Unknown command.\n\n${usage}`);
     process.exitCode = exitStatus.usage;
   } else {
     await openWindow();

@@ -6,8 +6,8 @@ import { subcommand } from './shared/subcommand.ts';
 export const call = subcommand({
   operands: 'METHOD [JSON]',
   description:
-    'Calls a method of the API (docs/api.md) with the parameters in JSON, and prints its result as JSON.\n' +
-    'With - in place of JSON, the parameters come from standard input.',
+    'Calls an API method (see docs/api.md) with JSON parameters and prints the result as JSON.\n' +
+    'Use - in place of JSON to read the parameters from standard input.',
   examples: ['raftpad call tags.list', `raftpad call tags.notes '{"tag":"travel"}'`],
   options: { ...fileOption, ...memberOptions },
   async run({ operands: [method = '', ...words], options, terminal }) {

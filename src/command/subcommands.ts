@@ -22,12 +22,12 @@ export const subcommands: readonly ListedSubcommand[] = [
   { name: 'tasks', summary: 'lists the open tasks', load: async () => (await import('./notes/reading.ts')).tasks },
   {
     name: 'import',
-    summary: 'adds the notes of a folder, a file or a backup',
+    summary: 'imports notes from a folder, file or backup',
     load: async () => (await import('./notes/files.ts')).importNotes,
   },
   {
     name: 'export',
-    summary: 'writes the notes as Markdown files or as a Word file',
+    summary: 'exports notes as Markdown or Word',
     load: async () => (await import('./notes/files.ts')).exportNotes,
   },
   {
@@ -37,32 +37,32 @@ export const subcommands: readonly ListedSubcommand[] = [
   },
   {
     name: 'share',
-    summary: 'shares notes with browsers, by a link and a QR code',
+    summary: 'shares notes with browsers using a link and QR code',
     load: async () => (await import('./notes/share.ts')).share,
   },
   {
     name: 'status',
-    summary: 'prints the group of the member without a window, and its problems',
+    summary: "shows the headless member's group and any problems",
     load: async () => (await import('./group/status.ts')).status,
   },
   {
     name: 'invite',
-    summary: 'prints an invite link of that member',
+    summary: "prints an invite link to the headless member's group",
     load: async () => (await import('./group/status.ts')).invite,
   },
   {
     name: 'invites',
-    summary: 'lists or ends the open invites of the group',
+    summary: "lists or revokes the group's open invites",
     load: async () => (await import('./group/invites.ts')).invites,
   },
   {
     name: 'join',
-    summary: 'joins a group with an invite, also after a removal',
+    summary: 'joins a group using an invite link',
     load: async () => (await import('./group/joining.ts')).join,
   },
   {
     name: 'rejoin',
-    summary: 'follows a group that went on without this member',
+    summary: 'rejoins a group that continued without this member',
     load: async () => (await import('./group/joining.ts')).rejoin,
   },
   {
@@ -72,7 +72,7 @@ export const subcommands: readonly ListedSubcommand[] = [
   },
   {
     name: 'recover',
-    summary: 'goes on without the other laptops',
+    summary: 'continues without the other laptops',
     load: async () => (await import('./group/going-on.ts')).recover,
   },
   {
@@ -82,7 +82,7 @@ export const subcommands: readonly ListedSubcommand[] = [
   },
   {
     name: 'call',
-    summary: 'calls any method of the API',
+    summary: 'calls any API method',
     load: async () => (await import('./call.ts')).call,
   },
   {

@@ -25,26 +25,26 @@ const defaultDirectory = process.env['RAFTPAD_DATA_DIR'];
 
 export const usage = `Usage: raftpad member [OPTIONS]
 
-Runs a member without a window. “raftpad --help” lists the commands that talk to it.
+Runs a headless member. “raftpad --help” lists the commands that talk to it.
 In a checkout: npm run member -- [invite | status] --data-dir DIR [OPTIONS]
 
-  --join LINK           join the group of an invite link, unless this member is in it already
-  --create NAME         start a group with this name, unless this member is in a group already
+  --join LINK           join a group using an invite link, unless this member is already in it
+  --create NAME         start a group with this name, unless this member is already in a group
   --data-dir DIR        the folder for the identity, the notes and the API's control.sock
                         (${defaultDirectory === undefined ? 'required without RAFTPAD_DATA_DIR' : `default: ${defaultDirectory}`})
-  --name N              the name of this laptop until a person changes it (default: host name)
+  --name N              this laptop's name, until someone changes it (default: host name)
   --listen ADDR         host:port or multiaddr to listen on (default: all interfaces); none: use no network at all
-  --first-port N        listen on the first free port from N, unless --listen names one (default: 47101)
+  --first-port N        listen on the first free port from N, unless --listen specifies one (default: 47101)
   --announce HOST:PORT  tell the group and its invites this address too, such as a forwarded port. Strangers then
                         learn nothing from this member, and can join through it only with an invite
-  --no-mdns             neither announce this member on the network nor look for others
-  --metrics-port N      serve metrics for Prometheus at http://127.0.0.1:N/metrics (default: not)
-  --votes RULE          choose this rule if the group has none. keep: any majority of the members can commit;
+  --no-mdns             do not advertise this member or discover others with mDNS
+  --metrics-port N      serve metrics for Prometheus at http://127.0.0.1:N/metrics (default: off)
+  --votes RULE          set the voting rule if the group has none. keep: any majority of the members can commit;
                         shrink: members give up their votes while they are away
   --away-seconds N      a voter that is silent for N seconds loses its vote, if the rule allows it (default: 60)
   --snapshot-entries N  take a snapshot after N log entries (default: 50000, or 8 MiB)
   --trailing-entries N  keep N log entries before a snapshot (default: 1000)
-  --segment-bytes N     the size of a log file (default: 8 MiB)
+  --segment-bytes N     the size of a log segment (default: 8 MiB)
   --digest-commands N   compare the notes of all members after N commands (default: 1000, or 5 minutes)
 
 Example:

@@ -18,7 +18,7 @@ export class NoteLimitError extends ApiError {
     const most = limits.notes.toLocaleString('en');
     super(
       'too-large',
-      `A group can have ${most} notes. Nothing was changed. Delete some notes, or move them to another group.`,
+      `A group can have at most ${most} notes. Nothing was changed. Delete some notes, or move them to another group.`,
     );
   }
 }
@@ -31,12 +31,12 @@ export class BackupInTheWayError extends ApiError {
 }
 
 export const noClusterError = (): ApiError =>
-  new ApiError('not-a-member', 'This laptop is in no cluster. Create one, or join one.');
+  new ApiError('not-a-member', 'This laptop is not in a cluster. Create or join one first.');
 
 export const damagedError = (): ApiError =>
   new ApiError(
     'damaged',
-    'The data of this laptop is damaged. The other members are sending it again. Until then, the notes cannot be read or changed here.',
+    "This laptop's data is damaged and is being restored from the other members. Until that finishes, notes cannot be read or edited here.",
   );
 
 export const rejoiningError = (): ApiError =>
@@ -48,17 +48,14 @@ export const rejoiningError = (): ApiError =>
 export const readOnlyError = (): ApiError =>
   new ApiError(
     'damaged',
-    'The data of this laptop is damaged, and no other laptop has a copy. You can export the readable notes, or start a new cluster with them.',
+    "This laptop's data is damaged, and no other laptop has a copy. You can export the readable notes or start a new cluster with them.",
   );
 
 export const noMajorityError = (): ApiError =>
   new ApiError('no-majority', 'No leader is known, because too few laptops are reachable. Nothing was changed.');
 
 export const busyError = (): ApiError =>
-  new ApiError(
-    'busy',
-    'Another change of the members or the leader was in progress the whole time. Nothing was changed. Try again.',
-  );
+  new ApiError('busy', 'Another membership or leadership change is still in progress. Nothing was changed. Try again.');
 
 export const observerError = (): ApiError =>
   new ApiError(
@@ -69,7 +66,7 @@ export const observerError = (): ApiError =>
 export const divergedError = (): ApiError =>
   new ApiError(
     'diverged',
-    'The notes on this laptop are wrong, and are being replaced by those of the majority. Nothing was changed. Try again in a moment.',
+    "This laptop's notes have diverged and are being replaced with the majority's copy. Nothing was changed. Try again in a moment.",
   );
 
 export const missingAttachmentError = (): ApiError =>

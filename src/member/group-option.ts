@@ -31,7 +31,7 @@ async function join({ lifecycle }: Member, link: string): Promise<string> {
   if (standing === 'same') return `this member is in the group “${clusterName}” already`;
   if (standing === 'other') {
     throw new GroupOptionError(
-      `This member is in another group than “${clusterName}”, and stays there. Start it without --join, or with another --data-dir.`,
+      `This member is in another group, not “${clusterName}”, and will stay there. Start it without --join, or with another --data-dir.`,
     );
   }
   const phase = lifecycle.phase();
@@ -40,7 +40,7 @@ async function join({ lifecycle }: Member, link: string): Promise<string> {
   } catch (error) {
     if (!(error instanceof ApiError) || !finalFailures.includes(error.code)) throw error;
     const removal =
-      phase.type === 'removed' ? ` ${phase.by} has removed this member. Put a new invite after --join.` : '';
+      phase.type === 'removed' ? ` ${phase.by} has removed this member. Pass a new invite to --join.` : '';
     throw new GroupOptionError(error.message + removal);
   }
   return `joined the group “${clusterName}”`;
@@ -76,8 +76,8 @@ export async function rejectInviteOfLaterEpoch(
   });
   if (mayBeOld()) return;
   throw new GroupOptionError(
-    'The group went on without this member, and --join does not replace its notes. The link is still unused. ' +
-      'Start the member without --join, and run “raftpad rejoin”, or “raftpad join LINK”.',
+    'The group continued without this member, and --join does not replace its notes. The link is still unused. ' +
+      'Start the member without --join, then run “raftpad rejoin --merge” or “raftpad join --merge LINK”.',
   );
 }
 

@@ -76,10 +76,7 @@ function plainHandlers(member: Member): Handlers {
     network: () => member.networkReports.report(member.visits.port, lifecycle.readyCluster?.parts.progress.behind()),
     testPeer: (params) => {
       if (member.unplugging.untilMs !== null) {
-        throw new ApiError(
-          'refused',
-          'This laptop is disconnected for some seconds, because a person wanted to see that.',
-        );
+        throw new ApiError('refused', 'This laptop has been disconnected for a few seconds as an experiment.');
       }
       return 'member' in params
         ? member.networkReports.test(params.member, false)
@@ -142,8 +139,7 @@ function plainHandlers(member: Member): Handlers {
     declineRemoval: async ({ member: kept }) => {
       const cluster = lifecycle.requireFullMember();
       requireMember(cluster, kept);
-      if (kept === member.self)
-        throw new ApiError('refused', 'Another laptop must decide about the removal of this one.');
+      if (kept === member.self) throw new ApiError('refused', 'Another laptop must decide whether to remove this one.');
       await cluster.parts.admissions.rejoins.decided([asMemberId(kept)]);
       return {};
     },
@@ -468,7 +464,7 @@ function presenceFor({ lifecycle }: Member, client: Client): Events['presence'] 
 
 function inviteKind(room: boolean, guestsVote: boolean): InviteKind {
   if (guestsVote) return room ? { isForRoom: true } : {};
-  if (!room) throw new ApiError('invalid-request', 'Only an invite for a room has guests. Set `room` to true.');
+  if (!room) throw new ApiError('invalid-request', 'Only a room invite has guests. Set `room` to true.');
   return { isForRoom: true, isForObservers: true };
 }
 

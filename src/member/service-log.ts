@@ -8,11 +8,11 @@ const settleMs = 2_000;
 type LastingKind = Exclude<MemberProblem['kind'], 'not-a-member'>;
 
 const endings: Readonly<Record<LastingKind, string>> = {
-  'left-behind': 'No laptop that went on without this member is nearby now.',
+  'left-behind': 'The laptops that continued without this member are no longer nearby.',
   'no-majority': 'The group has a majority again.',
   'disk-full': 'The disk has space again.',
-  'other-disks-full': 'The disks of a majority have space again.',
-  'notes-differ': 'This member has the notes of the majority again.',
+  'other-disks-full': 'A majority of the laptops have disk space again.',
+  'notes-differ': "This member's notes match the majority's again.",
 };
 
 /** Logs each change of the phase, and the beginning and the end of each problem. For a headless member. */

@@ -52,7 +52,7 @@ export function suggestionHandlers(
       const limit = committed ? (timeoutMs ?? commitProgress.stallLimit()) : null;
       return { ...planned.result, index: await documents.edit(note, planned.splices, limit) };
     }
-    throw new ApiError('busy', 'The note changes faster than it can be read. Nothing was changed. Try again.');
+    throw new ApiError('busy', 'The note is changing faster than it can be read. Nothing was changed. Try again.');
   }
 
   function editOne(
@@ -165,16 +165,19 @@ const unknownSuggestionError = (): ApiError =>
   );
 
 const changedPassageError = (): ApiError =>
-  new ApiError('text-changed', 'The passage of this suggestion has changed. Nothing was changed. Read the note again.');
+  new ApiError(
+    'text-changed',
+    'The text that this suggestion applies to has changed. Nothing was changed. Read the note again.',
+  );
 
 const invalidSuggestionError = (): ApiError =>
   new ApiError(
     'invalid-request',
-    'A suggestion needs a range with text, and other words without comments. Nothing was changed. To insert words, repeat a neighbouring one.',
+    'A suggestion needs a non-empty range and a different replacement that contains no comments. Nothing was changed. To insert words, repeat a neighbouring one.',
   );
 
 const noPassageError = (): ApiError =>
   new ApiError(
     'refused',
-    'No comment can stand at this range, or the new words are there already. Nothing was changed. Begin and end it in text, outside of code, formulas, properties, tags and addresses.',
+    'This range cannot take a comment, or already contains the new text. Nothing was changed. The range must start and end outside code, formulas, properties, tags and URLs.',
   );

@@ -63,5 +63,5 @@ function progressTo(client: Client): (progress: TagProgress) => void {
 const sharesMoreError = (): ApiError =>
   new ApiError(
     'shares-more',
-    'A link for visitors, of this or another laptop, shares the new tag, and would then share more notes. Nothing was changed. End the link, or confirm with `shareMore`.',
+    'The new tag is shared by a visitor link on this or another laptop, so this would share more notes. Nothing was changed. Revoke the link, or confirm with `shareMore`.',
   );

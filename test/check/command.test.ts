@@ -107,7 +107,7 @@ it.each([
   [['--stage', 'clients', '--up-to', 'clients', node], 'either --stage or --up-to'],
   [['--seed', '1.5', '--', node], '--seed must be a whole number'],
   [['--each', '--', node], 'at least one folder'],
-  [['--play', '--each', '.', '--', node], 'takes no --each'],
+  [['--play', '--each', '.', '--', node], 'cannot be used with --each'],
   [['--start', 'cobol'], 'Choose python, javascript, go'],
 ])('explains the wrong arguments %j', async (args, sentence) => {
   expect(await check(...args)).toEqual({ status: 64, stdout: '', stderr: expect.stringContaining(sentence) });
@@ -172,7 +172,10 @@ describe('a starter', () => {
 
   it('never replaces a file', async () => {
     writeFileSync(join(folder, 'raft.py'), 'my work');
-    expect(await check('--start', 'python')).toMatchObject({ status: 73, stderr: expect.stringContaining('was kept') });
+    expect(await check('--start', 'python')).toMatchObject({
+      status: 73,
+      stderr: expect.stringContaining('was not overwritten'),
+    });
     expect(readFileSync(join(folder, 'raft.py'), 'utf8')).toBe('my work');
   });
 });

@@ -36,7 +36,7 @@ describe('a failed run', () => {
     const programs = [modelProgram(['votes twice']), modelProgram([])];
     const verdict = await checkProgram(() => programs.shift()!, { ...elections, runs: null });
     expect(verdict.failure?.differsAtStep).toBe(verdict.failure?.run.breach?.step);
-    expect(reportLines(verdict, { link: null, file: null }).join('\n')).toContain('This run does not repeat');
+    expect(reportLines(verdict, { link: null, file: null }).join('\n')).toContain('This run is not reproducible');
   });
 
   it('leaves the prints out of a link that would be too long', async () => {

@@ -34,7 +34,7 @@ async function secondsOf(command: string, mistake: Mistake): Promise<{ verdict: 
   const shell = spawn('sh', ['-c', '"$@" 2>&1; echo ended; read _', 'sh', ...check, '--', ...program]);
   let verdict = Infinity;
   for await (const line of createInterface({ input: shell.stdout })) {
-    if (/^(A scene of a later stage|Broken rule|Damage)/.test(line))
+    if (/^(A scene from a later stage|Broken rule|Damage)/.test(line))
       verdict = Math.min(verdict, treeSeconds(shell.pid!));
     if (line === 'ended') break;
   }

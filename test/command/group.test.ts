@@ -37,7 +37,7 @@ describe('a headless member', () => {
     });
     await step('an unused invite ends the service with advice', async () => {
       const { link } = await ana.call('createInvite', patiently);
-      expect(await ended(asService(link))).toMatchObject(failure(64, 'raftpad rejoin'));
+      expect(await ended(asService(link))).toMatchObject(failure(64, 'raftpad rejoin --merge'));
     });
     await step('the used link changes nothing', async () => {
       const service = asService(usedLink);
@@ -45,8 +45,8 @@ describe('a headless member', () => {
       let log = '';
       service.stderr.setEncoding('utf8').on('data', (text: string) => (log += text));
       try {
-        await expect.poll(() => log).toContain('The group went on with Ana');
-        expect(await shell.run('status', '--check')).toMatchObject(unhealthy('raftpad rejoin'));
+        await expect.poll(() => log).toContain('The group continued with Ana');
+        expect(await shell.run('status', '--check')).toMatchObject(unhealthy('raftpad rejoin --merge'));
       } finally {
         await watch.end('SIGKILL');
       }
@@ -54,7 +54,7 @@ describe('a headless member', () => {
     await step('rejoin brings the new notes', async () => {
       shelf = await laptops.restart(shelf);
       await shelf.until('it has heard of Ana', ({ cluster }) => cluster?.elsewhere.length === 1);
-      expect(await shell.run('rejoin')).toMatchObject(failure(77, 'found text'));
+      expect(await shell.run('rejoin')).toMatchObject(failure(77, 'recovered text'));
       await shell.output('new', 'Offline', 'written alone');
       await shell.output('rejoin', '--merge', '--yes');
       await expect.poll(async () => (await Shell.of(ana).run('cat', 'Offline')).stdout).toContain('written alone');

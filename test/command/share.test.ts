@@ -54,7 +54,7 @@ describe('raftpad share', () => {
   it('names the links of other laptops, the notes that wait, and those that a command has shared', async () => {
     const { visit } = await desk.call('visits.create', { scope: { type: 'tag', tag: 'work' } });
     await expect.poll(() => shelf.call('visits.list', {})).toHaveProperty('elsewhere');
-    expect((await shell.run('new', 'Offer', '#work')).stderr).toContain('Visitors in a browser now get “Offer”.');
+    expect((await shell.run('new', 'Offer', '#work')).stderr).toContain('Visitors can now see “Offer”.');
 
     const note = await writeNote(shelf, 'Plan', '#wor');
     await shelf.call('notes.edit', { note, splices: [{ from: 4, to: 4, insert: 'k' }] });
@@ -70,7 +70,7 @@ describe('raftpad share', () => {
     const path = await writeFolder(await laptops.folder(), { 'Work/Tents.md': 'Two', 'Diary.md': 'Rain' });
     const { notes } = await shelf.call('visits.preview', { step: { type: 'import', path, folderTags: true } });
     expect(notes).toEqual([{ note: null, title: 'Tents' }]);
-    expect((await shell.run('import', path, '--folder-tags')).stderr).toContain('now get “Tents”.');
+    expect((await shell.run('import', path, '--folder-tags')).stderr).toContain('now see “Tents”.');
     const backup = await shelf.call('backup.save', { path: join(path, 'all.raftpad') });
     const again = await shelf.call('visits.preview', { step: { type: 'import-backup', path: backup.path } });
     expect(again.notes.map(({ title }) => title).sort()).toEqual(['Offer', 'Plan', 'Tents']);
@@ -78,14 +78,14 @@ describe('raftpad share', () => {
   });
 
   it.each([
-    [[], 64, 'Name one of'],
-    [['Shopping', '--all'], 64, 'Name one of'],
+    [[], 64, 'Specify one of'],
+    [['Shopping', '--all'], 64, 'Specify one of'],
     [['--all', '--for', 'month'], 64, 'hour, day or week'],
     [['--tag', ''], 64, 'tag'],
     [['Shoping'], 66, 'No note has the title'],
     [['--extend', 'nothing'], 66, 'No link has the ID'],
-    [['--extend', 'nothing', '--write'], 64, 'belongs to a new link'],
-    [['--all', '--write', '--suggest'], 64, 'only one of'],
+    [['--extend', 'nothing', '--write'], 64, 'applies only to a new link'],
+    [['--all', '--write', '--suggest'], 64, 'not both'],
     [['--end', 'nothing'], 66, 'No link has the ID'],
   ])('shares nothing for %j', async (args, status, words) => {
     expect(await shell.run('share', ...args)).toMatchObject({ status, stderr: expect.stringContaining(words) });

@@ -68,7 +68,7 @@ describe('raftpad export', () => {
 
   it.each(['markdown', 'docx'])('names the notes with open questions after an export as %s', async (format) => {
     const { stderr } = await shell.run('export', await laptops.folder(), '--format', format);
-    expect(stderr).toMatch(/still open.*\n {2}Private: 1 × two versions, 1 × suggestion\n$/);
+    expect(stderr).toMatch(/still need review.*\n {2}Private: 1 × conflict, 1 × suggestion\n$/);
   });
 
   it('refuses an unknown format, and a place where no file can be', async () => {

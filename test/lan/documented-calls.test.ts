@@ -165,8 +165,8 @@ async function rejoin(ana: Laptop, usedLink: string): Promise<void> {
   await expect.poll(() => ana.member.output).toContain('The group has no majority');
   await ana.member.call('recover', { clusterName: 'Field team' });
   await writeNote(ana.member, 'Later', 'after the loss');
-  await shelf.startMember(`raftpad member --join ${usedLink}`, 'The group went on with Ana');
-  await shelf.output('raftpad rejoin --yes');
+  await shelf.startMember(`raftpad member --join ${usedLink}`, 'The group continued with Ana');
+  await shelf.output('raftpad rejoin --merge --yes');
   expect(await shelf.output('raftpad cat Later --committed')).toBe('after the loss');
   await everyoneVotes([ana.member], 2);
 }

@@ -41,7 +41,7 @@ it('--join joins at the first start, does nothing at the next one, and never cha
   const [[ana], [bo], folder] = await Promise.all([laptops.cluster('Ana'), laptops.cluster('Bo'), laptops.folder()]);
   const { link } = await ana!.call('createInvite', {});
   const first = await start(folder, ['--join', link], 'joined the group “Field team”');
-  await expect(run(await laptops.folder(), ...local, '--join', link)).rejects.toMatchObject(failure(64, 'was used'));
+  await expect(run(await laptops.folder(), ...local, '--join', link)).rejects.toMatchObject(failure(64, 'been used'));
   await kill(first);
 
   const other = await bo!.call('createInvite', {});
@@ -62,9 +62,9 @@ it('explains a mistake, and creates no files', async () => {
   const folder = await laptops.folder();
   await Promise.all([
     expect(run(folder, '--join', 'raftpad://join/AQ')).rejects.toMatchObject(failure(64, 'Copy the whole link')),
-    expect(run(folder, '--create', ' ')).rejects.toMatchObject(failure(64, 'A name is')),
+    expect(run(folder, '--create', ' ')).rejects.toMatchObject(failure(64, 'A name must be')),
     expect(run(folder, '--create', 'Home', '--join', 'x')).rejects.toMatchObject(failure(64, 'not both')),
-    expect(run(folder, 'invite')).rejects.toMatchObject(failure(1, 'No member of this account runs')),
+    expect(run(folder, 'invite')).rejects.toMatchObject(failure(1, 'No member is running')),
   ]);
   expect(await readdir(folder)).toEqual([]);
 });

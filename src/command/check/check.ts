@@ -35,19 +35,19 @@ interface Job {
 }
 
 const optionTable = {
-  start: { value: 'LANGUAGE', help: `write a starter with empty handlers: ${starterLanguages.join(', ')}` },
+  start: { value: 'LANGUAGE', help: `create a starter program with empty handlers: ${starterLanguages.join(', ')}` },
   stage: { value: 'NAME', help: `run only one stage: ${checkStages.join(', ')}` },
   'up-to': { value: 'NAME', help: 'run this stage and all earlier ones (default: persistence, or as announced)' },
-  seed: { value: 'N', help: 'choose other runs (default: 1)' },
+  seed: { value: 'N', help: 'use a different random seed (default: 1)' },
   runs: { value: 'N', help: 'the number of runs in each stage (default: 60 to 300)' },
-  patience: { value: 'SECONDS', help: 'the time for one answer (default: 10)' },
-  out: { value: 'FILE', help: `the file for a failed run (default: ${defaultFile})` },
+  patience: { value: 'SECONDS', help: 'the timeout for each answer (default: 10)' },
+  out: { value: 'FILE', help: `where to save a failed run (default: ${defaultFile})` },
   lang: {
     value: 'LANGUAGE',
-    help: `report in ${languages.join(' or ')} (default: by the locale on a terminal, else en)`,
+    help: `report in ${languages.join(' or ')} (default: your locale in a terminal, otherwise en)`,
   },
   each: { help: 'run the command in each FOLDER, and print CSV' },
-  play: { help: 'open the lab on your program, with lessons and steps by hand' },
+  play: { help: 'open your program in the lab, to take lessons or step through it manually' },
 } as const;
 
 const helpZhCN: TranslatedHelp<keyof typeof optionTable | 'json' | 'help'> = {
@@ -65,7 +65,7 @@ const helpZhCN: TranslatedHelp<keyof typeof optionTable | 'json' | 'help'> = {
     out: `把失败的运行保存到这个文件（默认：${defaultFile}）`,
     lang: `报告的语言：${languages.join(' 或 ')}（默认：在终端里跟随区域设置，否则为 en）`,
     each: '在每个文件夹里运行命令，并打印 CSV',
-    play: '在浏览器里用你的程序上课，或亲手逐步操作',
+    play: '在浏览器里用你的程序上课，或手动逐步操作',
     json: '以 JSON 打印结果或错误',
     help: '显示本帮助',
   },
@@ -78,7 +78,7 @@ export const check: Subcommand = (name, args) => {
   return subcommand({
     operands: '[FOLDER…] -- [COMMAND…]',
     description:
-      'Tests your own Raft, in any language, against the rules of the paper. Shows the broken rule and a short run that\n' +
+      'Tests your Raft implementation, in any language, against the paper. Reports each broken rule with a short run that\n' +
       'breaks it. The exit status is 0 only if all stages pass. docs/own-raft.md explains the protocol.',
     examples: [
       'raftpad check --start python',
@@ -130,8 +130,9 @@ async function runCheck(
   }
   if (!command[0])
     throw mistake('End with the command that starts your program, as in: raftpad check -- python3 raft.py');
-  if (options.each && options.out !== undefined) throw mistake('--each writes no files, so it takes no --out.');
-  if (options.each && options.play) throw mistake('--play shows one program, so it takes no --each.');
+  if (options.each && options.out !== undefined)
+    throw mistake('--each writes no files, so it cannot be used with --out.');
+  if (options.each && options.play) throw mistake('--play shows one program, so it cannot be used with --each.');
 
   const plan = {
     stages: stagesOf(options.stage, options['up-to']),
@@ -183,7 +184,7 @@ function stagesOf(only: string | undefined, last: string | undefined): CheckPlan
 
 function wholeNumber(option: string, text: string, min: number): number {
   if (/^\d{1,15}$/.test(text) && Number(text) >= min) return Number(text);
-  throw mistake(`--${option} must be a whole number from ${min}, with at most 15 digits.`);
+  throw mistake(`--${option} must be a whole number of at least ${min}, with at most 15 digits.`);
 }
 
 function mistake(sentence: string): CommandFailure {

@@ -15,7 +15,7 @@ export function submissionFolders(patterns: readonly string[], terminal: Termina
       throw new CommandFailure('notFound', `The folder “${pattern}” does not exist. Nothing was checked.`);
     for (const each of matches) {
       if (statSync(each).isDirectory()) folders.push(each);
-      else terminal.remark(`Skipped “${each}”, which is no folder.`);
+      else terminal.remark(`Skipped “${each}”, which is not a folder.`);
     }
   }
   if (folders.length === 0) throw new CommandFailure('usage', '--each needs at least one folder before the command.');

@@ -11,23 +11,32 @@ import { printStanding } from './joining.ts';
 export const recover = subcommand({
   operands: '',
   description:
-    'Goes on without the other laptops, after the majority was lost for good. Do this on one laptop only.\n' +
-    'A member with damaged files that no other laptop can repair goes on with its readable notes.',
+    'Continues without the other laptops after the majority is permanently lost. Run this on one laptop only.\n' +
+    "If this member's files are damaged and no other laptop can repair them, it continues with the readable notes.",
   examples: ['raftpad recover'],
   options: { ...yesOption, ...memberOptions },
   async run({ options, terminal }) {
     const { member, status } = await findMember(options);
     if (status.phase.type === 'read-only') {
-      await terminal.confirm('This starts a new group with the readable notes. Damaged notes stay lost.', options.yes);
+      await terminal.confirm(
+        'This starts a new group with the readable notes. Damaged notes will not be recovered.',
+        options.yes,
+      );
       await member.call('backup.startAnew', {});
     } else {
       const { name, lostMajority, elsewhere } = requireGroup(status);
       if (lostMajority === null || lostMajority.neighbourWithLeader !== undefined)
-        throw new CommandFailure('refused', 'The group has a majority, and needs no recovery. Nothing was changed.');
+        throw new CommandFailure(
+          'refused',
+          'The group has a majority, so there is no need to recover it. Nothing was changed.',
+        );
       const missing = lostMajority.missing.map((laptop) => laptop.name).join(', ');
       const consequences = [
-        `“${name}” goes on with the notes of this member, without ${missing || 'the others'}. Changes that only they have are left out.`,
-        ...elsewhere.map(({ by }) => `It went on with ${by} already, so this splits it. “raftpad rejoin” would not.`),
+        `“${name}” will continue with this member's notes, without ${missing || 'the others'}. Changes that only they have will be left out.`,
+        ...elsewhere.map(
+          ({ by }) =>
+            `${by} has already recovered the group, so this would split it. Use “raftpad rejoin --merge” to avoid that.`,
+        ),
       ];
       await terminal.confirm(consequences.join('\n'), options.yes);
       await member.call('recover', { clusterName: name });
@@ -40,11 +49,11 @@ export const recover = subcommand({
 export const restore = subcommand({
   operands: 'FILE',
   description:
-    'Starts a new group with the notes and the history of a backup. A member that is in a group leaves it last.\n' +
-    '“raftpad import FILE” adds the notes to the present group instead.',
+    "Starts a new group with a backup's notes and history. The member leaves its current group once the new one is ready.\n" +
+    'To add the notes to the current group instead, use “raftpad import FILE”.',
   examples: ['raftpad restore "Field team 2027-03-14.raftpad"'],
   options: {
-    name: { value: 'NAME', help: 'the name of the new group (default: that in the backup)' },
+    name: { value: 'NAME', help: 'the name of the new group (default: the name in the backup)' },
     ...yesOption,
     ...memberOptions,
   },
@@ -53,13 +62,13 @@ export const restore = subcommand({
     const source = { path: path.resolve(file) };
     const clusterName = options.name?.trim();
     if (clusterName !== undefined && !isName(clusterName))
-      throw new CommandFailure('usage', 'A name is one line of at most 80 characters.');
+      throw new CommandFailure('usage', 'A name must be a single line of at most 80 characters.');
     const backup = await callWithFile(member, terminal, 'backup.inspect', source);
     const hasGroup = ['member', 'read-only', 'repairing', 'rejoining'].includes(status.phase.type);
     if (hasGroup) {
       await terminal.confirm(
-        `This member leaves the group “${groupNameOf(status) ?? ''}”, and keeps only a copy of its notes. It starts a new ` +
-          `group with the ${counted(backup.notes, 'note')} of ${new Date(backup.savedAtMs).toLocaleString()}.`,
+        `This member will leave the group “${groupNameOf(status) ?? ''}” and keep only an archived copy. It will start a new ` +
+          `group with the ${counted(backup.notes, 'note')} saved on ${new Date(backup.savedAtMs).toLocaleString()}.`,
         options.yes,
       );
     }

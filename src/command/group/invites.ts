@@ -9,17 +9,17 @@ import { counted, localTime, oneLine } from '../shared/terminal.ts';
 export const invites = subcommand({
   operands: '',
   description:
-    'Lists the open invites of the group, whoever made them: the ID, whom each admits, its end and its inviter.\n' +
-    'Ending one needs a majority. The laptops that came with it stay.',
+    "Lists the group's open invites, whoever created them, with their ID, audience, expiry and inviter.\n" +
+    'Revoking an invite needs a majority, and does not remove laptops that have already used it.',
   examples: ['raftpad invites', 'raftpad invites --end all'],
-  options: { end: { value: 'ID', help: 'end the invite with this ID, or all' }, ...memberOptions },
+  options: { end: { value: 'ID', help: 'revoke the invite with this ID, or all' }, ...memberOptions },
   async run({ options, terminal }) {
     const { member, status } = await findMember(options);
     requireGroup(status);
     const open = openInvites(status);
     if (options.end === undefined) {
       terminal.result({ invites: open }, open.map(rowOf));
-      if (open.length === 0) terminal.remark('No invite is open.');
+      if (open.length === 0) terminal.remark('There are no open invites.');
       return 'done';
     }
     const chosen = open.filter(({ invite }) => options.end === 'all' || options.end === invite);

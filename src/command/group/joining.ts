@@ -12,17 +12,18 @@ import type { Terminal } from '../shared/terminal.ts';
 const patienceMs = 60_000;
 const pollMs = 200;
 
-const mergeOption = { merge: { help: 'after a recovery, merge the changes of this member into the notes' } } as const;
+const mergeOption = {
+  merge: { help: "after a recovery, merge this member's changes into the group's notes" },
+} as const;
 
 const rejoinConsequence = (merge: boolean): string =>
   merge
-    ? 'This member joins the group that went on, and merges its notes into theirs. Text that cannot be merged is kept as found text.'
-    : 'This member joins the group that went on. Text that only it has is kept as found text; use --merge to merge it instead.';
+    ? 'This member will rejoin the group and merge its changes. Text that cannot be merged is kept as recovered text.'
+    : 'This member will rejoin the group. Text that exists only here is kept as recovered text; use --merge to merge it instead.';
 
 export const join = subcommand({
   operands: 'LINK',
-  description:
-    'Brings the running member into the group of an invite: for the first time, after a removal, or after a recovery.',
+  description: 'Joins the running member to a group using an invite link. Also works after a removal or a recovery.',
   examples: ["raftpad join 'raftpad://join/…'"],
   options: { ...mergeOption, ...yesOption, ...memberOptions },
   async run({ operands: [link = ''], options, terminal }) {
@@ -31,12 +32,12 @@ export const join = subcommand({
     const { standing, clusterName, rejoins = false } = await member.call('readInvite', { link });
     if (standing === 'other') {
       const advice = 'Run “raftpad call leave” first, or start another member with its own --data-dir.';
-      throw new CommandFailure('refused', `This member is in another group than “${clusterName}”. ${advice}`);
+      throw new CommandFailure('refused', `This member is in another group, not “${clusterName}”. ${advice}`);
     }
     if (rejoins) await terminal.confirm(rejoinConsequence(merge), options.yes);
     terminal.progress(`Joining “${clusterName}”…`);
     if (rejoins || standing === 'none') await member.call('joinByInvite', { link, ...(merge && { merge }) });
-    else terminal.remark('The link was not used, because this member is in that group already.');
+    else terminal.remark('The link was not used, because this member is already in that group.');
     printStanding(await untilMember(member, terminal), terminal);
     return 'done';
   },
@@ -45,15 +46,15 @@ export const join = subcommand({
 export const rejoin = subcommand({
   operands: '[EPOCH]',
   description:
-    'Follows a recovery: joins the group again after it went on without this member. Needs no invite.\n' +
-    'EPOCH chooses if the group went on in several places.',
-  examples: ['raftpad rejoin'],
+    'Rejoins a group that has continued without this member. No invite is needed.\n' +
+    'If the group was recovered on several laptops, EPOCH selects which one to join.',
+  examples: ['raftpad rejoin --merge'],
   options: { ...mergeOption, ...yesOption, ...memberOptions },
   async run({ operands: [chosen], options, terminal }) {
     const { member, status } = await findMember(options);
     const merge = options.merge === true;
     const { epoch, by } = chooseEpoch(status, chosen);
-    await terminal.confirm(`The group went on with ${by}. ${rejoinConsequence(merge)}`, options.yes);
+    await terminal.confirm(`The group continued with ${by}. ${rejoinConsequence(merge)}`, options.yes);
     await member.call('rejoin', { epoch, ...(merge && { merge }) });
     printStanding(await untilMember(member, terminal), terminal);
     return 'done';
@@ -64,12 +65,12 @@ function chooseEpoch(status: MemberStatus, chosen: string | undefined): Recovere
   const step = stepOf(status);
   const all = step?.type === 'recovered' ? step.elsewhere : (status.cluster?.elsewhere ?? []);
   if (all.length === 0) {
-    const message = `No laptop nearby went on without this member. It ${standingOf(status)}.`;
+    const message = `No nearby laptop has continued without this member, which ${standingOf(status)}.`;
     throw new CommandFailure('refused', message);
   }
   const [first, ...others] = all.filter(({ epoch }) => chosen === undefined || String(epoch) === chosen);
   if (first !== undefined && others.length === 0) return first;
-  const lines = all.map(({ epoch, by }) => `  raftpad rejoin ${epoch}   (with ${by})`);
+  const lines = all.map(({ epoch, by }) => `  raftpad rejoin --merge ${epoch}   (with ${by})`);
   const reason = first === undefined ? 'notFound' : 'ambiguous';
   throw new CommandFailure(reason, ['Choose one of these:', ...lines].join('\n'), { candidates: all });
 }
@@ -87,7 +88,8 @@ async function untilMember(member: RunningMember, terminal: Terminal): Promise<M
     if (step === undefined || ['refused', 'unanswered', 'recovered'].includes(step))
       throw new CommandFailure('refused', sentence);
     if (step !== 'approval' && step !== 'catching-up') waitedMs += pollMs;
-    if (waitedMs > patienceMs) throw new CommandFailure('unconfirmed', `${sentence} It goes on by itself.`);
+    if (waitedMs > patienceMs)
+      throw new CommandFailure('unconfirmed', `${sentence} It will keep trying in the background.`);
     // The digits of an approval must also appear without a terminal.
     if (step !== 'approval' && !awaitsDecision) terminal.progress(sentence);
     else if (sentence !== shown) terminal.remark(sentence);

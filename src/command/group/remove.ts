@@ -11,10 +11,10 @@ type NamedLaptop = Pick<MemberLine, 'member' | 'fingerprint' | 'name'>;
 export const remove = subcommand({
   operands: 'LAPTOP…',
   description:
-    'Removes laptops from the group. LAPTOP is a name or a fingerprint, as “raftpad status” prints them.\n' +
+    'Removes laptops from the group. LAPTOP is a name or a fingerprint, as shown by “raftpad status”.\n' +
     'Needs a majority. Without one, see “raftpad recover”.',
   examples: [`raftpad remove "Bo's laptop"`],
-  options: { 'end-invites': { help: 'also end all open invites' }, ...yesOption, ...memberOptions },
+  options: { 'end-invites': { help: 'also revoke all open invites' }, ...yesOption, ...memberOptions },
   async run({ operands, options, terminal }) {
     const { member, status } = await findMember(options);
     const cluster = requireGroup(status);
@@ -23,10 +23,10 @@ export const remove = subcommand({
     const names = laptops.map(labelOf).join(', ');
     const open = openInvites(status);
     const consequence =
-      `This removes ${names} from “${cluster.name}”. Changes that exist only there stay out of the notes, ` +
-      'and only a new invite leads back.';
+      `This removes ${names} from “${cluster.name}”. Changes that exist only there will be left out of the notes, ` +
+      'and a removed laptop needs a new invite to rejoin.';
     const offer = options['end-invites']
-      ? `It also ends ${counted(open.length, 'open invite')}.`
+      ? `It also revokes ${counted(open.length, 'open invite')}.`
       : `${riskOf(open)} Add --end-invites to prevent that.`;
     await terminal.confirm(open.length === 0 ? consequence : `${consequence}\n${offer}`, options.yes);
     terminal.progress('Waiting for the other laptops…');
@@ -44,7 +44,7 @@ export const remove = subcommand({
 });
 
 function riskOf(open: readonly InviteLine[]): string {
-  return `The group has ${counted(open.length, 'open invite')}. With such a link, a removed person can join from another laptop or profile.`;
+  return `The group has ${counted(open.length, 'open invite')}. A removed person could use one to join from another laptop or profile.`;
 }
 
 function findLaptop(known: readonly NamedLaptop[], wanted: string): NamedLaptop {
@@ -62,7 +62,7 @@ function findLaptop(known: readonly NamedLaptop[], wanted: string): NamedLaptop 
   }));
   const text =
     first === undefined
-      ? `No laptop is called “${wanted}”. The group has these:`
+      ? `No laptop is called “${wanted}”. These laptops are in the group:`
       : `Several laptops are called “${wanted}”. Use the end of a fingerprint:`;
   const message = [text, ...candidates.map((laptop) => `  ${labelOf(laptop)}`)].join('\n');
   throw new CommandFailure(first === undefined ? 'notFound' : 'ambiguous', message, { candidates });

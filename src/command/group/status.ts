@@ -14,11 +14,11 @@ const pollMs = 100;
 export const status = subcommand({
   operands: '',
   description:
-    'Prints the group of the member without a window, which laptops are here, and what keeps the member from its job.\n' +
-    'Reaches the app only with --group.',
+    "Shows the headless member's group, which laptops are online, and any problems.\n" +
+    'To query the app instead, use --group.',
   examples: ['raftpad status', 'raftpad status --check > /dev/null || echo "Raftpad needs help"'],
   options: {
-    check: { help: 'exit with 2 if the member does not do its job, and with 69 if it does not answer' },
+    check: { help: 'exit with 2 if the member is unhealthy, or 69 if it does not respond' },
     ...memberOptions,
   },
   async run({ options, terminal }) {
@@ -34,7 +34,7 @@ export const status = subcommand({
 export const invite = subcommand({
   operands: '',
   description:
-    'Prints an invite link of the member without a window, for one laptop and one hour. Reaches the app only with --group.',
+    'Prints a single-use invite link that is valid for one hour. Uses the headless member, or the app with --group.',
   examples: ['raftpad invite'],
   options: memberOptions,
   async run({ options, terminal }) {
@@ -42,7 +42,7 @@ export const invite = subcommand({
     const created = await member.call('createInvite', {}).catch(withStatusOne);
     terminal.result(created, [created.link]);
     const until = new Date(created.expiresAtMs).toLocaleString();
-    terminal.remark(`This link admits one laptop, until ${until}. Treat it like a key.`);
+    terminal.remark(`This link admits one laptop and is valid until ${until}. Treat it like a password.`);
     return 'done';
   },
 });

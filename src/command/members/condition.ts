@@ -11,7 +11,7 @@ export interface MemberProblem {
   readonly text: string;
 }
 
-const joinAdvice = 'Get a new invite, and run “raftpad join LINK”';
+const joinAdvice = 'Get a new invite and run “raftpad join LINK”';
 
 /** Continues a sentence that begins with the name of the member. */
 export function standingOf({ phase, cluster }: MemberStatus): string {
@@ -20,28 +20,28 @@ export function standingOf({ phase, cluster }: MemberStatus): string {
 
 function standingOutside(phase: Exclude<Phase, { type: 'member' }>): string {
   if (phase.type === 'alone') return 'is in no group. Start it with --join LINK or --create NAME';
-  if (phase.type === 'copied') return `has a copy of the folder of another member, and is in no group. ${joinAdvice}`;
+  if (phase.type === 'copied') return `has a copy of another member's data directory and is in no group. ${joinAdvice}`;
   const group = `the group “${phase.clusterName}”`;
   switch (phase.type) {
     case 'asking':
-      return `asks to join ${group}. ${approvalAdvice(phase.code)}`;
+      return `is asking to join ${group}. ${approvalAdvice(phase.code)}`;
     case 'joining':
-      return `is joining ${group} with an invite of ${phase.inviter}`;
+      return `is joining ${group} with an invite from ${phase.inviter}`;
     case 'refused':
       return `was not admitted to ${group} by ${phase.by}. ${joinAdvice}`;
     case 'join-failed':
     case 'invite-failed':
       return `could not join ${group} (${phase.reason.replace('-', ' ')}). ${joinAdvice}`;
     case 'removed':
-      return `was removed from ${group} by ${phase.by}, and receives no notes any more. ${joinAdvice}`;
+      return `was removed from ${group} by ${phase.by} and no longer receives notes. ${joinAdvice}`;
     case 'repairing':
-      return `needs all notes of ${group} again, because its files are damaged or old. ${stepOf(phase.step)}`;
+      return `needs to download the notes in ${group} again, because its files are damaged or out of date. ${stepOf(phase.step)}`;
     case 'rejoining':
-      return `is joining ${group} again, which went on with ${phase.by}. ${stepOf(phase.step)}`;
+      return `is rejoining ${group}, which continued with ${phase.by}. ${stepOf(phase.step)}`;
     case 'read-only':
       return (
-        `has damaged files of ${group}, and no other laptop has a copy. ` +
-        'Run “raftpad restore FILE” with a backup, or “raftpad recover” to go on with the readable notes'
+        `has damaged files for ${group}, and no other laptop has a copy. ` +
+        'Run “raftpad restore FILE” with a backup, or “raftpad recover” to continue with the readable notes'
       );
   }
 }
@@ -49,13 +49,13 @@ function standingOutside(phase: Exclude<Phase, { type: 'member' }>): string {
 function stepOf(step: RepairStep): string {
   switch (step.type) {
     case 'looking':
-      return 'It waits for another laptop of the group';
+      return 'It is waiting for another laptop in the group';
     case 'asking':
-      return `It waits for the answer of ${step.by}`;
+      return `It is waiting for ${step.by} to respond`;
     case 'recovered':
-      return `The group went on with ${step.by} meanwhile. Run “raftpad rejoin”`;
+      return `The group has since continued with ${step.by}. Run “raftpad rejoin --merge”`;
     case 'no-majority':
-      return 'It waits until a majority of the laptops is here';
+      return 'It is waiting for a majority of the laptops to come online';
     case 'approval':
       return approvalAdvice(step.code);
     case 'refused':
@@ -68,7 +68,7 @@ function stepOf(step: RepairStep): string {
 }
 
 function approvalAdvice(code: string | null): string {
-  return `A person must approve that in the app${code === null ? '' : `, which shows the digits ${code}`}`;
+  return `Someone must approve the request in the app${code === null ? '' : `, which shows the code ${code}`}`;
 }
 
 /** Returns an empty list if the member receives and stores all changes of its group. */
@@ -85,17 +85,17 @@ function groupProblem(cluster: ClusterStatus): MemberProblem | null {
   if (other !== undefined) {
     const what =
       other.type !== 'apart'
-        ? `The group went on with ${other.by}, without this member, which receives no changes any more.`
-        : `The group went on twice: here, and with ${other.by}. The two parts share no changes.`;
-    return { kind: 'left-behind', text: `${what} Run “raftpad rejoin” to join ${other.by} again.` };
+        ? `The group continued with ${other.by}, and this member no longer receives its changes.`
+        : `The group has split: it continued both here and with ${other.by}. The two sides do not sync.`;
+    return { kind: 'left-behind', text: `${what} Run “raftpad rejoin --merge” to rejoin ${other.by}.` };
   }
   if (lostMajority?.neighbourWithLeader !== undefined) {
-    const text = `This member does not reach the leader. ${lostMajority.neighbourWithLeader} does, and passes texts on.`;
+    const text = `This member cannot reach the leader. ${lostMajority.neighbourWithLeader} can, and is forwarding edits.`;
     return { kind: 'no-majority', text };
   }
   if (lostMajority !== null) {
     const away = lostMajority.missing.map(({ name }) => name).join(', ');
-    const text = `The group has no majority${away === '' ? '' : ` without ${away}`}. If it is lost for good, run “raftpad recover”.`;
+    const text = `The group has no majority${away === '' ? '' : ` without ${away}`}. If the majority is permanently lost, run “raftpad recover”.`;
     return { kind: 'no-majority', text };
   }
   return leader === null ? { kind: 'no-majority', text: 'The laptops have not elected a leader yet.' } : null;
@@ -103,17 +103,17 @@ function groupProblem(cluster: ClusterStatus): MemberProblem | null {
 
 function diskProblem({ disk, leader, writable }: ClusterStatus): MemberProblem | null {
   if (disk.state === 'full')
-    return { kind: 'disk-full', text: 'The disk is full, so this member stores no changes. Free some space.' };
+    return { kind: 'disk-full', text: 'The disk is full, so this member cannot save changes. Free up some space.' };
   if (writable || leader === null) return null;
-  return { kind: 'other-disks-full', text: 'The disks of too many other laptops are full. Free some space there.' };
+  return { kind: 'other-disks-full', text: 'Too many other laptops have full disks. Free up some space on them.' };
 }
 
 function agreementProblem({ agreement }: ClusterStatus): MemberProblem | null {
   if (agreement.state === 'agreed') return null;
   const text =
     agreement.state === 'reloading'
-      ? 'The notes of this member are wrong. It is loading those of the majority.'
-      : 'The laptops have different notes, and no majority has the same ones. Save a backup on each.';
+      ? "This member's notes have diverged. It is downloading the majority's copy."
+      : 'The laptops have different notes, and no majority agrees. Save a backup on each laptop.';
   return { kind: 'notes-differ', text };
 }
 
@@ -128,15 +128,15 @@ export function warningsOf({ cluster, foundTexts, previousLaptop }: MemberStatus
   const outdated = cluster?.featureLevel.heldBackBy.map(({ name }) => name) ?? [];
   if (outdated.length > 0)
     warnings.push(
-      `Newer features wait until Raftpad is updated on ${outdated.join(', ')}, or “raftpad remove” is used.`,
+      `Newer features are unavailable until you update ${outdated.join(', ')} or remove them with “raftpad remove”.`,
     );
   if (outdated.length > 0 && (cluster?.featureLevel.current ?? 0) < protectionsLevel)
     warnings.push(
-      'Until then, older laptops share notes with browsers unasked, guests can empty the bin with them, and old invites admit removed laptops.',
+      'Until then, older laptops share notes with browsers without asking and let guests empty the bin, and old invites admit removed laptops.',
     );
   for (const { member, name, by } of cluster?.proposedRemovals ?? [])
     warnings.push(
-      `${name} was removed on the side of ${by}, whose rejoin waits for a decision. On another member, run ` +
+      `${name} was removed on ${by}'s side of the split, and their rejoin is waiting for a decision. On another member, run ` +
         `“raftpad remove ${member}”, or “raftpad call declineRemoval” with that member.`,
     );
   if (previousLaptop !== undefined)
@@ -144,6 +144,6 @@ export function warningsOf({ cluster, foundTexts, previousLaptop }: MemberStatus
       `This member was copied from another one, which is still in the group. If that one is retired, run “raftpad remove ${previousLaptop}”.`,
     );
   if (foundTexts > 0)
-    warnings.push(`This member keeps ${counted(foundTexts, 'text')} that no note has. See “raftpad call found.list”.`);
+    warnings.push(`This member has ${counted(foundTexts, 'recovered text')} to review. See “raftpad call found.list”.`);
   return warnings;
 }

@@ -4,7 +4,7 @@ import type { Terminal } from '../shared/terminal.ts';
 import type { RunningMember } from './running-member.ts';
 
 export const ownRightsAdvice =
-  'The member opens the path itself. A service reaches only its own folders, such as /var/lib/raftpad-files.';
+  'The member opens the path itself. A service can access only its own folders, such as /var/lib/raftpad-files.';
 
 const verbs: Readonly<Record<BackupWork['type'], string>> = {
   saving: 'Saving',

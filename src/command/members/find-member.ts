@@ -10,8 +10,8 @@ import { RunningMember } from './running-member.ts';
 
 /** The options of each subcommand that talks to a member. */
 export const memberOptions = {
-  group: { value: 'NAME', help: 'use the running member of this group, by its name or ID' },
-  'data-dir': { value: 'DIR', help: 'use the member that runs in this folder (default: RAFTPAD_DATA_DIR)' },
+  group: { value: 'NAME', help: 'use the running member of the group with this name or ID' },
+  'data-dir': { value: 'DIR', help: 'use the member running in this folder (default: RAFTPAD_DATA_DIR)' },
 } as const satisfies OptionTable;
 
 export type MemberChoice = OptionValues<typeof memberOptions>;
@@ -35,10 +35,14 @@ export async function findMember({ group, 'data-dir': folder }: MemberChoice): P
 
   const [first, ...others] = group === undefined ? running : running.filter(({ status }) => isInGroup(status, group));
   if (first === undefined)
-    throw withCandidates('unavailable', `No running member is in the group “${group ?? ''}”. These run:`, running);
+    throw withCandidates(
+      'unavailable',
+      `No running member is in the group “${group ?? ''}”. Running members:`,
+      running,
+    );
   if (others.length === 0) return first;
   const advice = group === undefined ? '--group NAME or --data-dir DIR' : '--data-dir DIR';
-  throw withCandidates('ambiguous', `Several members run. Choose one with ${advice}:`, [first, ...others]);
+  throw withCandidates('ambiguous', `Several members are running. Choose one with ${advice}:`, [first, ...others]);
 }
 
 async function runningIn(folders: readonly string[]): Promise<FoundMember[]> {
@@ -73,8 +77,8 @@ function isInGroup(status: MemberStatus, group: string): boolean {
 function noMemberFailure(folder: string | null): CommandFailure {
   const message =
     folder === null
-      ? 'No member of this account runs. Open the app, start “raftpad member”, or name a folder with --data-dir. A service needs sudo.'
-      : `No member of this account runs in ${folder}. Start one with “raftpad member”, or name its folder with --data-dir.`;
+      ? 'No member is running under this account. Open the app, run “raftpad member”, or specify a folder with --data-dir. For a service, use sudo.'
+      : `No member is running in ${folder} under this account. Start one with “raftpad member”, or specify its folder with --data-dir.`;
   return new CommandFailure('unavailable', message);
 }
 

@@ -76,7 +76,7 @@ export class RunningMember {
 
   /** Throws CommandFailure, also if the member hangs. */
   async status(): Promise<MemberStatus> {
-    const message = `The member in ${this.dataDirectory} does not answer.`;
+    const message = `The member in ${this.dataDirectory} is not responding.`;
     const timer = setTimeout(() => this.#failAll(() => new CommandFailure('unavailable', message)), firstAnswerMs);
     try {
       return await this.call('status', {});
@@ -92,7 +92,7 @@ export class RunningMember {
 
   /** Like `call`, for a method and parameters that only the member checks. */
   request(method: string, params: unknown): Promise<unknown> {
-    if (!this.#socket.writable) return Promise.reject(new CommandFailure('unavailable', 'The member has ended.'));
+    if (!this.#socket.writable) return Promise.reject(new CommandFailure('unavailable', 'The member has stopped.'));
     const id = ++this.#lastId;
     this.#socket.ref().write(`${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`);
     return new Promise((resolve, reject) => this.#calls.set(id, { method, resolve, reject }));
@@ -133,8 +133,8 @@ function reasonOf(code: ErrorCode): ExitReason {
 }
 
 function endedFailure(method: string): CommandFailure {
-  const ended = 'The member ended before it answered.';
+  const ended = 'The member stopped before it responded.';
   if (method === 'status') return new CommandFailure('unavailable', ended);
   if (readingMethod.test(method)) return new CommandFailure('tryAgain', `${ended} Nothing was changed.`);
-  return new CommandFailure('unconfirmed', `${ended} It may have done the work.`);
+  return new CommandFailure('unconfirmed', `${ended} The change may or may not have been made.`);
 }

@@ -64,25 +64,25 @@ export const importNotes = subcommand({
 export const exportNotes = subcommand({
   operands: 'FOLDER',
   description:
-    'Writes the notes and their attachments as Markdown into a new folder in FOLDER, and prints its path.\n' +
-    'With --format docx, writes one Word file there instead, and says what the file does not carry. FOLDER may then also be\n' +
-    'the name of the file, with the ending .docx. Replaces nothing: a name that is taken gets a number.',
+    'Exports notes as Markdown, with their attachments, to a new folder inside FOLDER and prints its path.\n' +
+    'With --format docx, writes a single Word file instead and reports anything it could not include. FOLDER can then be\n' +
+    'a file name ending in .docx. Nothing is overwritten: if the name is taken, a number is added.',
   examples: [
     'raftpad export ~/Documents',
     'raftpad export . --note Minutes',
     'raftpad export . --format docx --note Minutes --note Budget --comments',
   ],
   options: {
-    note: { value: 'NOTE', isRepeatable: true, help: 'only the note with this title or ID. Repeat it for more notes' },
+    note: { value: 'NOTE', isRepeatable: true, help: 'export only the note with this title or ID (can be repeated)' },
     format: { value: 'FORMAT', help: 'markdown (the default) or docx' },
-    comments: { help: 'include comments and suggestions in a Word file. Markdown always has them' },
+    comments: { help: 'include comments and suggestions in a Word file (Markdown always includes them)' },
     ...memberOptions,
   },
   async run({ operands: [given = ''], options, terminal }) {
     const parent = absolute(given);
     const { format = 'markdown' } = options;
     if (format !== 'markdown' && format !== 'docx')
-      throw new CommandFailure('usage', `“${format}” is no format of the command. Use markdown, or docx for Word.`);
+      throw new CommandFailure('usage', `“${format}” is not a supported format. Use markdown, or docx for Word.`);
     const { member, status } = await findMember(options);
     const chosen = options.note && (await findNotes(member, options.note));
     if (format === 'docx') {
@@ -104,10 +104,10 @@ export const exportNotes = subcommand({
 export const backup = subcommand({
   operands: 'PATH',
   description:
-    'Saves all notes with their history and attachments in one file, and prints its path. Needs no majority.\n' +
+    'Saves all notes with their history and attachments in one file, and prints its path. Works without a majority.\n' +
     'A backup covers one group: private notes and other groups each need their own.\n' +
-    'If PATH is a folder, the file gets the name of the group and the date. It replaces a backup of the same group from\n' +
-    'that day. The backup of another group always stays: in a folder, the new file then gets a number.\n' +
+    "If PATH is a folder, the file is named after the group and the date, and replaces that day's backup of the same group.\n" +
+    "Another group's backup is never overwritten: in a folder, a number is added to the new file's name instead.\n" +
     'With --yes, a damaged file at PATH, or the one from which the group was restored, is kept under another name.',
   examples: ['raftpad backup /media/stick', 'raftpad backup camp.raftpad'],
   options: { ...yesOption, ...memberOptions },
@@ -118,7 +118,7 @@ export const backup = subcommand({
       given.endsWith('/') || given.endsWith(path.sep) || (existsSync(target) && statSync(target).isDirectory());
     if (!isFolder && !target.toLowerCase().endsWith(backupExtension) && existsSync(target))
       await terminal.confirm(
-        `The backup replaces ${target}, whose name does not end in ${backupExtension}.`,
+        `The backup will replace ${target}, whose name does not end in ${backupExtension}.`,
         options.yes,
       );
     const name = `${safeFileName(groupNameOf(status) ?? '') || 'Raftpad'} ${localTime(Date.now()).slice(0, 10)}`;
@@ -126,7 +126,7 @@ export const backup = subcommand({
       ? saveInFolder(member, terminal, path.join(target, name))
       : saveOrSetAside(member, terminal, target, options.yes));
     reportWritten(result.path, result, terminal);
-    if (result.keptAs !== undefined) terminal.remark(`The earlier file is kept as ${result.keptAs}.`);
+    if (result.keptAs !== undefined) terminal.remark(`The previous file was kept as ${result.keptAs}.`);
     warnOfProblems(status, terminal);
     return 'done';
   },
@@ -178,7 +178,7 @@ async function saveOrSetAside(
     return await saveAs(member, terminal, file);
   } catch (error) {
     if (!(error instanceof CommandFailure) || error.details['canSetAside'] !== true) throw error;
-    const consequence = `${file} is damaged, or this group was restored from it. The backup keeps it under another name.`;
+    const consequence = `${file} is damaged, or this group was restored from it. It will be kept under another name.`;
     await terminal.confirm(consequence, isConfirmed, error.details);
     return await saveAs(member, terminal, file, true);
   }
@@ -237,7 +237,7 @@ async function importReview(member: RunningMember, terminal: Terminal, file: str
 
 /** An import fails if it found files and understood none. A folder with only hidden files, such as `.DS_Store`, counts as empty. */
 function failureOf({ cancelled, imported, skipped, remarks }: ImportReport): string | null {
-  if (cancelled === true) return 'The import was stopped. The same command continues it.';
+  if (cancelled === true) return 'The import was stopped. Run the same command again to resume.';
   if (imported.length + skipped > 0 || remarks.every(({ kind }) => kind === 'hidden')) return null;
   const failure = 'None of the files could be imported.';
   return remarks.some(({ kind }) => kind === 'other-file') ? `${failure} ${conversionAdvice}` : failure;
@@ -267,6 +267,6 @@ function reportWritten(written: string, result: { readonly missingImages: number
   terminal.result(result, [written]);
   if (result.missingImages > 0)
     terminal.remark(
-      `This member has not received ${counted(result.missingImages, 'attachment')}, so the copy lacks them.`,
+      `This member has not received ${counted(result.missingImages, 'attachment')}, so the copy is incomplete.`,
     );
 }

@@ -13,7 +13,7 @@ const maxSuggestions = 10;
  */
 export async function findNote(member: RunningMember, wanted: string): Promise<string> {
   // An unset variable of the shell must not choose the note without a title.
-  if (wanted.trim() === '') throw new CommandFailure('usage', 'The title is empty. Name a note without one by its ID.');
+  if (wanted.trim() === '') throw new CommandFailure('usage', 'The title is empty. For an untitled note, use its ID.');
   const notes = await candidatesFor(member, wanted);
   const rules: readonly ((line: NoteLine) => boolean)[] = [
     ({ note }) => note === wanted,
@@ -27,7 +27,7 @@ export async function findNote(member: RunningMember, wanted: string): Promise<s
     throw withCandidates('ambiguous', `Several notes are called “${wanted}”. Use an ID:`, [first, ...others]);
   }
   const similar = notes.filter(({ title }) => plainName(title).includes(plainName(wanted))).slice(0, maxSuggestions);
-  const advice = similar.length === 0 ? '“raftpad list” prints all notes.' : 'These have a similar title:';
+  const advice = similar.length === 0 ? '“raftpad list” shows all notes.' : 'These have a similar title:';
   throw withCandidates('notFound', `No note has the title or ID “${wanted}”. ${advice}`, similar);
 }
 

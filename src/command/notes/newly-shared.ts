@@ -10,7 +10,7 @@ export async function remarkShared(
 ): Promise<void> {
   if (shared === undefined) return;
   const titles = (await titlesOf(member, shared)).join(', ');
-  terminal.remark(`Visitors in a browser now get ${titles}. “raftpad share --list” prints the links.`);
+  terminal.remark(`Visitors can now see ${titles}. “raftpad share --list” prints the links.`);
 }
 
 /** Returns each title in quotes. */

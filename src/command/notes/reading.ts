@@ -10,9 +10,9 @@ const maxTasks = 20_000;
 export const list = subcommand({
   operands: '',
   description:
-    'Lists the notes, last changed first: the ID, the time of the change and the title, with tabs between them.',
+    'Lists notes, most recently changed first. Prints the ID, modification time and title, separated by tabs.',
   examples: ['raftpad list --tag travel | cut -f3'],
-  options: { tag: { value: 'TAG', help: 'only the notes with this tag' }, ...memberOptions },
+  options: { tag: { value: 'TAG', help: 'list only notes with this tag' }, ...memberOptions },
   async run({ options, terminal }) {
     const { member } = await findMember(options);
     let { notes } = await member.call('notes.list', {});
@@ -27,10 +27,10 @@ export const list = subcommand({
 
 export const cat = subcommand({
   operands: 'NOTE',
-  description: 'Prints the Markdown of a note. NOTE is its title or ID.',
+  description: 'Prints a note as Markdown. NOTE is its title or ID.',
   examples: ['raftpad cat "Fridge log" | tail -n 5'],
   options: {
-    committed: { help: 'print the newest text that a majority has, and fail without a majority' },
+    committed: { help: 'print the latest committed text (fails without a majority)' },
     ...memberOptions,
   },
   async run({ operands: [wanted = ''], options, terminal }) {
@@ -48,8 +48,8 @@ export const search = subcommand({
   operands: 'WORD…',
   dashedOperand: /^-[^-]/,
   description:
-    'Searches as the app does, also for "phrases", tag:NAME and is:task. -WORD leaves notes out.\n' +
-    'Prints the ID, the title and the first match of each note, with tabs between them. The best note comes first.',
+    'Searches with the same syntax as the app: "phrases", tag:NAME, is:task, and -WORD to exclude notes.\n' +
+    "Prints each note's ID, title and first match, separated by tabs. The best match comes first.",
   examples: ['raftpad search boats tag:travel', 'raftpad search tents -draft | head -n 3'],
   options: memberOptions,
   async run({ operands, options, terminal }) {
@@ -64,17 +64,17 @@ export const search = subcommand({
 export const tasks = subcommand({
   operands: '[NOTE]',
   description:
-    'Lists the open tasks of all notes, or of one. Those for this laptop come first, and then they follow by date.\n' +
-    'Prints the date, the title of the note and the task, with tabs between them.',
+    'Lists the open tasks in all notes or in one note. Your own tasks come first, then tasks are sorted by date.\n' +
+    'Prints the date, note title and task, separated by tabs.',
   examples: ['raftpad tasks --mine', 'raftpad tasks Minutes'],
-  options: { mine: { help: 'only the tasks that mention the name of this laptop' }, ...memberOptions },
+  options: { mine: { help: "list only tasks that mention this laptop's name" }, ...memberOptions },
   async run({ operands: [wanted], options, terminal }) {
     const { member } = await findMember(options);
     const note = wanted === undefined ? undefined : await findNote(member, wanted);
     const result = await member.call('tasks.list', { note, mine: options.mine, limit: maxTasks });
     const rows = result.tasks.map(({ due, title, text }) => [due ?? '-', title, text].map(oneLine).join('\t'));
     terminal.result(result, rows);
-    if (result.total > rows.length) terminal.remark(`These are the first ${rows.length} of ${result.total} tasks.`);
+    if (result.total > rows.length) terminal.remark(`Showing the first ${rows.length} of ${result.total} tasks.`);
     return 'done';
   },
 });

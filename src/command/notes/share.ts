@@ -10,21 +10,21 @@ import { findNote } from './find-note.ts';
 import { titlesOf } from './newly-shared.ts';
 
 const durations: readonly VisitDuration[] = ['hour', 'day', 'week'];
-const verbs = { read: 'read', suggest: 'read and comment on', write: 'read and change' } as const;
+const verbs = { read: 'read', suggest: 'read and comment on', write: 'read and edit' } as const;
 
 const shareOptions = {
-  tag: { value: 'TAG', help: 'share the notes with this tag or a tag below it, also those that get it later' },
+  tag: { value: 'TAG', help: 'share notes with this tag or a nested tag, including notes tagged later' },
   all: { help: 'share all notes' },
   lab: { help: 'share the practice lab, which shows no notes' },
-  write: { help: 'let visitors change the notes (default: they only read)' },
+  write: { help: 'let visitors edit the notes (default: read-only)' },
   suggest: { help: 'let visitors comment and suggest changes, but not change the text' },
-  for: { value: 'TIME', help: 'end the link after an hour, a day or a week: hour, day or week (default: hour)' },
+  for: { value: 'TIME', help: 'how long the link is valid: hour, day or week (default: hour)' },
   list: {
-    help: 'print the ID, rights, end, number of visitors, subject and address of each link, and name those of other laptops',
+    help: "list each link's ID, access, expiry, visitor count, scope and URL, and mention other laptops' links",
   },
-  now: { value: 'NOTE', help: 'share a note that still waits for a link' },
-  extend: { value: 'ID', help: 'move the end of this link by the time of --for. Its code stays the same' },
-  end: { value: 'ID', help: 'end this link and disconnect its visitors. “all” ends every link' },
+  now: { value: 'NOTE', help: 'immediately share a note that is waiting to be shared' },
+  extend: { value: 'ID', help: 'extend this link by the duration in --for, keeping its URL and QR code' },
+  end: { value: 'ID', help: 'revoke this link and disconnect its visitors (“all” revokes every link)' },
   ...memberOptions,
 } as const;
 
@@ -34,7 +34,7 @@ export const share = subcommand({
   operands: '[NOTE]',
   description:
     'Shares a note, a tag, all notes or the practice lab with browsers on this network. Prints the link and its QR code.\n' +
-    'The member serves the link until it ends, also after a restart.',
+    'The member serves the link until it expires, even after a restart.',
   examples: [
     'raftpad share "Shopping list" --write --for week',
     'raftpad share --tag handouts',
@@ -62,14 +62,14 @@ function requireOneTask({ operands: [note], options }: ShareInvocation): void {
   if (tasks.filter(Boolean).length !== 1)
     throw new CommandFailure(
       'usage',
-      'Name one of NOTE, --tag TAG, --all, --lab, --list, --now NOTE, --extend ID and --end ID.',
+      'Specify one of NOTE, --tag TAG, --all, --lab, --list, --now NOTE, --extend ID or --end ID.',
     );
-  if (otherRight !== undefined) throw new CommandFailure('usage', 'Name only one of --write and --suggest.');
+  if (otherRight !== undefined) throw new CommandFailure('usage', 'Use either --write or --suggest, not both.');
   if ((list || now !== undefined || end !== undefined) && (right ?? options.for) !== undefined)
-    throw new CommandFailure('usage', `${right ?? '--write'} and --for belong to a new link.`);
+    throw new CommandFailure('usage', `${right ?? '--write'} and --for apply only to a new link.`);
   if (right === undefined) return;
-  if (extend !== undefined) throw new CommandFailure('usage', `${right} belongs to a new link.`);
-  if (lab) throw new CommandFailure('usage', `The practice lab has no notes, so it takes no ${right}.`);
+  if (extend !== undefined) throw new CommandFailure('usage', `${right} applies only to a new link.`);
+  if (lab) throw new CommandFailure('usage', `The practice lab has no notes, so ${right} does not apply.`);
 }
 
 async function createLink(invocation: ShareInvocation): Promise<void> {
@@ -83,20 +83,22 @@ async function createLink(invocation: ShareInvocation): Promise<void> {
   const [url, ...otherUrls] = link.urls;
   terminal.result(link, link.urls.slice(0, 1));
   if (url === undefined) {
-    terminal.remark('This computer has no network. Once it has one, “raftpad share --list” prints the link.');
+    terminal.remark('This computer is not on a network. Once it is, run “raftpad share --list” to see the link.');
   } else if (!terminal.isJson) {
     terminal.picture(renderUnicodeCompact(url, { ecc: 'L', border: 4 }));
     terminal.remark('Scan the code with a phone on the same Wi-Fi. If nothing opens, turn off mobile data.');
-    for (const other of otherUrls) terminal.remark(`Another address of this computer: ${other}`);
+    for (const other of otherUrls) terminal.remark(`Another address for this computer: ${other}`);
   }
   terminal.remark(rightsOf(link, status.self.name).join('\n'));
-  terminal.remark(`The link ends at ${localTime(link.expiresAtMs)}, or with “raftpad share --end ${link.visit}”.`);
+  terminal.remark(
+    `The link expires at ${localTime(link.expiresAtMs)}. To revoke it sooner, run “raftpad share --end ${link.visit}”.`,
+  );
   if (!options.lab) warnOfProblems(status, terminal);
 }
 
 function durationOf({ options }: ShareInvocation): VisitDuration {
   const duration = durations.find((each) => each === (options.for ?? 'hour'));
-  if (duration === undefined) throw new CommandFailure('usage', '--for takes hour, day or week.');
+  if (duration === undefined) throw new CommandFailure('usage', '--for must be hour, day or week.');
   return duration;
 }
 
@@ -114,14 +116,14 @@ function rightsOf({ scope, access, notes }: VisitLine, hostName: string): string
       : 'these notes, including their comments and %%remarks%%';
   const sentences = [
     `Anyone with this link can ${verbs[access]} ${subject}.`,
-    'So can someone who tampers with this network. For secrets, use the app.',
+    'So can anyone who tampers with this network, so use the app for confidential notes.',
   ];
   if (scope.type === 'tag')
     sentences.push(
-      `#${scope.tag} has ${counted(notes.length, 'note')} now. Every note that gets it, or a tag below it, is shared too. A typed tag counts when it is finished.`,
+      `#${scope.tag} has ${counted(notes.length, 'note')} now. Notes that get this tag or a nested tag later are shared too, once the tag is fully typed.`,
     );
   if (scope.type === 'all') sentences.push('Every new note is shared too.');
-  if (access === 'write') sentences.push(`What visitors write appears under the name ${hostName} in the history.`);
+  if (access === 'write') sentences.push(`Edits by visitors appear under the name ${hostName} in the history.`);
   return sentences;
 }
 
@@ -133,7 +135,7 @@ async function listLinks(member: RunningMember, terminal: Terminal): Promise<voi
   terminal.result(list, await Promise.all(rows));
   if (terminal.isJson) return;
   for (const { visit } of list.visits.filter(({ endsSoon }) => endsSoon))
-    terminal.remark(`A link ends within five minutes. “raftpad share --extend ${visit}” gives it another hour.`);
+    terminal.remark(`A link expires within five minutes. “raftpad share --extend ${visit}” gives it another hour.`);
   // Scripts pass each row to --end, which works only for the links of this laptop.
   for (const link of list.elsewhere ?? []) terminal.remark(await sentenceAbout(member, link));
   const links = [...list.visits, ...(list.elsewhere ?? [])];
@@ -142,26 +144,26 @@ async function listLinks(member: RunningMember, terminal: Terminal): Promise<voi
   const named = async (notes: string[]): Promise<string> => (await titlesOf(member, notes)).join(', ');
   if (typed.length > 0)
     terminal.remark(
-      `Not shared until the tag is finished: ${await named(typed)}. “raftpad share --now NOTE” does not wait.`,
+      `Not shared until the tag is finished: ${await named(typed)}. To share one immediately, run “raftpad share --now NOTE”.`,
     );
-  if (held.length > 0) terminal.remark(`Not shared without “raftpad share --now NOTE”: ${await named(held)}.`);
+  if (held.length > 0) terminal.remark(`Not shared until you run “raftpad share --now NOTE”: ${await named(held)}.`);
 }
 
 /** Returns, for example, `Ana shares #work to read, until 2026-03-14 10:00. Visitors: Mia.` */
 async function sentenceAbout(member: RunningMember, link: GroupVisitLine): Promise<string> {
   const { host, scope, access, expiresAtMs, visitors } = link;
   const shares = `${host.name} shares ${await subjectOf(member, scope)}`;
-  if (access === null || expiresAtMs === null) return `${shares}, with an older Raftpad.`;
+  if (access === null || expiresAtMs === null) return `${shares}, using an older version of Raftpad.`;
   const readers = host.connected
     ? `Visitors: ${visitors.map(({ name }) => name).join(', ') || 'none'}.`
-    : 'That laptop is away.';
+    : 'That laptop is offline.';
   return `${shares} to ${access}, until ${localTime(expiresAtMs)}. ${readers}`;
 }
 
 async function shareNow(member: RunningMember, wanted: string, terminal: Terminal): Promise<void> {
   const result = await member.call('visits.shareNow', { notes: [await findNote(member, wanted)] });
   terminal.result(result, [
-    result.shared.length > 0 ? 'The note is shared.' : 'No link waits for this note. Nothing was changed.',
+    result.shared.length > 0 ? 'The note is shared.' : 'This note is not waiting to be shared. Nothing was changed.',
   ]);
 }
 

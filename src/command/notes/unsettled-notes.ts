@@ -1,11 +1,12 @@
 import { openQuestionKinds, type UnsettledNote } from '../../api/import-export/open-questions.ts';
 import { oneLine, type Terminal } from '../shared/terminal.ts';
 
-const words = { versions: 'two versions', doubts: 'merged place to read', suggestions: 'suggestion' };
+const words = { versions: 'conflict', doubts: 'merge to review', suggestions: 'suggestion' };
 
 /** Names the exported notes that have open questions. */
 export function remarkUnsettled(terminal: Terminal, notes: readonly UnsettledNote[], untitled: string): void {
-  if (notes.length > 0) terminal.remark('Some questions are still open. Settle them in the app, and export again:');
+  if (notes.length > 0)
+    terminal.remark('Some notes still need review. Resolve these items in the app, then export again:');
   for (const note of notes) {
     const counts = openQuestionKinds.filter((kind) => note[kind] > 0).map((kind) => `${note[kind]} × ${words[kind]}`);
     terminal.remark(oneLine(`  ${note.title || untitled}: ${counts.join(', ')}`));

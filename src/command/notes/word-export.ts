@@ -28,15 +28,15 @@ const maxNamedNotes = 3;
 
 const lossWords: Readonly<Record<WordLossKind, string>> = {
   'missing-pictures': 'images that this member has not received: left out',
-  'unconverted-pictures': 'WebP images: left out. The export of the window converts them',
-  'web-pictures': 'images on the web: only their links',
-  files: 'attached files: only their names',
-  diagrams: 'diagrams: their source. The export of the window draws them',
-  formulas: 'formulas that Word cannot show: their source',
-  links: 'links to notes outside the file, or that cannot open: only their text',
-  comments: 'comments: left out. --comments includes them',
-  suggestions: 'suggestions that cannot be tracked changes: comments',
-  remarks: 'unprinted remarks: left out',
+  'unconverted-pictures': 'WebP images: left out. Export from the app to convert them',
+  'web-pictures': 'web images: exported as links',
+  files: 'attached files: names only',
+  diagrams: 'diagrams: exported as source. Export from the app to render them',
+  formulas: 'formulas that Word cannot show: exported as source',
+  links: 'broken links and links to notes outside the file: exported as plain text',
+  comments: 'comments: left out. Use --comments to include them',
+  suggestions: 'suggestions that cannot be tracked changes: exported as comments',
+  remarks: 'hidden remarks: left out',
   properties: 'properties: left out',
 };
 
@@ -54,7 +54,7 @@ export async function exportToWord(member: RunningMember, terminal: Terminal, re
     throw new CommandFailure('cannotWrite', `Nothing was saved. Choose another folder. (${String(error)})`);
   });
   terminal.result({ path: file, notes, losses, ...(unsettled.length > 0 && { unsettled }) }, [file]);
-  if (losses.length > 0) terminal.remark('The Word file does not carry everything:');
+  if (losses.length > 0) terminal.remark('Some content could not be fully exported to Word:');
   for (const loss of losses) terminal.remark(oneLine(lossLine(loss, notes > 1)));
   remarkUnsettled(terminal, unsettled, request.untitled);
 }

@@ -10,7 +10,7 @@ import { findNote } from './find-note.ts';
 import { remarkShared } from './newly-shared.ts';
 
 const committedOption = {
-  committed: { help: 'wait until a majority has the text, or for 10 s without progress' },
+  committed: { help: 'wait until a majority has stored the text (gives up after 10 s without progress)' },
 } as const;
 
 export const create = subcommand({
@@ -22,7 +22,7 @@ export const create = subcommand({
     const { member, status } = await findMember(options);
     const text = await textOfNewNote(words, options.file);
     if (text.length > limits.noteLength)
-      throw new CommandFailure('refused', 'A note has at most a million characters. Nothing was created.');
+      throw new CommandFailure('refused', 'A note can have at most a million characters. Nothing was created.');
     const { notes } = await member.call('notes.list', {});
     const { committed } = options;
     const created = await member.call('notes.create', { title });
@@ -32,10 +32,10 @@ export const create = subcommand({
     const shared = written.shared ?? created.shared;
     await remarkShared(member, terminal, shared);
     if (text === '' && committed && created.index === null)
-      throw new CommandFailure('unconfirmed', 'The note is saved here, and waits for a majority.', { note });
+      throw new CommandFailure('unconfirmed', 'The note is saved locally and is waiting for a majority.', { note });
     terminal.result({ note, title, shared }, [note]);
     if (notes.some((other) => isSameName(other.title, title)))
-      terminal.remark('Another note has this title too, so name the new one by its ID.');
+      terminal.remark('Another note has the same title, so refer to the new one by its ID.');
     warnOfProblems(status, terminal);
     return 'done';
   },
@@ -44,7 +44,7 @@ export const create = subcommand({
 export const append = subcommand({
   operands: 'NOTE [TEXT…]',
   description:
-    'Adds whole lines to the end of a note, also while people type in it. NOTE is its title or ID.\n' +
+    'Adds whole lines to the end of a note, even while others are editing it. NOTE is its title or ID.\n' +
     'Without TEXT, the lines come from --file, or from standard input as they arrive.',
   examples: ['raftpad append Shopping "- [ ] Milk"', 'tail -f sensor.log | raftpad append "Fridge log"'],
   options: { ...fileOption, ...committedOption, ...memberOptions },
@@ -82,7 +82,7 @@ async function* linesToAppend(
     const text = await readInput(file);
     if (text !== '') yield text;
   } else {
-    if (process.stdin.isTTY) terminal.remark('Type the lines. Ctrl+D ends, or Ctrl+Z on Windows.');
+    if (process.stdin.isTTY) terminal.remark('Type the lines to add, then press Ctrl+D (Ctrl+Z on Windows).');
     yield* readInputLines();
   }
 }

@@ -74,7 +74,7 @@ async function* decoded(input: AsyncIterable<Buffer>): AsyncGenerator<string> {
       return decoder.decode(bytes, { stream: bytes !== undefined });
     } catch {
       const advice = '“raftpad import” reads files in other encodings.';
-      throw new CommandFailure('usage', `The input is not text in UTF-8. Nothing more was written. ${advice}`);
+      throw new CommandFailure('usage', `The input is not valid UTF-8. Nothing more was written. ${advice}`);
     }
   };
   for await (const bytes of input) yield decode(bytes);
@@ -82,6 +82,6 @@ async function* decoded(input: AsyncIterable<Buffer>): AsyncGenerator<string> {
 }
 
 function withinLimit(text: string): string {
-  if (text.length > maxLength) throw new CommandFailure('refused', 'The input is too long, and was left out.');
+  if (text.length > maxLength) throw new CommandFailure('refused', 'The input is too long and was not added.');
   return text;
 }

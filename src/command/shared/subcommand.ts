@@ -48,7 +48,7 @@ export interface TranslatedHelp<Option extends string = string> {
 export type Subcommand = (name: string, args: readonly string[]) => Promise<number>;
 
 /** The option of each subcommand that calls `Terminal.confirm`. */
-export const yesOption = { yes: { help: 'do not ask before a step that loses something' } } as const;
+export const yesOption = { yes: { help: 'skip the confirmation for destructive actions' } } as const;
 
 /** Texts such as `- [ ] Milk`, `-4 degrees` and `---` begin like options. No argument can contain the mask. */
 const textWithDash = /^-(?!-?[a-z]|-$)/i;
@@ -120,7 +120,7 @@ function parse<Options extends OptionTable>(
   if (missing !== undefined) throw mistake(`${missing.replace('…', '')} is missing.`);
   if (operands.length > expected.length && !declaration.operands.includes('…'))
     throw mistake(
-      `“${operands[expected.length] ?? ''}” is one argument too many. Put quotes around a text with spaces.`,
+      `“${operands[expected.length] ?? ''}” is one argument too many. Put quotes around text that contains spaces.`,
     );
   return { operands, options: Object.fromEntries(values) as OptionValues<Options> };
 }
@@ -138,7 +138,7 @@ function typesOf(options: OptionTable): NonNullable<ParseArgsConfig['options']> 
 /** Node advises `--` before an unknown option, which PowerShell may just have removed. */
 function explanationOf({ code, message }: NodeJS.ErrnoException): string {
   if (code !== 'ERR_PARSE_ARGS_UNKNOWN_OPTION') return message;
-  return `${message.replace(/\. To specify.*/s, '')}. If this is a text, put '--' before it, with the quotes.`;
+  return `${message.replace(/\. To specify.*/s, '')}. If you meant it as text, put '--' before it, with the quotes.`;
 }
 
 const unmasked = (argument: string): string => argument.replace(mask, '');

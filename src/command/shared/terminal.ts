@@ -71,7 +71,7 @@ export class Terminal {
   async confirm(consequence: string, isConfirmed: boolean, details?: CommandFailure['details']): Promise<void> {
     if (isConfirmed) return;
     if (!process.stdin.isTTY || !process.stderr.isTTY)
-      throw new CommandFailure('refused', `${consequence}\nNothing was changed. Add --yes to do this.`, details);
+      throw new CommandFailure('refused', `${consequence}\nNothing was changed. Add --yes to confirm.`, details);
     this.remark(consequence);
     process.stderr.write('Go on? [y/N] ');
     const { createInterface } = await import('node:readline');

@@ -284,7 +284,7 @@ export class LogApplier implements Replica {
 
   stepFailed(error: unknown): void {
     console.error('raftpad: a fault in this member:', error);
-    const message = `A fault in Raftpad stopped this member: ${messageOf(error)}. Everything that was saved is still there.`;
+    const message = `A bug in Raftpad stopped this member: ${messageOf(error)}. Everything that was saved is still there.`;
     this.#parts.events.halt(new ApiError('internal', message));
   }
 

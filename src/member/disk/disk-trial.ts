@@ -28,7 +28,7 @@ export async function requireRoom(
 export function unchangedError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   const message = isDiskFull(error)
-    ? 'The disk of this laptop is too full for this. Nothing was changed. Free some disk space, and try again.'
-    : `The disk of this laptop has failed: ${messageOf(error).replace(/\.$/, '')}. Nothing was changed. Check the disk, and try again.`;
+    ? 'There is not enough disk space on this laptop. Nothing was changed. Free some disk space and try again.'
+    : `This laptop's disk has failed: ${messageOf(error).replace(/\.$/, '')}. Nothing was changed. Check the disk, and try again.`;
   return new ApiError('storage-failed', message);
 }

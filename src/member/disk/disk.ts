@@ -100,20 +100,20 @@ export class Disk {
 export const ownDiskFullError = (): ApiError =>
   new ApiError(
     'disk-full',
-    'The disk of this laptop is full, so changes are rejected. All saved notes are safe. Free some disk space, and writing continues automatically.',
+    "This laptop's disk is full, so changes are rejected. All saved notes are safe. Free some disk space, and saving will resume automatically.",
   );
 
 /** Unlike `ownDiskFullError`, this is no refusal: the change is made. */
 export const filledWhileSavingError = (): ApiError =>
   new ApiError(
     'disk-full',
-    'The disk of this laptop is full. The change is made but not saved yet, so do not repeat it. Free some disk space, and writing continues automatically.',
+    "This laptop's disk is full. The change was applied but is not saved yet, so do not repeat it. Free some disk space, and saving will resume automatically.",
   );
 
 export const otherDisksFullError = (): ApiError =>
   new ApiError(
     'disk-full',
-    'The disks of too many laptops of the cluster are full, so changes are rejected. Free disk space on one of them, and writing continues automatically.',
+    'Too many laptops in the cluster have full disks, so changes are rejected. Free disk space on one of them, and saving will resume automatically.',
   );
 
 /** Explains to a person how to fix an I/O error in the data directory `path`. Null: the error has another cause. */
@@ -122,9 +122,9 @@ export function diskAdvice(error: unknown, path: string): string | null {
   switch (errorCode(error) ?? '') {
     case 'ENOSPC':
     case 'EDQUOT':
-      return `The disk is full: ${path} has no room for the few bytes that Raftpad writes at its start. All saved notes are safe. Free some disk space, then start Raftpad again.`;
+      return `The disk is full: ${path} has no room for the few bytes that Raftpad writes at startup. All saved notes are safe. Free some disk space, then start Raftpad again.`;
     case 'EROFS':
-      return `The disk with ${path} is read-only. The operating system may have found a fault in it. All saved notes are safe. Check the disk, or have it mounted for writing, then start Raftpad again.`;
+      return `The disk containing ${path} is read-only. The operating system may have found errors on it. All saved notes are safe. Check the disk, or remount it as writable, then start Raftpad again.`;
     case 'EACCES':
     case 'EPERM':
       return `Raftpad has no permission to read or write ${file}. All saved notes are safe. Make this account the owner of that file and of everything in ${path} (running Raftpad with sudo changes the owner), then start Raftpad again.`;

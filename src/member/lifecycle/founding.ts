@@ -63,7 +63,7 @@ export class Founding {
   async startAnew(clusterName: string | undefined): Promise<string> {
     const { directory, record, clock } = this.#parts;
     const { readOnly } = this.#current;
-    if (readOnly === null) throw new ApiError('refused', 'The cluster of this laptop is not damaged.');
+    if (readOnly === null) throw new ApiError('refused', "This laptop's cluster is not damaged.");
     const keptIn = await unusedDamagedPath(directory, clock.dateMs());
     const anew = { keptIn, clusterName: clusterName ?? readOnly.phase().clusterName };
     const backup = { isNeeded: false };
@@ -123,7 +123,8 @@ export class Founding {
         anew: undefined,
       });
     } catch (error) {
-      const kept = 'This laptop is in no cluster now, and keeps a copy of each one that it has left. Try again.';
+      const kept =
+        'This laptop is no longer in a cluster, but has an archived copy of each one that it has left. Try again.';
       throw new ApiError('storage-failed', `The new cluster could not start: ${messageOf(error)}. ${kept}`);
     }
     return await this.#current.enter().catch((error: unknown) => {
@@ -133,7 +134,7 @@ export class Founding {
 
   /** `member.json` has the decision, so the next start completes the new cluster. */
   #halt(error: unknown): ApiError {
-    const message = `The new cluster could not start: ${messageOf(error)}. Its notes are safe, and the next start continues.`;
+    const message = `The new cluster could not start: ${messageOf(error)}. Its notes are safe, and Raftpad will try again at the next startup.`;
     const failure = new ApiError('storage-failed', message);
     this.#parts.events.halt(failure);
     return failure;

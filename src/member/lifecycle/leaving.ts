@@ -201,5 +201,5 @@ function bytesToLeave({ parts: { documents } }: Cluster): number {
 const unfinishedError = (error: unknown): ApiError =>
   new ApiError(
     'storage-failed',
-    `This laptop is leaving its cluster, but its disk has failed: ${messageOf(error)}. No note is lost, and the next start completes the kept copy.`,
+    `This laptop is leaving its cluster, but its disk has failed: ${messageOf(error)}. No notes were lost, and archiving will finish at the next startup.`,
   );

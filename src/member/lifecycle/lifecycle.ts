@@ -113,7 +113,7 @@ export class Lifecycle implements ClusterEntry {
     if (this.#selfRepair.phase() !== null) throw damagedError();
     if (this.readOnly !== null) throw readOnlyError();
     if (this.cluster !== null) {
-      throw new ApiError('already-a-member', 'This laptop is in a cluster already. Leave it first.');
+      throw new ApiError('already-a-member', 'This laptop is already in a cluster. Leave it first.');
     }
   }
 

@@ -24,7 +24,7 @@ export class Migration {
       this.#complete(cluster).catch((error: unknown) => {
         if (cluster.parts.events.isOver) return;
         console.error(
-          `raftpad: the previous laptop's unsent work stays in its kept copy until the next start: ${messageOf(error)}`,
+          `raftpad: the previous laptop's unsent work stays in its archived copy until the next start: ${messageOf(error)}`,
         );
       });
     });

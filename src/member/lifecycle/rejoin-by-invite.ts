@@ -36,7 +36,7 @@ export class RejoinByInvite {
     return this.#current.transitions.run(async () => {
       const target = this.targetOf(invitation);
       if (target === null)
-        throw new ApiError('already-a-member', 'This laptop is in the cluster of the invite already.');
+        throw new ApiError('already-a-member', 'This laptop is already in the cluster that this invite is for.');
       await requireRoom(this.#parts.directory);
       const needsApproval = this.#needsApproval(target);
       // A request that waits for a person could admit this laptop a second time.

@@ -51,7 +51,10 @@ export async function saveBackup(
   const { notes: state, cluster, waiting, missing } = source;
   const captured = source.capture();
   if (captured === null) {
-    throw new ApiError('refused', 'This laptop has received no notes of its cluster yet. Wait until it has caught up.');
+    throw new ApiError(
+      'refused',
+      'This laptop has not received any notes from its cluster yet. Wait until it has caught up.',
+    );
   }
   const { index } = captured;
   const notes = state.notes().length;

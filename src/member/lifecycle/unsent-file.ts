@@ -43,9 +43,9 @@ export class UnsentFile {
       if (clusterId !== this.#clusterId)
         throw new ApiError('not-a-member', 'This laptop is not in that cluster. Nothing was changed.');
       if (bytes.length > mostBytes)
-        throw new ApiError('too-large', 'Unsent words can take 8 MiB. Nothing was changed. Send or discard some.');
+        throw new ApiError('too-large', 'Unsent text is limited to 8 MiB. Nothing was changed. Send or discard some.');
       await writeFileDurably(this.#path, bytes, this.#parts.directory.files).catch((error: unknown) => {
-        throw new ApiError('file-unwritable', `The unsent words were not saved: ${messageOf(error)}`);
+        throw new ApiError('file-unwritable', `The unsent text was not saved: ${messageOf(error)}`);
       });
     });
   }

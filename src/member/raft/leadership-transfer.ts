@@ -55,7 +55,7 @@ function lateError(reason: RetryableReason, timeoutMs: number): ApiError {
     case 'not-leader':
       return noMajorityError();
     case 'leadership-lost':
-      return timeoutError('The transfer of leadership', timeoutMs);
+      return timeoutError('The leadership transfer', timeoutMs);
     case 'change-in-progress':
     case 'term-not-yet-committed':
     case 'transfer-in-progress':

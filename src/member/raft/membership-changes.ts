@@ -139,7 +139,7 @@ export class MembershipChanges {
   }
 
   #lateError(request: ChangeRequest, timeoutMs: number): ApiError {
-    if (request.inDoubt || this.#inFlight.includes(request)) return timeoutError('The change of membership', timeoutMs);
+    if (request.inDoubt || this.#inFlight.includes(request)) return timeoutError('The membership change', timeoutMs);
     return request.refusal === 'not-leader' ? noMajorityError() : busyError();
   }
 }

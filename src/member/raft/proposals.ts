@@ -90,7 +90,7 @@ export class Proposals {
       waiter.settle(
         new ApiError(
           'timeout',
-          'The cluster has decided this, but this laptop was away and does not know the result. Look at the present state.',
+          'The cluster processed this change while this laptop was offline, so the result is unknown. Check the current state.',
         ),
       );
     }
@@ -156,7 +156,7 @@ export function noEffectError(reason: NoEffectReason): ApiError {
   if (reason === 'too-many') {
     return new ApiError(
       'too-large',
-      `A limit of the group is reached, such as that of ${limits.notes.toLocaleString('en')} notes. Nothing was changed. Delete what is no longer needed.`,
+      `The group has reached a limit, such as the maximum of ${limits.notes.toLocaleString('en')} notes. Nothing was changed. Delete what is no longer needed.`,
     );
   }
   return new ApiError('refused', `Nothing was changed: ${reason.replaceAll('-', ' ')}.`);

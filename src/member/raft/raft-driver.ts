@@ -168,9 +168,12 @@ export class RaftDriver {
       case 'ok':
         break;
       case 'too-large':
-        throw new ApiError('too-large', 'This is more than one log entry may carry. Nothing was changed.');
+        throw new ApiError('too-large', 'This is too large for one log entry. Nothing was changed.');
       case 'too-many-waiting':
-        throw new ApiError('too-many-waiting', 'Too many changes wait for a majority already. Nothing was added.');
+        throw new ApiError(
+          'too-many-waiting',
+          'Too many changes are already waiting for a majority. Nothing was added.',
+        );
     }
     const sequence = asSequence(this.#nextSequence++);
     if (this.#batch.length === 0) queueMicrotask(() => this.#proposeBatch());
@@ -201,7 +204,7 @@ export class RaftDriver {
   }
 
   change(changes: readonly ConfigurationChange[], timeoutMs: number): Promise<ChangeOutcome> {
-    const lateError = (): ApiError => timeoutError('The change of membership', timeoutMs);
+    const lateError = (): ApiError => timeoutError('The membership change', timeoutMs);
     return this.#ask(this.#changes, timeoutMs, lateError, (request) => ({
       type: 'change',
       request,
@@ -211,7 +214,7 @@ export class RaftDriver {
 
   /** Asks the leader to transfer its leadership. `to` null: to the voter with the longest log. */
   transfer(to: MemberId | null, timeoutMs: number): Promise<TransferOutcome> {
-    const lateError = (): ApiError => timeoutError('The transfer of leadership', timeoutMs);
+    const lateError = (): ApiError => timeoutError('The leadership transfer', timeoutMs);
     return this.#ask(this.#transfers, timeoutMs, lateError, (request) => ({
       type: 'transfer',
       request,

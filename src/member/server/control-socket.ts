@@ -55,7 +55,7 @@ export async function serveControlSocket(
     if (sockets.size >= limits.connections) {
       socket.resume();
       socket.end(
-        `${JSON.stringify(failure(null, new ApiError('refused', `${limits.connections} programs are connected already.`)))}\n`,
+        `${JSON.stringify(failure(null, new ApiError('refused', `${limits.connections} programs are already connected.`)))}\n`,
       );
       return;
     }

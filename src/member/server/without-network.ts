@@ -16,5 +16,5 @@ export function withoutNetwork(handlers: Handlers): Handlers {
 }
 
 function refuse(): never {
-  throw new ApiError('refused', 'These notes are private: their member uses no network. Nothing was changed.');
+  throw new ApiError('refused', 'These notes are private, so networking is turned off for them. Nothing was changed.');
 }

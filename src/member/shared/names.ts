@@ -4,7 +4,10 @@ import { ApiError } from '../errors.ts';
 /** Throws ApiError `invalid-request` if a laptop or a cluster cannot have this name. */
 export function requireName(name: string): void {
   if (isName(name)) return;
-  throw new ApiError('invalid-request', 'A name is one line of up to 80 characters, without control characters.');
+  throw new ApiError(
+    'invalid-request',
+    'A name must be a single line of up to 80 characters, without control characters.',
+  );
 }
 
 /**

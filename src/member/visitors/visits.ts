@@ -135,7 +135,7 @@ export class Visits {
     const link = { ...sharing, lifetime, secret, access, photos: [], comments: [], keys: await linkKeys(secret) };
     await this.#changes.run(async () => {
       if (this.#links.size >= maxLinks)
-        throw new ApiError('refused', `This laptop has ${maxLinks} links already. End one, and share again.`);
+        throw new ApiError('refused', `This laptop already has ${maxLinks} links. Revoke one and try again.`);
       try {
         await this.#openPort();
         await this.#save([...this.#links.values(), link]);
@@ -259,7 +259,10 @@ export class Visits {
   #running(id: string): VisitLink {
     const link = this.#links.get(id);
     if (link === undefined || this.#isOver(link))
-      throw new ApiError('refused', 'This link has ended, or is not from this laptop. Share again for a new one.');
+      throw new ApiError(
+        'refused',
+        'This link is no longer active, or belongs to another laptop. Share again to create a new one.',
+      );
     return link;
   }
 

@@ -137,7 +137,7 @@ describe.each(['ENOSPC', 'EIO'] as const)('after %s at any step', (code) => {
 
         if (message !== null)
           expect(message, at).toMatch(
-            /^ApiError: .*(Nothing (else )?was changed|is kept|is lost|are safe|keeps a copy)/,
+            /^ApiError: .*(Nothing (else )?was changed|is kept|were lost|are safe|has an archived copy)/,
           );
         const saysUnchanged = message?.includes('Nothing was changed') === true;
         if (halts.length > 0 || !saysUnchanged) {
@@ -163,7 +163,7 @@ it('an exit that could not move its files does not take those of the next cluste
   const spy = vi
     .spyOn(nodeFiles, 'rename')
     .mockImplementation((from, to) => (to.includes('left') ? Promise.reject(failure('EIO')) : rename(from, to)));
-  await expect(member.lifecycle.leaving.leave(departure)).rejects.toThrow('No note is lost');
+  await expect(member.lifecycle.leaving.leave(departure)).rejects.toThrow('No notes were lost');
   spy.mockRestore();
   await member.lifecycle.create('Next', undefined);
   await addNote(member, 'New');

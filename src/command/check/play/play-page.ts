@@ -21,7 +21,7 @@ export async function readPlayPage(folder: string, language: Language | null): P
   const labPage = await readFile(path.join(folder, 'index.html'), 'utf8').catch(() => {
     throw new CommandFailure(
       'notFound',
-      `The lab is missing in ${folder}. In a checkout, run: npm run build -- --command`,
+      `The lab is missing from ${folder}. In a checkout, run: npm run build -- --command`,
     );
   });
   const body = labPage

@@ -47,7 +47,8 @@ export async function servePlay(host: PlayHost): Promise<{ address: string; serv
     response.once('close', () => closed.abort());
     void replyTo(request, root, host, closed.signal)
       .catch((error: unknown) => {
-        if (request.complete && !closed.signal.aborted) console.error('raftpad: a request of the page failed.', error);
+        if (request.complete && !closed.signal.aborted)
+          console.error('raftpad: a request from the page failed.', error);
         return 500;
       })
       .then((reply) => {

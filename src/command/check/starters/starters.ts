@@ -23,7 +23,7 @@ export async function writeStarter(language: string): Promise<{ file: string; co
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const reason =
-      code === 'EEXIST' ? 'exists already, and was kept. Use another folder.' : `was not written: ${message}`;
+      code === 'EEXIST' ? 'already exists and was not overwritten. Use another folder.' : `was not written: ${message}`;
     throw new CommandFailure('cannotWrite', `${file} ${reason}`);
   }
   return { file, command: `raftpad check -- ${runner} ${file}` };

@@ -7,7 +7,7 @@ import type { ReportWords } from './en.ts';
 export const reportZhCN: ReportWords = {
   finding: findingInChinese,
   wrote: (file, command) => `已写出 ${file}。请补全其中的处理函数，然后运行：${command}`,
-  playing: '请在这台电脑的浏览器里打开这个地址，亲手操作你的 Raft。按 Ctrl+C 结束。',
+  playing: '请在这台电脑的浏览器里打开这个地址，手动操作你的 Raft。按 Ctrl+C 结束。',
   playingScenes: '正在运行预设场景…',
   running: (run, runs) => `第 ${run} 次运行，共 ${runs} 次`,
   shrinking: '正在寻找能显示损害的简短运行…',
@@ -19,7 +19,7 @@ export const reportZhCN: ReportWords = {
   advice: (text) => `建议：${text}`,
   noFault: (seed) => `用种子 ${seed} 没有发现问题。`,
   skipStages: (stage, seed) => `要跳过之前的阶段，请加上 --stage ${stage}。这次的种子是 ${seed}。`,
-  continueByHand: '要亲手继续这次运行，请加上 --play，再选择“打开失败的运行”。',
+  continueByHand: '要手动继续这次运行，请加上 --play，再选择“打开失败的运行”。',
   seeInLab: (command) => `在练习页查看这次运行：${command}`,
   link: (link) => `这次运行的链接：${link}`,
   notSaved: (reason) => `这次运行没有保存。请用 --out 指定另一个文件。${reason}`,

@@ -266,4 +266,7 @@ function movedLine(before: Text, position: number, after: Text): number | null {
 }
 
 const unknownTaskError = (): ApiError =>
-  new ApiError('unknown-task', 'This task was changed or removed meanwhile. Nothing was ticked. List the tasks again.');
+  new ApiError(
+    'unknown-task',
+    'This task has since been changed or removed. Nothing was ticked. List the tasks again.',
+  );

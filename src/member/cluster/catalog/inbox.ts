@@ -133,5 +133,5 @@ function originInText(line: OwnLine['line'], lastEdits: LastEdits): LineOrigin {
 const unknownMentionError = (): ApiError =>
   new ApiError(
     'unknown-mention',
-    'This line was changed or removed meanwhile. Nothing was marked. List the inbox again.',
+    'This line has since been changed or removed. Nothing was marked. List the inbox again.',
   );

@@ -139,11 +139,11 @@ export class NoteDoubts {
 const unknownDoubtError = (): ApiError =>
   new ApiError(
     'unknown-doubt',
-    'Someone has settled this doubt or deleted its text meanwhile. Nothing was changed. List the doubts again.',
+    'Someone has already resolved this merge warning or deleted its text. Nothing was changed. List the warnings again.',
   );
 
 const cutDoubtError = (): ApiError =>
   new ApiError(
     'too-large',
-    'The doubt has only the beginning of this text. Nothing was changed. Copy the whole text from the history.',
+    'The merge warning stores only the beginning of this text. Nothing was changed. Copy the whole text from the history.',
   );

@@ -157,7 +157,7 @@ export class NoteVersions {
     if (!isFlushed && !isLocal) {
       throw new ApiError(
         'no-majority',
-        'The last changes of this note are not in its history yet. Nothing was changed. Try again when more laptops are here.',
+        'The latest changes to this note are not in its history yet. Nothing was changed. Try again when more laptops are online.',
       );
     }
     const present = documents.use(note).text.toString();

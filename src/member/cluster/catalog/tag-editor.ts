@@ -77,7 +77,10 @@ export class TagEditor {
     return this.#run(() => {
       const edits = this.#undoable.get(change);
       if (edits === undefined)
-        throw new ApiError('refused', 'This change cannot be undone any more. The history of each note has its text.');
+        throw new ApiError(
+          'refused',
+          'This change cannot be undone any more. The earlier text is in the history of each note.',
+        );
       this.#undoable.delete(change);
       return this.#editAll(edits, asPlanned, onProgress);
     });
@@ -186,6 +189,6 @@ function requireWritable(name: string): void {
   if (isWritableTag(name)) return;
   throw new ApiError(
     'invalid-request',
-    'A tag has up to 100 letters, digits, emoji, “_”, “-” and “/”, and is no number. Write it without “#”. Nothing was changed.',
+    'A tag can have up to 100 letters, digits, emoji, “_”, “-” and “/”, and cannot be a number. Write it without “#”. Nothing was changed.',
   );
 }

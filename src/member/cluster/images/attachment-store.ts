@@ -261,5 +261,5 @@ export class AttachmentStore {
 const imagesFullError = (): ApiError =>
   new ApiError(
     'images-full',
-    'A cluster can have 2 GB in 50,000 images and files. Nothing was added. Delete notes with such files and empty the bin.',
+    'A cluster can hold up to 2 GB in at most 50,000 images and files. Nothing was added. Delete notes with attachments and empty the bin.',
   );

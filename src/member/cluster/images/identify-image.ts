@@ -83,11 +83,11 @@ export async function hashOf(content: Uint8Array): Promise<string> {
 export const imageTooLargeError = (): ApiError =>
   new ApiError(
     'image-too-large',
-    'An image can have 20 MB and 50 megapixels, and a JPEG 32 MB and 64 megapixels if all laptops are up to date. Nothing was added. Use a smaller copy.',
+    'An image can be up to 20 MB and 50 megapixels, and a JPEG 32 MB and 64 megapixels if all laptops are up to date. Nothing was added. Use a smaller copy.',
   );
 
 export const fileTooLargeError = (): ApiError =>
-  new ApiError('file-too-large', 'A file can have 100 MB. Nothing was added. Split or compress the file.');
+  new ApiError('file-too-large', 'A file can be at most 100 MB. Nothing was added. Split or compress the file.');
 
 async function readHeader(content: Uint8Array): Promise<{ type: string; width: number; height: number } | null> {
   const { imageSize, disableTypes, types } = await import('image-size');

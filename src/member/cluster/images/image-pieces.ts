@@ -31,7 +31,7 @@ export class ImagePieces {
     image.received += piece.length;
     if (image.received === bytes) return Buffer.concat(image.pieces);
     if ([image, ...this.#images.values()].reduce((sum, each) => sum + heldBytes(each), 0) > maxHeldBytes)
-      throw new ApiError('busy', 'Too many images arrive at once. Nothing was added. Try again in a moment.');
+      throw new ApiError('busy', 'Too many images are being added at once. Nothing was added. Try again in a moment.');
     this.#images.set(client, image);
     return null;
   }
@@ -49,5 +49,5 @@ function heldBytes({ received, pieces }: PartialImage): number {
 const wrongPieceError = (): ApiError =>
   new ApiError(
     'invalid-request',
-    'This piece does not continue the image. Nothing was added. Begin again at offset 0.',
+    'This piece does not continue the image. Nothing was added. Start again at offset 0.',
   );

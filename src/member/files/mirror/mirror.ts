@@ -108,7 +108,7 @@ export class Mirror {
       this.#ledger = await MirrorLedger.open(this.#ledgerPath);
     } catch (error) {
       if (isIoError(error)) throw fileError(error, 'file-unreadable');
-      console.error(`raftpad: the mirror is off. Its files stay. Choose an empty folder: ${messageOf(error)}`);
+      console.error(`raftpad: the mirror is off. Its files were kept. Choose an empty folder: ${messageOf(error)}`);
     }
   }
 

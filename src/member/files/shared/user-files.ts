@@ -74,5 +74,5 @@ export async function requireOutside(dataDirectory: string, path: string): Promi
   }
   const within = relative(await realpath(dataDirectory), target);
   if (within.split(sep)[0] === '..' || isAbsolute(within)) return;
-  throw new ApiError('file-unwritable', `${dirname(path)} is in the data folder of Raftpad. Choose another folder.`);
+  throw new ApiError('file-unwritable', `${dirname(path)} is in Raftpad's data folder. Choose another folder.`);
 }

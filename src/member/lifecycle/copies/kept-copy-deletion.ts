@@ -26,7 +26,7 @@ export async function deleteKeptCopy(
   hidden: () => void,
 ): Promise<string | null> {
   if (isInUse(record.file, folder)) {
-    throw new ApiError('copy-in-use', 'This laptop still needs the files of this copy. Nothing was deleted.');
+    throw new ApiError('copy-in-use', 'This laptop still needs the files in this copy. Nothing was deleted.');
   }
   let isThere: boolean;
   try {

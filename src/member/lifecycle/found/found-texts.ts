@@ -89,7 +89,7 @@ export class FoundTexts {
 
   async #found(id: string): Promise<FoundTextRecord> {
     const found = await this.#options.texts.read(id);
-    if (found === null) throw new ApiError('unknown-note', 'This text was added or discarded already.');
+    if (found === null) throw new ApiError('unknown-note', 'This text has already been added or discarded.');
     return found;
   }
 }

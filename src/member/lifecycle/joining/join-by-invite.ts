@@ -231,22 +231,25 @@ export function joiningError(reason: InviteFailure, clusterName: string, isForRo
       return new ApiError(
         'invite-used',
         isForRoom
-          ? 'This laptop has used this invite already. Ask for a new one.'
-          : 'This invite was used already. Each invite admits one laptop. Ask for a new one.',
+          ? 'This laptop has already used this invite. Ask for a new one.'
+          : 'This invite has already been used. Each invite admits one laptop. Ask for a new one.',
       );
     case 'revoked':
       return new ApiError(
         'invite-revoked',
-        'This invite was revoked, or is older than the removal of this laptop. Ask for a new one.',
+        'This invite was revoked, or was created before this laptop was removed. Ask for a new one.',
       );
     case 'not-known':
-      return new ApiError('unknown-invite', `The reachable laptops of ${clusterName} do not know this invite.`);
+      return new ApiError('unrecognisen-invite', `The reachable laptops in ${clusterName} do not know this invite.`);
     case 'unreachable':
-      return new ApiError('unreachable', `No laptop of ${clusterName} answers. Is one of them awake on this network?`);
+      return new ApiError(
+        'unreachable',
+        `No laptop in ${clusterName} is responding. Is one of them awake on this network?`,
+      );
     case 'no-majority':
       return new ApiError(
         'no-majority',
-        `Too few laptops of ${clusterName} are awake to admit another one. Try again later.`,
+        `Too few laptops in ${clusterName} are awake to admit another one. Try again later.`,
       );
     case 'cluster-full':
       return new ApiError(
@@ -254,7 +257,7 @@ export function joiningError(reason: InviteFailure, clusterName: string, isForRo
         `${clusterName} has the maximum number of laptops. One of them must leave first.`,
       );
     case 'busy':
-      return new ApiError('busy', `The laptops of ${clusterName} were busy the whole time. Try again.`);
+      return new ApiError('busy', `The laptops in ${clusterName} are busy. Try again.`);
     default:
       return reason satisfies never;
   }

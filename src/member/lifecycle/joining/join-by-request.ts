@@ -164,11 +164,14 @@ export async function findCluster(
 ): Promise<{ readonly via: NearbyPeer; readonly cluster: NonNullable<NearbyPeer['cluster']> }> {
   const via = 'address' in target ? await helloAt(network, target.address) : nearbyOf(network, target);
   if (isBlank(via)) {
-    throw new ApiError('invite-only', 'That member takes no requests to join. Ask someone in its group for an invite.');
+    throw new ApiError(
+      'invite-only',
+      'That member does not accept join requests. Ask someone in its group for an invite.',
+    );
   }
   if (via.cluster === null) {
     const who = fitName(via.name, fingerprint(via.peer));
-    throw new ApiError('no-cluster', `${who} is in no cluster. Create one there first.`);
+    throw new ApiError('no-cluster', `${who} is not in a cluster. Create one there first.`);
   }
   if ((via.cluster.featureLevel ?? 1) > supportedFeatureLevel) {
     const name = fitName(via.cluster.name, fingerprint(via.peer));
@@ -201,6 +204,6 @@ function nearbyOf(
     cluster?.id === clusterId && (epoch === undefined || epoch === (cluster.epoch ?? 0));
   const [peer] = admittersAmong(network.nearby().filter(isOne));
   if (peer === undefined)
-    throw new ApiError('unknown-cluster', 'No laptop of that cluster is on this network any more.');
+    throw new ApiError('unknown-cluster', 'No laptop from that cluster is on this network any more.');
   return peer;
 }

@@ -26,7 +26,7 @@ export class SiblingClusters {
     if (!this.has(clusterId)) return;
     throw new ApiError(
       'already-joined',
-      'Another member of this laptop is in that cluster already. Nothing was changed.',
+      'Another member on this laptop is already in that cluster. Nothing was changed.',
     );
   }
 }

@@ -123,7 +123,7 @@ export class SelfRepair {
     const { repair } = requireRepair(record.file);
     if (repair.over === undefined) throw new ApiError('refused', 'This laptop is not joining a recovered cluster.');
     if (repair.over.decided) {
-      throw new ApiError('refused', 'This laptop has joined the recovered cluster already. Leave the cluster instead.');
+      throw new ApiError('refused', 'This laptop has already joined the recovered cluster. Leave the cluster instead.');
     }
     this.cancel();
     const isIntact = repair.damage === null;

@@ -22,7 +22,7 @@ export class TraceWatches {
       return watch.stop();
     }
     if (this.#watches.size >= maxWatches) {
-      throw new ApiError('refused', `${maxWatches} programs watch the events of this laptop already.`);
+      throw new ApiError('refused', `${maxWatches} programs are already watching this laptop's events.`);
     }
     this.#watches.set(watcher, new TraceWatch({ ...this.#options, watcher }));
   }

@@ -92,7 +92,7 @@ export class VisitorEdits {
         session.position().version === reviewedVersion || (attempt === reviewAttempts && review.kept === null);
       if (isValid) return { persisted: this.#apply(visitor, session, params, review) };
     }
-    throw new ApiError('busy', 'The note changes faster than this edit can be checked. Nothing was changed.');
+    throw new ApiError('busy', 'The note is changing faster than this edit can be checked. Nothing was changed.');
   }
 
   async #apply(

@@ -107,7 +107,7 @@ export class VisitorView implements Client {
     if (!this.openNotes.has(note) && this.openNotes.size >= visitLimits.openNotes)
       throw new ApiError(
         'not-for-visitors',
-        `A visitor can have ${visitLimits.openNotes} notes open. Close one first.`,
+        `A visitor can have at most ${visitLimits.openNotes} notes open. Close one first.`,
       );
     const state = parts.documents.open(note, { isVisitor: true });
     this.#release(note); // a client holds each note only once

@@ -172,7 +172,7 @@ export class Invitations implements InviteRegistry {
     const leftMs = (): number => Math.max(1, deadlineMs - this.#options.clock.awakeMs());
     await consensus.read(timeoutMs);
     const invite = notes.invite(id);
-    if (invite === null || !isForRoom(invite)) throw new ApiError('unknown-invite', 'This is no invite for a room.');
+    if (invite === null || !isForRoom(invite)) throw new ApiError('unknown-invite', 'This is not a room invite.');
     if (guests.of(id).includes(network.self)) {
       throw new ApiError('refused', 'This laptop is one of the guests. Leave the cluster instead.');
     }

@@ -212,13 +212,13 @@ export class JoinApprovals {
 const removalOf = (member: MemberId): ConfigurationChange => ({ type: 'remove', member });
 
 const noRequestError = (): ApiError =>
-  new ApiError('unknown-member', 'That laptop no longer asks to join. It may have withdrawn its request.');
+  new ApiError('unknown-member', 'That laptop is no longer asking to join. It may have withdrawn its request.');
 
 function fullError(featureLevel: number): ApiError {
   const until = featureLevel < 2 ? ' until Raftpad is updated on all of them' : '';
   return new ApiError(
     'cluster-full',
-    `A cluster has at most ${memberLimit(featureLevel)} laptops${until}. Nothing was changed: remove one first.`,
+    `A cluster can have at most ${memberLimit(featureLevel)} laptops${until}. Nothing was changed: remove one first.`,
   );
 }
 
@@ -226,7 +226,7 @@ function requireCode({ name, code }: JoinRequest, seen: string | undefined): voi
   if (seen === undefined || seen.replace(' ', '') === code) return;
   throw new ApiError(
     'wrong-code',
-    `These are not the digits of the request of “${name}”. It may have asked again, so compare once more. If they still differ, another device is intercepting the connection: refuse the request.`,
+    `This code does not match the request from “${name}”. It may have asked again, so compare the codes again. If they still differ, another device is intercepting the connection: refuse the request.`,
   );
 }
 

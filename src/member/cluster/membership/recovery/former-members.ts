@@ -74,7 +74,7 @@ export class FormerMembers {
       const command = { type: 'compare-and-set-register', name, expected: notes.register(name), value } as const;
       const { outcome } = await consensus.run(command, 'The list of earlier laptops', timeoutMs);
       if (outcome.type === 'no-effect' && outcome.reason !== 'not-equal') {
-        throw new ApiError('refused', 'This laptop may not bar other laptops. Nothing was changed.');
+        throw new ApiError('refused', 'This laptop is not allowed to block other laptops. Nothing was changed.');
       }
     }
     events.updateStatus();

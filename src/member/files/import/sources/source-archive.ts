@@ -41,7 +41,7 @@ async function openArchive(list: (archive: Archive) => Promise<SourceFiles>): Pr
     if (error instanceof ApiError || /^E[A-Z]+$/.test(errorCode(error) ?? '')) throw error;
     throw new ApiError(
       'file-unreadable',
-      `This is no folder, Markdown file or undamaged ZIP file (${messageOf(error)}). Nothing was imported. ${conversionAdvice}`,
+      `This is not a folder, a Markdown file or a valid ZIP file (${messageOf(error)}). Nothing was imported. ${conversionAdvice}`,
     );
   }
 }
@@ -161,6 +161,6 @@ function fileOf({ zip, entry }: Pick<NamedEntry, 'zip' | 'entry'>): SourceFile {
 function tooLargeError(): ApiError {
   return new ApiError(
     'too-many-files',
-    'This ZIP file has over 100,000 files, 4 GiB, or 512 MiB of text. Nothing was imported. Unpack it, and import a part.',
+    'This ZIP file has over 100,000 files, 4 GiB, or 512 MiB of text. Nothing was imported. Extract it and import it in parts.',
   );
 }

@@ -275,7 +275,7 @@ describe('an invite for a room', () => {
 
     await first.call('remove', { members: [idOf(eli)] });
     await eli.until('it is removed', ({ phase }) => phase.type === 'removed');
-    await expect(eli.call('joinByInvite', { link })).rejects.toThrow('has used this invite already');
+    await expect(eli.call('joinByInvite', { link })).rejects.toThrow('has already used this invite');
     const single = readInvitation((await first.call('createInvite', {})).link);
     const widened = encodeInviteLink({ ...single, others: [], isForRoom: true }, 2);
     await expect(eli.call('joinByInvite', { link: widened })).rejects.toThrow('do not know this invite');
