@@ -40,7 +40,7 @@ describe('raftpad share', () => {
     expect([link!.access, link!.expiresAtMs - link!.createdAtMs]).toEqual(['write', 86_400_000]);
     expect(stdout).toBe(`${link!.urls[0]}\n`);
     expect(scan(stderr)).toBe(link!.urls[0]);
-    expect(stderr).toMatch(/can read and change this note[^]*tampers with this network[^]*under the name Shelf/);
+    expect(stderr).toMatch(/can read and edit this note[^]*tampers with this network[^]*under the name Shelf/);
   });
 
   it('extends a link, which keeps its address', async () => {

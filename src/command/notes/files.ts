@@ -24,12 +24,12 @@ const mark = ' (imported)';
 export const importNotes = subcommand({
   operands: 'PATH',
   description:
-    'Adds the notes of a folder or ZIP file of Markdown, of one text or Word file, or of a backup. Skips those that the\n' +
-    'group has, so the same command continues an interrupted import. Needs a majority.\n' +
+    'Imports a folder or ZIP file of Markdown notes, a single text or Word file, or a backup. Existing notes are skipped,\n' +
+    'so you can run the same command again to resume an interrupted import. Needs a majority.\n' +
     'With --review, adds the tracked changes and comments of a Word file to an existing note, without changing its text.',
   examples: ['raftpad import ~/vault --folder-tags', 'raftpad import Minutes.docx --review Minutes'],
   options: {
-    'folder-tags': { help: 'give each note its folder as a tag' },
+    'folder-tags': { help: 'tag each note with the name of its folder' },
     review: { value: 'NOTE', help: 'add the review in a Word file to the note with this title or ID' },
     ...memberOptions,
   },
