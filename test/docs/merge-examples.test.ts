@@ -63,6 +63,6 @@ function retagged(note: StampedNote, tagEdit: TagEdit, editor: string, writer: s
 }
 
 function markOf({ text, doubts }: StampedNote): string {
-  if (text.toJSON().some(isVersionHeading)) return 'two versions';
-  return doubts.length > 0 ? 'doubt' : 'none';
+  if (text.toJSON().some(isVersionHeading)) return 'conflict';
+  return doubts.length > 0 ? 'review' : 'none';
 }
