@@ -54,7 +54,7 @@ export const editTiming = {
    * typing.
    */
   behindOfferMs: 1_000,
-  /** A laptop whose leader is back waits at most this long for the stand-in to answer its last edit. */
+  /** A laptop whose leader is back waits at most this long for the sequencer to answer its last edit. */
   lastAnswerMs: 2_000,
   /** A sequencer rejects an edit that missed a step this old. */
   missedStepMs: 3_000,

@@ -99,7 +99,7 @@ describe('a doubt', () => {
     expect(await placeOn(chen)).toBe('The north gate may not be kept shut.');
   });
 
-  it('of a stand-in is shown to its neighbours, survives their restarts, and reaches the log with a third laptop', async () => {
+  it('of a sequencer is shown to its neighbours, survives their restarts, and reaches the log with a third laptop', async () => {
     await begin({ laptops: 7 });
     await changeApart();
     await stay('ABC');

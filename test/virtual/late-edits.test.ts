@@ -69,7 +69,7 @@ it('a brief delay counts as live co-editing', async () => {
 
 const tickWarning = [['- [ ] Pay the rent', '- [x] Buy bread']];
 
-/** Five laptops, of which all have the note open. `followers` are sorted by ID, so the first in a room is its stand-in. */
+/** Five laptops, of which all have the note open. `followers` are sorted by ID, so the first in a room is its sequencer. */
 async function fiveLaptops(base: string) {
   const office = await Office.open({ laptops: 5 });
   onTestFinished(() => office.close());
@@ -104,22 +104,27 @@ async function fiveLaptops(base: string) {
   };
 }
 
-describe('a stall between a laptop and its stand-in', () => {
-  async function stall(base: string, [ofStandIn, ofChild]: readonly [Action, Action], pauseMs: number, restMs: number) {
+describe('a stall between a laptop and its sequencer', () => {
+  async function stall(
+    base: string,
+    [ofSequencer, ofChild]: readonly [Action, Action],
+    pauseMs: number,
+    restMs: number,
+  ) {
     const scene = await fiveLaptops(base);
     const { time, separate, type } = scene;
-    const [standIn, child] = scene.followers;
-    separate([standIn, child]);
+    const [sequencer, child] = scene.followers;
+    separate([sequencer, child]);
     await time.pass(15_000);
     await type(child, { after: '\n', paste: '\n' });
-    separate([standIn], [child]);
-    await type(standIn, ofStandIn);
+    separate([sequencer], [child]);
+    await type(sequencer, ofSequencer);
     await time.pass(pauseMs);
     await type(child, ofChild);
     await time.pass(restMs);
-    separate([standIn, child]);
+    separate([sequencer, child]);
     await time.pass(6_000);
-    const offline = [standIn, child].map(scene.warningsOn);
+    const offline = [sequencer, child].map(scene.warningsOn);
     const ending = await scene.ending();
     expect(offline).toEqual([ending.warnings, ending.warnings]);
     return ending;
@@ -127,9 +132,9 @@ describe('a stall between a laptop and its stand-in', () => {
 
   it.each([
     ['the laptop ticks', [replaceTask, tick], 0, 1_800],
-    ['the stand-in ticks', [tick, replaceTask], 0, 1_800],
+    ['the sequencer ticks', [tick, replaceTask], 0, 1_800],
     ['the laptop ticks at the last moment', [replaceTask, tick], 1_800, 0],
-    ['the stand-in refuses the tick as too old', [replaceTask, tick], 2_000, 900],
+    ['the sequencer refuses the tick as too old', [replaceTask, tick], 2_000, 900],
   ] as const)('gets a warning if %s', async (_name, actions, pauseMs, restMs) => {
     expect((await stall(tasks, actions, pauseMs, restMs)).warnings).toEqual(tickWarning);
   });

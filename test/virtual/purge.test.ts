@@ -115,25 +115,25 @@ describe('emptying the bin', () => {
   });
 });
 
-it('an edit that reached the log through a stand-in does not bring back its note if the author missed the answer', async () => {
+it('an edit that reached the log through a sequencer does not bring back its note if the author missed the answer', async () => {
   office = await Office.open({ laptops: 5 });
   await office.createNote('Keep this.');
   const note = await office.createNote('Exam');
   office.arrange('AB');
   await office.time.pass(15_000);
-  const [standIn, author] = office.laptops.slice(0, 2).sort((a, b) => (a.member.self < b.member.self ? -1 : 1)) as [
+  const [sequencer, author] = office.laptops.slice(0, 2).sort((a, b) => (a.member.self < b.member.self ? -1 : 1)) as [
     Laptop,
     Laptop,
   ];
-  const window = await office.time.finish(standIn.open(note));
+  const window = await office.time.finish(sequencer.open(note));
   await call(author, 'notes.append', { note, text: 'Questions' });
   await office.time.pass(5_000);
   void author.call('notes.append', { note, text: secret });
   while (!window.text.includes(secret)) await office.time.pass(1);
-  office.arrange(`${standIn.name.charAt(0)}CDE`);
+  office.arrange(`${sequencer.name.charAt(0)}CDE`);
   await office.time.pass(15_000);
-  await call(standIn, 'notes.delete', { note });
-  await call(standIn, 'bin.empty', {});
+  await call(sequencer, 'notes.delete', { note });
+  await call(sequencer, 'bin.empty', {});
   await office.time.pass(purgeMs);
   await office.gather();
   await office.time.pass(purgeMs);

@@ -9,8 +9,8 @@ export type VersionId = string;
 export const groupCount = 256;
 
 /**
- * The longest way to a stand-in. Parents can form a circle until the next announcements. This limit ends the search for a
- * stand-in that has left, and the way of each message in such a circle.
+ * The longest path to a sequencer. Parents can form a cycle until the next announcements. This limit ends the search for a
+ * sequencer that has left, and stops messages from going round such a cycle.
  */
 export const maximumHops = 8;
 
@@ -37,8 +37,8 @@ export interface ListedNote {
 }
 
 export type DraftMessage =
-  /** The sender has no leader. It reaches `standIn` over `hops` links, the first of them to `parent`. */
-  | { readonly type: 'apart'; readonly standIn: EditorId; readonly hops: number; readonly parent: EditorId | null }
+  /** The sender has no leader. It reaches `sequencer` over `hops` links, the first of them to `parent`. */
+  | { readonly type: 'apart'; readonly sequencer: EditorId; readonly hops: number; readonly parent: EditorId | null }
   /** The sender has a leader. */
   | { readonly type: 'led' }
   /** One 32-bit hash for each group of notes. */
@@ -47,13 +47,13 @@ export type DraftMessage =
   | { readonly type: 'list'; readonly groups: readonly number[]; readonly notes: readonly ListedNote[] }
   | NoteMessage;
 
-/** `hops`: the number of laptops that have passed the message on towards the stand-in. */
+/** `hops`: the number of laptops that have passed the message on towards the sequencer. */
 export type NoteMessage = { readonly note: NoteId } & (
   | /** Asks for the receiver's version. `isWhole`: the sender could not read a delta. */
     { readonly type: 'want'; readonly isWhole: boolean }
     /**
      * A version, encoded as a delta against `base`, the previous version of this note on this link. `follows`: the
-     * stand-in has replaced that version with this one, and rejects all edits that it has not ordered yet.
+     * sequencer has replaced that version with this one, and rejects all edits that it has not ordered yet.
      */
   | {
       readonly type: 'version';
@@ -62,7 +62,7 @@ export type NoteMessage = { readonly note: NoteId } & (
       readonly follows: VersionId | null;
       readonly hops: number;
     }
-  | ({ readonly type: 'edit'; readonly standIn: EditorId; readonly hops: number } & DraftEdit)
+  | ({ readonly type: 'edit'; readonly sequencer: EditorId; readonly hops: number } & DraftEdit)
   | ({ readonly type: 'step' } & DraftStep)
   /** The `members` have this version on disk. */
   | { readonly type: 'saved'; readonly id: VersionId; readonly members: readonly EditorId[] }

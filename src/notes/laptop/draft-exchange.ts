@@ -55,7 +55,7 @@ export class DraftExchange {
     for (const open of [...this.#inUse.open.values()]) {
       const { note, draft, hasWaitingText } = open.session;
       if (hasWaitingText) this.writeAlone(open);
-      else if (draft?.awaitsStandIn === true) this.#publish({ open, draft });
+      else if (draft?.awaitsSequencer === true) this.#publish({ open, draft });
       if (draft !== null) this.#toConfirm.add(note);
     }
   }
@@ -70,18 +70,18 @@ export class DraftExchange {
   /** Sends a note's waiting edits and title changes towards the sequencer. */
   advance(open: NoteInUse): void {
     const { session } = open;
-    const { parent, standIn } = this.#neighbourhood;
+    const { parent, sequencer } = this.#neighbourhood;
     if (!session.hasWaitingText) return;
     if (parent === null || session.isNew) return this.writeAlone(open);
     const draft = this.#drafts.begin(open)?.draft;
     if (draft === undefined) return;
     const { note } = session;
     if (draft.waiting.sentEdit !== null) return;
-    if (draft.awaitsStandIn) return this.#offer(note);
+    if (draft.awaitsSequencer) return this.#offer(note);
     if (draft.waiting.title !== null) return this.writeAlone(open);
     const edit = draft.takeForSending();
     this.#parts.outbox.save(session);
-    if (edit !== null) this.#neighbourhood.send(parent, { type: 'edit', note, standIn, hops: 0, ...edit });
+    if (edit !== null) this.#neighbourhood.send(parent, { type: 'edit', note, sequencer, hops: 0, ...edit });
   }
 
   /** Turns a note's waiting edits and title changes into local steps, and shares the result. */
@@ -162,7 +162,7 @@ export class DraftExchange {
     const { note } = open.session;
     this.#changed(note);
     if (this.#neighbourhood.parent !== null) return this.#offer(note);
-    draft.reachedStandIn();
+    draft.reachedSequencer();
     const steps = (before === null ? null : draft.changesSince(before))?.map(({ step }) => step);
     if (steps?.every((step) => step !== null) !== true)
       return this.#sendVersionDown(note, draft.version, { follows: before, findings });
@@ -175,7 +175,7 @@ export class DraftExchange {
     const draft = open?.session.draft ?? null;
     if (open !== undefined && draft !== null) {
       if (draft.waiting.sentEdit !== null) this.#drafts.takeWaiting({ open, draft });
-      draft.offeredToStandIn();
+      draft.offeredToSequencer();
     }
     const [{ parent }, version] = [this.#neighbourhood, this.#drafts.newest(note)];
     if (parent !== null && version !== null && this.#mayAsk(note, versionId(version.clock)))
@@ -256,7 +256,7 @@ export class DraftExchange {
     const open = this.#inUse.open.get(note);
     const draft = open?.session.draft ?? null;
     if (open === undefined || draft === null) return;
-    if (draft.awaitsStandIn) this.#sendVersionDown(note, version, { findings: options.findings ?? [] });
+    if (draft.awaitsSequencer) this.#sendVersionDown(note, version, { findings: options.findings ?? [] });
     this.#joinedParent({ open, draft });
   }
 
@@ -271,12 +271,12 @@ export class DraftExchange {
     if (!this.#drafts.adopt(each, version)) return this.#offer(note);
     this.#keepForAbsent(draft, findings);
     // The children have not seen this laptop's local steps.
-    this.#sendVersionDown(note, version, { follows: draft.awaitsStandIn ? null : follows, findings });
+    this.#sendVersionDown(note, version, { follows: draft.awaitsSequencer ? null : follows, findings });
     this.#joinedParent(each);
   }
 
   #joinedParent({ open, draft }: OpenDraft): void {
-    draft.reachedStandIn();
+    draft.reachedSequencer();
     this.#changed(open.session.note);
     this.advance(open);
   }
@@ -284,7 +284,7 @@ export class DraftExchange {
   #takeEdit(from: EditorId, edit: MessageOfType<'edit'>): void {
     const { note } = edit;
     const { parent } = this.#neighbourhood;
-    if (edit.standIn !== this.#neighbourhood.standIn || this.#parts.host.nameOf(edit.editor) === null) return;
+    if (edit.sequencer !== this.#neighbourhood.sequencer || this.#parts.host.nameOf(edit.editor) === null) return;
     if (edit.hops >= maximumHops) return;
     if (parent !== null) return this.#neighbourhood.send(parent, { ...edit, hops: edit.hops + 1 });
     const each = this.#draftAt(note, edit.base);
@@ -303,7 +303,7 @@ export class DraftExchange {
     if (each !== null && this.#apply(each, step)) return this.advance(each.open);
     const [{ parent }, own] = [this.#neighbourhood, this.#drafts.newest(note)];
     if (own !== null && hasSeen(own.clock, step)) return;
-    if (each?.draft.awaitsStandIn === true) this.#offer(note);
+    if (each?.draft.awaitsSequencer === true) this.#offer(note);
     else if (parent !== null && this.#mayAsk(note, null))
       this.#neighbourhood.send(parent, { type: 'want', note, isWhole: false });
   }
@@ -325,7 +325,7 @@ export class DraftExchange {
       this.#parts.unanswered.forget(open.session);
       if (!draft.waiting.isEmpty) this.#parts.unanswered.watch(open.session);
     }
-    draft.reachedStandIn();
+    draft.reachedSequencer();
     this.#inUse.emit(open, open.session.drafting.showTyped(effect === 'confirmed' ? null : effect), step.editor);
     this.#inUse.changed(open);
     this.#inUse.keepChangedNote(open, step.editor);

@@ -57,7 +57,7 @@ export class DraftMode {
     return state.show(edit);
   }
 
-  /** Keeps the waiting edits for a review if they are late. Call this before the draft takes a step or a merge from the stand-in. */
+  /** Keeps the waiting edits for a review if they are late. Call this before the draft takes a step or a merge from the sequencer. */
   watch(nowMs: number): void {
     const { draft, turns } = this.#state;
     if (draft?.isLate(nowMs) === true) draft.keepForReview(turns.closenessAt(nowMs));

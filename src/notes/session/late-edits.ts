@@ -5,7 +5,7 @@ import { OneSide } from '../text/one-side.ts';
 import type { Edit } from '../text/rebase.ts';
 import type { EditorId } from '../types.ts';
 
-/** A change as the log, a stand-in or a visitor's host has applied it. */
+/** A change as the log, a sequencer or a visitor's host has applied it. */
 interface OrderedChange extends AuthoredChange {
   /** False if the change may contain the late edits. */
   readonly isTheirs: boolean;

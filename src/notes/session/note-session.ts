@@ -114,7 +114,7 @@ export class NoteSession {
     return this.draft !== null && !this.hasWaitingText && hasOnlyMechanicalEdits(this.draft.version);
   }
 
-  /** True if a change of the text or the title waits for the log or a stand-in. */
+  /** True if a text or title change is waiting for the log or a sequencer. */
   get hasWaitingText(): boolean {
     return this.#state.edits.hasText;
   }

@@ -56,7 +56,7 @@ export class SessionDraft {
   readonly secret: number;
 
   #isOwn = false;
-  #awaitsStandIn = false;
+  #awaitsSequencer = false;
   /** This laptop's writer IDs about which a version vector has made a false claim. */
   readonly #distrusted = new Set<Writer>();
   #version: StampedNote;
@@ -104,7 +104,7 @@ export class SessionDraft {
     const count = (value: unknown): number => (isCount(value) ? value : 0);
     const draft = new SessionDraft(version, waiting, count(json['secret']), count(json['firstLogStep']));
     draft.#isOwn = json['isOwn'] === true;
-    draft.offeredToStandIn();
+    draft.offeredToSequencer();
     return draft;
   }
 
@@ -129,12 +129,12 @@ export class SessionDraft {
     return this.#isOwn;
   }
 
-  /** True while the stand-in may lack a part of this draft. Edits wait meanwhile. */
-  get awaitsStandIn(): boolean {
-    return this.#awaitsStandIn;
+  /** True while the sequencer may lack part of this draft. Edits wait until it has caught up. */
+  get awaitsSequencer(): boolean {
+    return this.#awaitsSequencer;
   }
 
-  /** The edits that are late for the stand-in, if any. */
+  /** The edits that are late for the sequencer, if any. */
   get late(): LateEdits | null {
     return this.#late;
   }
@@ -161,15 +161,15 @@ export class SessionDraft {
   /** This laptop has put changes into the draft by itself. */
   changedHere(): void {
     this.#isOwn = true;
-    this.offeredToStandIn();
+    this.offeredToSequencer();
   }
 
-  offeredToStandIn(): void {
-    this.#awaitsStandIn = true;
+  offeredToSequencer(): void {
+    this.#awaitsSequencer = true;
   }
 
-  reachedStandIn(): void {
-    this.#awaitsStandIn = false;
+  reachedSequencer(): void {
+    this.#awaitsSequencer = false;
   }
 
   /** Records a false claim about a writer. Returns false if the lines of this writer have new stamps already. */
@@ -218,7 +218,7 @@ export class SessionDraft {
     return steps;
   }
 
-  /** Returns the next edit for the stand-in, if none is on its way. */
+  /** Returns the next edit for the sequencer, unless one is already in flight. */
   takeForSending(): DraftEdit | null {
     const command = this.#waiting.takeForSending();
     if (command?.type !== 'edit-note') return null;
@@ -274,7 +274,7 @@ export class SessionDraft {
   }
 
   /**
-   * Orders the edit of a neighbour, as the stand-in. Returns the step that `apply` takes, or null if the edit is invalid, a
+   * Runs on the sequencer to order a neighbour's edit. Returns the step that `apply` takes, or null if the edit is invalid, a
    * duplicate, or made without a merge or an old step. The author then makes the edit a step of its own, which is merged by word.
    */
   order(edit: DraftEdit, writer: OwnWriter, nowMs: number): DraftStep | null {
@@ -291,7 +291,7 @@ export class SessionDraft {
     return { ...step, ...authorsIn(rebased), ...writer.nextStamp() };
   }
 
-  /** Applies a step of the stand-in. Returns its effect on the local text, or null if the step does not fit. */
+  /** Applies a step from the sequencer. Returns its effect on the local text, or null if the step does not fit. */
   apply(step: DraftStep, nowMs: number): Edit | 'confirmed' | null {
     const { text, clock } = this.#version;
     if (step.base !== this.id || !isWriter(step.writer) || step.sequence > highestSequence || hasSeen(clock, step))
@@ -337,7 +337,7 @@ export class SessionDraft {
   /** Changes stamps or warnings, but no text. */
   restamp(version: StampedNote): void {
     this.#replace(version, null);
-    this.offeredToStandIn();
+    this.offeredToSequencer();
   }
 
   #step(edit: Edit, name: EditName, stamp: Stamp, appliedAtMs: number): void {

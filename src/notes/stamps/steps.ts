@@ -25,7 +25,7 @@ export function applyStep(note: StampedNote, changes: ChangeSet, stamp: Stamp, e
   return keystroke(note, changes, stamp, edit) ?? stepOf(note, changes, stamp, edit).after;
 }
 
-/** Makes an edit again that was sent and not answered. `wasProposed`: it was sent to the log, not to a stand-in. */
+/** Repeats an edit that was sent but never acknowledged. `wasProposed`: it was sent to the log, not to a sequencer. */
 export function repeatEdit(
   note: StampedNote,
   changes: ChangeSet,

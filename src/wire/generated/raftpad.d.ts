@@ -174,7 +174,7 @@ export declare namespace raftpad {
     }
     namespace DraftMessage {
         interface Apart {
-            standIn?: string;
+            sequencer?: string;
             hops?: number;
             parent?: string;
         }
@@ -242,7 +242,7 @@ export declare namespace raftpad {
             changes: raftpad.ChangePart[];
             continues?: boolean;
             atMs?: number;
-            standIn?: string;
+            sequencer?: string;
             writer?: string;
             step?: number;
             hops?: number;

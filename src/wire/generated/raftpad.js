@@ -1058,9 +1058,9 @@ export var raftpad;
                         if (opts.lengthDelimited !== false) {
                             w.fork();
                         }
-                        if (obj.standIn != null) {
+                        if (obj.sequencer != null) {
                             w.uint32(10);
-                            w.string(obj.standIn);
+                            w.string(obj.sequencer);
                         }
                         if (obj.hops != null) {
                             w.uint32(16);
@@ -1080,7 +1080,7 @@ export var raftpad;
                             const tag = reader.uint32();
                             switch (tag >>> 3) {
                                 case 1: {
-                                    obj.standIn = reader.string();
+                                    obj.sequencer = reader.string();
                                     break;
                                 }
                                 case 2: {
@@ -1476,9 +1476,9 @@ export var raftpad;
                             w.uint32(48);
                             w.uint64Number(obj.atMs);
                         }
-                        if (obj.standIn != null) {
+                        if (obj.sequencer != null) {
                             w.uint32(58);
-                            w.string(obj.standIn);
+                            w.string(obj.sequencer);
                         }
                         if (obj.writer != null) {
                             w.uint32(66);
@@ -1540,7 +1540,7 @@ export var raftpad;
                                     break;
                                 }
                                 case 7: {
-                                    obj.standIn = reader.string();
+                                    obj.sequencer = reader.string();
                                     break;
                                 }
                                 case 8: {

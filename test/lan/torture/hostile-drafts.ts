@@ -20,7 +20,7 @@ export interface AttackedNotes {
 
 /** Begins each line that the hostile member writes. */
 export const forgedMark = 'forged ';
-/** Smaller than the ID of any real member, so that others take it for the stand-in. */
+/** Smaller than the ID of any real member, so that others take it for the sequencer. */
 const smallestId = '1111111111';
 const impossibleSteps = [2 ** 31, 2 ** 32, 2 ** 40, 2 ** 48 - 1];
 
@@ -58,14 +58,14 @@ export class HostileDrafts {
     const values = this.#values;
     const role = values.one<DraftMessage>([
       { type: 'led' },
-      { type: 'apart', standIn: values.one([this.#self, smallestId]), hops: values.number(0), parent: null },
-      { type: 'apart', standIn: victim, hops: 1, parent: victim },
+      { type: 'apart', sequencer: values.one([this.#self, smallestId]), hops: values.number(0), parent: null },
+      { type: 'apart', sequencer: victim, hops: 1, parent: victim },
     ]);
     const attack = this.#message(victim);
     const bytes = encodeDraftMessage(attack);
     const mayDamage = !('note' in attack) || attack.note !== this.#notes.written;
     const parts = [encodeDraftMessage(role), mayDamage && values.random() < 0.02 ? values.damaged(bytes) : bytes];
-    // Only a role that stays for a while lets the victim take this member for its stand-in or its neighbour.
+    // Only a role that stays for a while lets the victim take this member for its sequencer or its neighbour.
     const sent = parts.slice(values.random() < 0.2 ? 0 : 1).filter((data) => mayBeUnreadable || isReadable(data));
     return sent.map((data) => ({ type: 'draft-part', data, isLast: true }));
   }
@@ -104,7 +104,7 @@ export class HostileDrafts {
       { ...whole, base: id },
       version(written, this.#versionAt({ writer: logWriter(0), step: values.one(impossibleSteps) })),
       { type: 'want', note, isWhole: true },
-      { type: 'edit', note, standIn: victim, hops: 0, ...edit },
+      { type: 'edit', note, sequencer: victim, hops: 0, ...edit },
       { type: 'step', note, ...edit, ...this.#falseStamp() },
       { type: 'saved', note, id, members: [this.#self, victim, smallestId] },
       { type: 'summary', hashes: Array.from({ length: values.one([0, 1, groupCount]) }, () => values.below(2 ** 32)) },

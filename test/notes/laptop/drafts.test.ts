@@ -106,7 +106,7 @@ describe('laptops without a majority', () => {
     expect(office.log).toHaveLength(length);
   });
 
-  it('go on when the stand-in falls silent without closing its links', () => {
+  it('go on when the sequencer falls silent without closing its links', () => {
     const { office, a, b, c } = officeIn(['ABC'], { laptops: 7 });
     a.local.received = a.local.tick = () => undefined;
     type(c, 'Bring:', ' milk');
@@ -114,7 +114,7 @@ describe('laptops without a majority', () => {
     expect(b.text(note)).toBe('Bring: milk\nWe meet at nine');
   });
 
-  it('pass on a new note again if its first message to the stand-in was lost', () => {
+  it('pass on a new note again if its first message to the sequencer was lost', () => {
     const { office, a, c } = officeIn(['AB', 'BC'], { laptops: 7 });
     a.local.received = () => undefined;
     c.create(otherNote, 'Trip');
@@ -135,7 +135,7 @@ describe('laptops without a majority', () => {
     office.send = (from, to, message) => void (message.type === 'apart' || send(from, to, message));
     for (const [name, own] of Object.entries(parents))
       for (const [peer, parent] of Object.entries(parents))
-        office.laptop(name).local.received(peer, { type: 'apart', standIn: 'A', hops: peer === own ? 1 : 2, parent });
+        office.laptop(name).local.received(peer, { type: 'apart', sequencer: 'A', hops: peer === own ? 1 : 2, parent });
     office.drain();
     const sent = record(office);
     change(office.laptop('E'));
@@ -172,7 +172,7 @@ it('laptops with a leader send each other nothing, and need no timer', () => {
 
 describe('a merge', () => {
   it.each([
-    ['by a stand-in', 'AB'],
+    ['by a sequencer', 'AB'],
     ['with the log', 'ABC'],
   ])('%s keeps two changes of one word as two versions, and says so', (_name, room) => {
     const { office, a, b } = officeIn([]);
@@ -214,7 +214,7 @@ describe('a merge', () => {
     type(b, 'at nine', ' sharp');
     office.drain();
     office.arrange('AB');
-    for (let round = 0; round < 40 && !b.local.session(note)!.draft!.awaitsStandIn; round += 1) office.work();
+    for (let round = 0; round < 40 && !b.local.session(note)!.draft!.awaitsSequencer; round += 1) office.work();
     type(b, 'Bring:', ' milk');
     office.wait(4_000);
     expect(a.text(note)).toBe('Bring: milk\nWe meet at nine sharp');
@@ -268,7 +268,7 @@ describe('an edit without an answer', () => {
 
   it.each([
     ['the log', 'ABC', 'ACD'],
-    ['the stand-in', 'AB', ''],
+    ['the sequencer', 'AB', ''],
   ])('that did reach %s does not come back after its author has replaced it', (_name, before, after) => {
     const { office, a, b } = officeIn([before]);
     b.stepLog = () => false;
@@ -363,7 +363,7 @@ it('a recovery keeps the lines of a draft that only the lost members committed',
 });
 
 describe('a false clock', () => {
-  /** B tells its stand-in A that it has seen a million steps of `writer`. */
+  /** B tells its sequencer A that it has seen a million steps of `writer`. */
   function claim(a: TestLaptop, version: StampedNote, writer: string): void {
     const forged = { ...version, clock: new Map([...version.clock, [writer, 1e6]]) };
     const packed = new DraftLink().pack(note, { note: forged, findings: [] });

@@ -200,7 +200,7 @@ it('the highest sequence numbers of a draft fit into a message', () => {
 });
 
 describe('one author’s text at two ages is no conflict', () => {
-  it('if a neighbour commits the stand-in’s text from between two keys', () => {
+  it('if a neighbour commits the sequencer’s text from between two keystrokes', () => {
     const { office, a, b, c } = parted(['AB', 'CDE']);
     type(c, 'food.', '\nAnd water.');
     type(a, 'six.', '\nThe bu');
@@ -250,7 +250,7 @@ describe('one author’s text at two ages is no conflict', () => {
     expect(committed(office)).toBe('We leave at six. The camp is at the lake. Milk. Bring food.');
   });
 
-  it('if a key is on its way to the stand-in when the leader returns', () => {
+  it('if a keystroke is on its way to the sequencer when the leader returns', () => {
     const { office, a, b, c } = parted(['AB', 'CDE']);
     type(c, 'food.', ' And water.');
     type(b, 'lake.', ' It i');

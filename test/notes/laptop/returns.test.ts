@@ -113,7 +113,7 @@ describe('a return', () => {
     expect(versions(bo, 'Catering')).toEqual(['Catering 950']);
   });
 
-  it('gives one notice for a note, although the stand-in merges twice', () => {
+  it('gives one notice for a note, although the sequencer merges twice', () => {
     const office = new Office({ laptops: 7, text: plan });
     move(office);
     const [ana, bo, chen] = office.laptops as [TestLaptop, TestLaptop, TestLaptop];
@@ -139,7 +139,7 @@ describe('a word that is changed right after waking', () => {
     expect(versions(ana, 'Catering')).toEqual(['Catering 700', 'Catering 950']);
   });
 
-  it('is not glued to the word of the stand-in, whose steps never arrived', () => {
+  it('is not glued to the word of the sequencer, whose steps never arrived', () => {
     const { office, ana, bo } = officeIn(['AB']);
     const { local } = bo;
     const received = local.received.bind(local);
@@ -274,7 +274,7 @@ describe('a deletion', () => {
   const remove = (laptop: TestLaptop): void => laptop.change(note, (session, atMs) => session.delete(atMs));
 
   it.each([
-    ['the stand-in', 'A', 'B'],
+    ['the sequencer', 'A', 'B'],
     ['its neighbour', 'B', 'A'],
   ])('by %s gives way to a change that the deleter carries to the log', (_name, deleterName, writerName) => {
     const { office } = officeIn([]);

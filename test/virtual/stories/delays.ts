@@ -1,10 +1,10 @@
-/** Delays that are too short for a draft. Ana and Bo type at the same time, and the log or a stand-in gets their edits late. */
+/** Delays that are too short for a draft. Ana and Bo type at the same time, and the log or a sequencer gets their edits late. */
 import type { Order } from './orders.ts';
 import type { TwoSidedDay } from './two-sided-day.ts';
 
 /** The streams stay open for this long, and then deliver all that was sent. */
 const stallMs = 4_500;
-/** Neighbours keep their stand-in for this long. */
+/** Neighbours keep their sequencer for this long. */
 const neighbourStallMs = 2_200;
 const syncMs = 2_000;
 
@@ -27,7 +27,7 @@ export const delays: readonly Order[] = [
   },
   { name: 'delay: Bo stalls', isDelay: true, play: (day) => stall(day, 'ACDE') },
   {
-    name: 'delay: the stand-in stalls',
+    name: 'delay: the sequencer stalls',
     isDelay: true,
     async play(day) {
       const { office } = day;

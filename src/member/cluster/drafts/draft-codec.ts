@@ -34,9 +34,14 @@ export function decodeDraftMessage(bytes: Uint8Array): DraftMessage {
   return decoding('draft', () => {
     const wire = raftpad.DraftMessage.decode(bytes, { limits: countLimits });
     if (wire.apart) {
-      const { standIn, hops, parent } = wire.apart;
+      const { sequencer, hops, parent } = wire.apart;
       const first = parent === undefined ? null : memberId(parent, 'parent');
-      return { type: 'apart', standIn: memberId(standIn, 'standIn'), hops: wholeNumber(hops, 'hops'), parent: first };
+      return {
+        type: 'apart',
+        sequencer: memberId(sequencer, 'sequencer'),
+        hops: wholeNumber(hops, 'hops'),
+        parent: first,
+      };
     }
     if (wire.led) return { type: 'led' };
     if (wire.summary) return { type: 'summary', hashes: wire.summary.hashes };
@@ -48,8 +53,8 @@ export function decodeDraftMessage(bytes: Uint8Array): DraftMessage {
 function bodyToWire(message: DraftMessage): Wire {
   switch (message.type) {
     case 'apart': {
-      const { standIn, hops, parent } = message;
-      return { apart: { standIn, hops, ...(parent === null ? {} : { parent }) } };
+      const { sequencer, hops, parent } = message;
+      return { apart: { sequencer, hops, ...(parent === null ? {} : { parent }) } };
     }
     case 'led':
       return { led: {} };
@@ -90,8 +95,8 @@ function noteMessageFromWire(note: string, wire: Wire): NoteMessage {
     return { type: 'version', note, base, bytes, follows, hops: wholeNumber(wire.version.hops, 'hops') };
   }
   if (wire.edit) {
-    const [standIn, hops] = [memberId(wire.edit.standIn, 'standIn'), wholeNumber(wire.edit.hops, 'hops')];
-    return { type: 'edit', note, standIn, hops, ...editFromWire(wire.edit) };
+    const [sequencer, hops] = [memberId(wire.edit.sequencer, 'sequencer'), wholeNumber(wire.edit.hops, 'hops')];
+    return { type: 'edit', note, sequencer, hops, ...editFromWire(wire.edit) };
   }
   if (wire.step) {
     const writer = required(wire.step.writer, 'writer');

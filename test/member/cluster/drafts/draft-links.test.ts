@@ -85,15 +85,15 @@ describe('A message about drafts', () => {
   } as const;
 
   it.each<DraftMessage>([
-    { type: 'apart', standIn: peer, hops: 0, parent: null },
-    { type: 'apart', standIn: peer, hops: 2, parent: peer },
+    { type: 'apart', sequencer: peer, hops: 0, parent: null },
+    { type: 'apart', sequencer: peer, hops: 2, parent: peer },
     { type: 'led' },
     { type: 'summary', hashes: [0, 2 ** 32 - 1] },
     { type: 'list', groups: [0, 255], notes: [{ note, id }] },
     { type: 'want', note, isWhole: false },
     { type: 'version', note, base: id, follows: null, hops: 0, bytes: Uint8Array.of(1) },
     { type: 'version', note, base: null, follows: id, hops: 3, bytes: Uint8Array.of(1) },
-    { type: 'edit', standIn: peer, hops: 2, ...edit },
+    { type: 'edit', sequencer: peer, hops: 2, ...edit },
     { type: 'step', writer: 'w', step: 3, ...edit },
     { type: 'saved', note, id, members: [peer] },
   ])('of the kind $type survives its encoding', (message) => {
@@ -101,7 +101,7 @@ describe('A message about drafts', () => {
   });
 
   it.each<DraftMessage>([
-    { type: 'apart', standIn: 'nobody', hops: 0, parent: null },
+    { type: 'apart', sequencer: 'nobody', hops: 0, parent: null },
     { type: 'summary', hashes: new Array<number>(257).fill(0) },
     { type: 'list', groups: [256], notes: [] },
     { type: 'want', note: `${note}/base`, isWhole: false },

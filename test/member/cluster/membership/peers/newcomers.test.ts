@@ -85,15 +85,15 @@ it('an uncommitted configuration of a neighbour does not bring back a removed la
   expect(trusted.membershipOf(ed).type).toBe('stranger');
 });
 
-it('a newcomer is not the stand-in next to a laptop of release 38f6b2b that does not know it', () => {
+it('a newcomer is not the sequencer next to a laptop of release 38f6b2b that does not know it', () => {
   const first = asMemberId('A newcomer');
-  const standInOf = (self: MemberId, heard: readonly MemberId[]): string => {
+  const sequencerOf = (self: MemberId, heard: readonly MemberId[]): string => {
     const neighbours = new Neighbours(self, (editor) => newcomers.isAcceptedByAll(editor));
-    for (const peer of heard) neighbours.heard(peer, { type: 'apart', standIn: peer, hops: 0, parent: null }, 0);
-    return neighbours.place(null, { accepts: () => true }).standIn;
+    for (const peer of heard) neighbours.heard(peer, { type: 'apart', sequencer: peer, hops: 0, parent: null }, 0);
+    return neighbours.place(null, { accepts: () => true }).sequencer;
   };
   newcomers.received(bo, list(10, [ana, bo]));
-  expect([standInOf(ana, [first, bo]), standInOf(first, [bo])]).toEqual([ana, bo]);
+  expect([sequencerOf(ana, [first, bo]), sequencerOf(first, [bo])]).toEqual([ana, bo]);
   newcomers.received(bo, list(10, [ana, bo], []));
-  expect([standInOf(ana, [first, bo]), standInOf(first, [bo])]).toEqual([first, first]);
+  expect([sequencerOf(ana, [first, bo]), sequencerOf(first, [bo])]).toEqual([first, first]);
 });
