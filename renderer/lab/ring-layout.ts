@@ -26,17 +26,17 @@ export interface RingLayout {
 }
 
 export const labelHeight = 30;
-/** A third line names the carrier of a laptop in the live view. */
-const carrierLineHeight = 13;
+/** A third line names the relay of a laptop in the live view. */
+const relayLineHeight = 13;
 const labelWidth = 104;
 /** The room around a member for its timer and badges. */
 const margin = 8;
 /** The distance of all curves from the centre, where the votes are counted. */
 const freeRadius = 58;
 
-export function ringOf(members: number, width: number, height: number, showsCarriers = false): RingLayout {
+export function ringOf(members: number, width: number, height: number, showsRelays = false): RingLayout {
   if (members > smallClusterSize) return crowdOf(members, width, height);
-  return groupOf(members, width, height, labelHeight + (showsCarriers ? carrierLineHeight : 0));
+  return groupOf(members, width, height, labelHeight + (showsRelays ? relayLineHeight : 0));
 }
 
 /** Labels are above the upper members and below the lower ones, so that no line crosses them. */

@@ -144,8 +144,8 @@ class LibP2PNetwork implements Network {
     return this.#links.isConnected(peer);
   }
 
-  carrierOf(peer: MemberId): MemberId | null {
-    return this.#links.carrierOf(peer);
+  relayOf(peer: MemberId): MemberId | null {
+    return this.#links.relayOf(peer);
   }
 
   send(to: MemberId, frame: PeerFrame): boolean {

@@ -31,7 +31,7 @@ export interface Network {
   setMembers(members: ReadonlyMap<MemberId, readonly string[]>): void;
   isConnected(peer: MemberId): boolean;
   /** Returns the member through which the raft stream with `peer` runs. Null: the stream is direct, or closed. */
-  carrierOf(peer: MemberId): MemberId | null;
+  relayOf(peer: MemberId): MemberId | null;
   /** Queues a frame on the raft stream. Returns false if the frame was dropped: no stream, or a full queue. */
   send(to: MemberId, frame: PeerFrame): boolean;
   /**

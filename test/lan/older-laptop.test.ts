@@ -14,7 +14,7 @@ const loses = (laptop: Laptop, other: Laptop): Promise<unknown> =>
     (cluster?.members ?? []).some(({ member, connected }) => member === other.id && !connected),
   );
 
-test('a laptop of release 0.4 works beside an announced member and carriers, and carries nothing', async () => {
+test('a laptop of release 0.4 works beside an announced member and relayed connections, but is never a relay', async () => {
   lan = await Lan.open();
   const options = { ...shortLog, votes: 'keep', mdns: false } as const;
   const wired = await lan.network.addMachine();

@@ -10,7 +10,7 @@ const lostMajorityOf = async (laptop: Laptop) =>
   (await office.time.finish(laptop.call('status', {}))).cluster?.lostMajority;
 const refusal = { code: 'refused', message: expect.stringContaining('Bo reaches the leader') };
 
-/** The network in memory has no carriers, like a neighbour with an earlier release. */
+/** The network in memory has no relays, like a neighbour with an earlier release. */
 async function anaReachesOnlyBo(): Promise<Laptop> {
   office = await Office.open({ laptops: 5 });
   office.arrange('AB', 'BCDE');

@@ -29,8 +29,8 @@
   const members = $derived(view.members);
   const count = $derived(members.length);
   const isCrowd = $derived(count > smallClusterSize);
-  const showsCarriers = $derived(roles.some(({ way }) => way !== undefined));
-  const ring = $derived(ringOf(count, width, height, showsCarriers));
+  const showsRelays = $derived(roles.some(({ way }) => way !== undefined));
+  const ring = $derived(ringOf(count, width, height, showsRelays));
   const centre = $derived({ x: width / 2, y: centreOf(ring, height) });
   const viewBox = $derived(`${-centre.x} ${-centre.y} ${width} ${height}`);
   const leader = $derived(leaderIn(view));

@@ -53,7 +53,7 @@
   const nameOf = (id: string): string => playback.names.get(id) || t.live.formerLaptop;
   const names = $derived([...playback.names.keys()].map(nameOf));
   const words = $derived({ ...t.lab, names: shown.ids.map(nameOf) });
-  const roles = $derived(liveRoles(shown.members, t, shown.ids.map(carrierOf)));
+  const roles = $derived(liveRoles(shown.members, t, shown.ids.map(relayOf)));
 
   let historyMs = $state(0);
   const history = $derived(historyMs === 0 ? [] : playback.replay.flights.between(atMs - historyMs, atMs, shown.ids));
@@ -83,8 +83,8 @@
   let showsKeys = $state(false);
   onMount(() => playback.run(() => messages.length > 0 || history.length > 0));
 
-  /** A recording has no carriers, so only the present shows them. */
-  function carrierOf(id: string): string | null {
+  /** A recording has no relays, so only the live state shows them. */
+  function relayOf(id: string): string | null {
     const line = playback.isFollowing ? app.member.cluster?.members.find(({ member }) => member === id) : undefined;
     return line?.through === undefined ? null : nameOf(line.through);
   }

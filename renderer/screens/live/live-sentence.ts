@@ -17,15 +17,15 @@ export function liveEventSentence(event: LiveEvent, names: string[], { live, lab
   return eventSentence(event, { ...lab, names });
 }
 
-/** `carriers`: for each member, the name of the laptop through which this one reaches it, or null. */
+/** `relays`: for each member, the name of the laptop through which this one reaches it, or null. */
 export function liveRoles(
   members: readonly MemberView[],
   t: Messages,
-  carriers: readonly (string | null)[] = [],
+  relays: readonly (string | null)[] = [],
 ): Role[] {
   return tracedRoles(members, t).map((role, member) => {
-    const carrier = carriers[member] ?? null;
-    return carrier === null || role.id === 'off' ? role : { ...role, way: t.attendance.through(carrier) };
+    const relay = relays[member] ?? null;
+    return relay === null || role.id === 'off' ? role : { ...role, way: t.attendance.through(relay) };
   });
 }
 

@@ -182,7 +182,7 @@ export interface MemberLine {
   readonly observer: boolean;
   readonly role: 'leader' | 'follower' | 'candidate' | 'learner' | 'away';
   readonly connected: boolean;
-  /** The ID of the member that carries the connection with this one. Absent: the connection is direct, or there is none. */
+  /** The ID of the member that relays the connection with this one. Absent: the connection is direct, or there is none. */
   readonly through?: string;
   /**
    * The reason why a former voter is a learner now: it was shut down or sleeps (`resting`), or did not answer for long

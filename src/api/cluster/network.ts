@@ -109,7 +109,7 @@ export interface PeerLine {
   readonly foreign: 'newer' | 'unsure' | null;
   /** The last known addresses. */
   readonly addresses: readonly string[];
-  /** `outgoing`: this laptop opened the connection. `through`: the ID of the member that carries it, and has `address`. */
+  /** `outgoing`: this laptop opened the connection. `through`: the ID of the member that relays it, and has `address`. */
   readonly connection: {
     readonly address: string;
     readonly direction: 'outgoing' | 'incoming';
@@ -271,7 +271,7 @@ export type PeerTestVerdict =
   | 'works-behind-router'
   /** This laptop cannot connect to the other one, which has opened the present connection. */
   | 'works-incoming-only'
-  /** This laptop cannot connect to the other one, and another member carries their connection. */
+  /** This laptop cannot connect to the other one, and another member relays their connection. */
   | 'works-through-member'
   /** Only small packets pass. */
   | 'large-packets-lost'

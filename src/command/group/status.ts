@@ -82,6 +82,6 @@ function linesOf(current: MemberStatus): string[] {
 
 function stateOf({ connected, role, through }: MemberLine, members: readonly MemberLine[]): string {
   if (!connected) return 'away';
-  const carrier = members.find(({ member }) => member === through);
-  return carrier === undefined ? `here, ${role}` : `here, ${role}, through ${carrier.name}`;
+  const relay = members.find(({ member }) => member === through);
+  return relay === undefined ? `here, ${role}` : `here, ${role}, through ${relay.name}`;
 }

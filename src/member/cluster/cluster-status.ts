@@ -96,7 +96,7 @@ function memberLine(
   const vote = isVoter(raft.configuration, member);
   const isConnected = isSelf || connected.has(member);
   const formerNames = directory.formerNamesOf(member);
-  const through = network.carrierOf(member);
+  const through = network.relayOf(member);
   return {
     member,
     fingerprint: fingerprint(member),

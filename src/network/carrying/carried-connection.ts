@@ -6,13 +6,13 @@ import { asMemberId, type MemberId } from '../../raft/types.ts';
 import { peerOf } from '../transport/addresses.ts';
 import { turnBytes, type Lane } from './lane.ts';
 
-/** Returns the member that carries `connection`. Null: the connection is direct. */
-export function carrierOf({ direct, remoteAddr }: Connection): MemberId | null {
-  const carrier = direct ? null : peerOf(remoteAddr);
-  return carrier === null ? null : asMemberId(carrier);
+/** Returns the member that relays `connection`. Null: the connection is direct. */
+export function relayOf({ direct, remoteAddr }: Connection): MemberId | null {
+  const relay = direct ? null : peerOf(remoteAddr);
+  return relay === null ? null : asMemberId(relay);
 }
 
-/** Calls `onEnd` when either side ends a carried stream. Half a connection is of no use. */
+/** Calls `onEnd` when either side ends a relayed stream. Half a connection is of no use. */
 export function onStreamEnd(stream: Stream, onEnd: () => void): void {
   stream.addEventListener('close', onEnd);
   stream.addEventListener('remoteCloseWrite', onEnd);
@@ -20,20 +20,20 @@ export function onStreamEnd(stream: Stream, onEnd: () => void): void {
 }
 
 /**
- * A stream through a carrier, in the place of a TCP connection. libp2p runs Noise and yamux on it. The address names the
- * peer, so Noise rejects anybody else, whatever the carrier claims.
+ * A stream through a relay, used in place of a TCP connection. libp2p runs Noise and yamux on it. The address names the
+ * peer, so Noise rejects anybody else, whatever the relay claims.
  */
 export class CarriedConnection extends AbstractMultiaddrConnection {
   readonly #stream: Stream;
   readonly #lane: Lane;
 
-  constructor(stream: Stream, lane: Lane, { carrier, peer }: { readonly carrier: MemberId; readonly peer: MemberId }) {
-    const remoteAddr = multiaddr(`/p2p/${carrier}/p2p-circuit/p2p/${peer}`);
+  constructor(stream: Stream, lane: Lane, { relay, peer }: { readonly relay: MemberId; readonly peer: MemberId }) {
+    const remoteAddr = multiaddr(`/p2p/${relay}/p2p-circuit/p2p/${peer}`);
     super({ remoteAddr, direction: stream.direction, log: stream.log, maxMessageSize: turnBytes });
     this.#stream = stream;
     this.#lane = lane;
     stream.addEventListener('message', ({ data }) => this.onData(data));
-    onStreamEnd(stream, () => this.abort(new Error('the way through the carrier ended')));
+    onStreamEnd(stream, () => this.abort(new Error('the way through the relay ended')));
   }
 
   sendData(data: Uint8ArrayList): SendResult {

@@ -5,9 +5,9 @@ import { raftpad } from '../../wire/generated/raftpad.js';
 import { maxMembers, memberId, memberIds } from '../codec/entry-codec.ts';
 
 export type CarryAsk =
-  /** Asks a carrier to pass the stream on to `member`. */
+  /** Asks a relay to pass the stream on to `member`. */
   | { readonly type: 'to'; readonly member: MemberId }
-  /** A carrier brings the stream of `member`. */
+  /** A relay delivers a stream from `member`. */
   | { readonly type: 'from'; readonly member: MemberId };
 
 export function encodeCarryAsk({ type, member }: CarryAsk): Uint8Array {

@@ -22,19 +22,19 @@ interface Leg {
   readonly lane: Lane;
 }
 
-/** Two legs that this laptop joins as a carrier. */
+/** Two legs that this laptop joins as a relay. */
 type Passage = readonly [from: Leg, to: Leg];
 
 const answerTimeoutMs = 5_000;
 /** The streams in each direction with one neighbour. More than the largest cluster has members. */
 const maxStreams = 64;
-/** A removed member is carried this much longer, so that the entry which removed it still arrives. */
+/** A removed member is relayed this much longer, so that the entry which removed it still arrives. */
 const lastEntriesMs = 1_000;
 const agreed = new Uint8Array(0);
 
 /**
- * `/raftpad/carry/1`: connects two members through a common neighbour, the carrier, which copies their bytes. Noise runs from
- * end to end, so the carrier can neither read nor change them. All three must consider each other members.
+ * `/raftpad/carry/1`: connects two members through a common neighbour, the relay, which copies their bytes. Noise runs from
+ * end to end, so the relay can neither read nor change them. All three must consider each other members.
  */
 export class CarryProtocol {
   readonly #host: Host;
@@ -63,31 +63,31 @@ export class CarryProtocol {
     await this.#host.libp2p.handle(protocols.carry, handler, limits);
   }
 
-  /** Stops carrying for laptops that are no longer members. */
+  /** Stops relaying for laptops that are no longer members. */
   membersChanged(): void {
     const isOutdated = (passage: Passage): boolean => passage.some(({ neighbour }) => !this.#isMember(neighbour));
     if ([...this.#passages].some(isOutdated)) setTimeout(() => this.#closeWhere(isOutdated), lastEntriesMs).unref();
   }
 
-  /** Opens a connection through any of `carriers`, of which the best is first. Throws UnreachableError. */
+  /** Opens a connection through any of `relays`, which are sorted best first. Throws UnreachableError. */
   connect(
     peer: MemberId,
-    carriers: readonly MemberId[],
+    relays: readonly MemberId[],
     signal: AbortSignal,
     timeouts: DialTimeouts,
   ): Promise<Connection> {
-    const dial = async (carrier: MemberId, until: AbortSignal, onReached: () => void): Promise<Connection> => {
-      const { stream, lane } = await this.#ask(carrier, { type: 'to', member: peer }, until);
+    const dial = async (relay: MemberId, until: AbortSignal, onReached: () => void): Promise<Connection> => {
+      const { stream, lane } = await this.#ask(relay, { type: 'to', member: peer }, until);
       onReached();
       try {
-        const carried = new CarriedConnection(stream, lane, { carrier, peer });
+        const carried = new CarriedConnection(stream, lane, { relay, peer });
         return await this.#host.internals.upgrader.upgradeOutbound(carried, { signal: until });
       } catch (error) {
         stream.abort(new Error(reasonOf(error)));
         throw error;
       }
     };
-    return new DialRace(carriers, dial, timeouts).run(signal);
+    return new DialRace(relays, dial, timeouts).run(signal);
   }
 
   /** Resolves when the neighbour has agreed. It refuses by resetting the stream. */
@@ -113,7 +113,7 @@ export class CarryProtocol {
     }
     const timed = timeout(null, answerTimeoutMs);
     try {
-      // A carried connection is no neighbour's, so nothing is carried twice.
+      // A peer on a relayed connection isn't a neighbour, so nothing is relayed twice.
       if (this.#neighbours.connectionWith(peer) !== connection) throw new UnreachableError('no neighbour');
       if (!this.#asks.take(peer, performance.now())) throw new UnreachableError('too many requests');
       const { type, member } = decodeCarryAsk(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
@@ -132,7 +132,7 @@ export class CarryProtocol {
 
   async #accept({ neighbour, stream, lane }: Leg, peer: MemberId, signal: AbortSignal): Promise<void> {
     writeFrame(stream, agreed);
-    const carried = new CarriedConnection(stream, lane, { carrier: neighbour, peer });
+    const carried = new CarriedConnection(stream, lane, { relay: neighbour, peer });
     await this.#host.internals.upgrader.upgradeInbound(carried, { signal });
   }
 

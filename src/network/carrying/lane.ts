@@ -15,10 +15,10 @@ interface WaitingBytes {
 }
 
 /**
- * Sends all carried bytes of one connection. The connection also has a raft stream, whose heartbeats must not wait behind
- * other people's files. So only a small window of carried bytes is under way, and the rest waits here.
+ * Sends all relayed bytes of one connection. The connection also has a raft stream, whose heartbeats must not wait behind
+ * other people's files. So only a small window of relayed bytes is under way, and the rest waits here.
  *
- * The streams take turns, so a carried heartbeat does not wait for a carried file either.
+ * The streams take turns, so a relayed heartbeat does not wait for a relayed file either.
  */
 export class Lane {
   readonly #receipt: () => Promise<unknown>;

@@ -77,11 +77,11 @@ export class NeighboursProtocol {
   }
 
   /** Returns the neighbours that reach `peer`. The one that reaches the most is first, because it probably has a cable. */
-  carriersTo(peer: MemberId): MemberId[] {
+  relaysTo(peer: MemberId): MemberId[] {
     return [...this.#neighbours]
       .filter(([, { reaches }]) => reaches.has(peer))
       .sort(([, a], [, b]) => b.reaches.size - a.reaches.size)
-      .map(([carrier]) => carrier);
+      .map(([relay]) => relay);
   }
 
   async #ask(peer: MemberId, neighbour: DirectNeighbour): Promise<void> {
@@ -99,13 +99,13 @@ export class NeighboursProtocol {
         },
       });
     } catch (error) {
-      // An earlier release carries nothing, and is not asked again.
+      // An earlier release relays nothing, and is not asked again.
       neighbour.isAsked = isUnsupported(error);
     }
   }
 
   #heard(neighbour: DirectNeighbour, reaches: readonly MemberId[]): void {
-    const added = reaches.filter((peer) => !neighbour.reaches.has(peer) && this.carriersTo(peer).length === 0);
+    const added = reaches.filter((peer) => !neighbour.reaches.has(peer) && this.relaysTo(peer).length === 0);
     neighbour.reaches = new Set(reaches);
     for (const peer of added) this.#onReachable(peer);
   }

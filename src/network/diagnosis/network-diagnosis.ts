@@ -3,7 +3,7 @@ import type { Connection } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../../raft/types.ts';
 import { defaultPort } from '../transport/addresses.ts';
-import { carrierOf } from '../carrying/carried-connection.ts';
+import { relayOf } from '../carrying/carried-connection.ts';
 import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
 import { portsTried } from '../transport/host.ts';
@@ -56,7 +56,7 @@ export interface PeerFacts {
     readonly address: string;
     readonly direction: 'outgoing' | 'incoming';
     readonly isStream: boolean;
-    /** The carrier, whose address `address` is. Absent: the connection is direct. */
+    /** The relay that `address` belongs to. Absent if the connection is direct. */
     readonly through?: MemberId;
   } | null;
   /** Last frame or hello. */
@@ -248,10 +248,10 @@ export class NetworkDiagnosis implements Diagnosis {
   }
 
   #wayOf(connection: Connection): { readonly address: string; readonly through?: MemberId } {
-    const through = carrierOf(connection);
+    const through = relayOf(connection);
     if (through === null) return { address: placeText(connection) };
-    const toCarrier = this.#connection(through);
-    return { address: toCarrier?.direct === true ? placeText(toCarrier) : '', through };
+    const toRelay = this.#connection(through);
+    return { address: toRelay?.direct === true ? placeText(toRelay) : '', through };
   }
 
   #peers(nowMs: number): readonly PeerFacts[] {

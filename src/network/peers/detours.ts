@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '@libp2p/interface';
 import type { MemberId } from '../../raft/types.ts';
-import { carrierOf } from '../carrying/carried-connection.ts';
+import { relayOf } from '../carrying/carried-connection.ts';
 import { CarryProtocol } from '../carrying/carry-protocol.ts';
 import { NeighboursProtocol } from '../carrying/neighbours-protocol.ts';
 import type { Reconnector } from '../discovery/peer-discovery.ts';
@@ -33,7 +33,7 @@ export class Detours {
   readonly #neighbours: NeighboursProtocol;
   readonly #carry: CarryProtocol;
   readonly #searches = new Map<MemberId, AbortController>();
-  /** The peers whose last raft stream ran through a carrier. */
+  /** The peers whose last raft stream ran through a relay. */
   readonly #carried = new Set<MemberId>();
 
   constructor(
@@ -56,8 +56,8 @@ export class Detours {
     this.#search(peer, async (signal) => {
       await delay(headStartMs(linkCount, this.#carried.has(peer)), undefined, { signal });
       if (this.#hasPromisingConnection(peer)) return null;
-      const carriers = await this.#askForCarriers(peer, signal);
-      return this.#hasPromisingConnection(peer) ? null : this.#carry.connect(peer, carriers, signal, longDial);
+      const relays = await this.#askForRelays(peer, signal);
+      return this.#hasPromisingConnection(peer) ? null : this.#carry.connect(peer, relays, signal, longDial);
     });
   }
 
@@ -67,7 +67,7 @@ export class Detours {
    */
   bypass(peer: MemberId, silent: Connection): void {
     this.#search(peer, async (signal) => {
-      const others = (await this.#askForCarriers(peer, signal)).filter((carrier) => carrier !== carrierOf(silent));
+      const others = (await this.#askForRelays(peer, signal)).filter((relay) => relay !== relayOf(silent));
       return this.#carry.connect(peer, others, signal, shortDial);
     });
   }
@@ -111,10 +111,10 @@ export class Detours {
       .finally(() => this.#searches.delete(peer));
   }
 
-  async #askForCarriers(peer: MemberId, signal: AbortSignal): Promise<MemberId[]> {
+  async #askForRelays(peer: MemberId, signal: AbortSignal): Promise<MemberId[]> {
     this.#neighbours.ask();
     await delay(askMs, undefined, { signal });
-    return this.#neighbours.carriersTo(peer);
+    return this.#neighbours.relaysTo(peer);
   }
 
   /** On a new connection the peer may just be slow, whereas an older one may have been silently dropped. */

@@ -11,7 +11,7 @@ import { fewLinks, KeepAlive, keepAliveFrame, usualSilenceMs } from './keep-aliv
 
 /** Connects to the peer of a link. */
 export interface PeerDialer {
-  /** May return a connection through a carrier. */
+  /** May return a connection through a relay. */
   connect(signal: AbortSignal): Promise<Connection>;
   connectDirectly(signal: AbortSignal): Promise<Connection>;
   sayHello(connection: Connection, signal: AbortSignal): Promise<NearbyPeer>;
@@ -44,7 +44,7 @@ const longestRetryMs = 5_000;
 const acceptorDelayMs = 700;
 /** Shortest time between two attempts. */
 const minRetryMs = 250;
-/** The pause between two attempts to replace a carried connection. */
+/** The pause between two attempts to replace a relayed connection. */
 const directRetryMs = 10_000;
 const failuresBeforeVersionCheck = 3;
 /** After a stream that lived this long, the next attempt starts immediately. */
@@ -71,9 +71,9 @@ interface OpenStream {
  *   that connection. One side that knows the other's address is therefore enough.
  * - **Ready.** The acceptor sends an empty frame first. The stream counts as open only after this frame, because a dialer
  *   learns later that its connection was rejected.
- * - **Overdue.** A silent stream ends after 5 s (see `KeepAlive`), or as soon as a carrier reaches the peer. If the Wi-Fi of
- *   either laptop only stalls, no carrier does, and the stream stays.
- * - **Carried.** While the stream runs through a carrier, both sides keep dialing. A stream on a direct connection then
+ * - **Overdue.** A silent stream ends after 5 s (see `KeepAlive`), or as soon as a relay reaches the peer. If the Wi-Fi of
+ *   either laptop only stalls, no relay does, and the stream stays.
+ * - **Relayed.** While the stream runs through a relay, both sides keep dialing. A stream on a direct connection then
  *   replaces it.
  * - **Many links.** A laptop in a large cluster spreads its handshakes over some seconds, except with a peer that it has a
  *   frame for, such as a follower of this leader.
@@ -151,7 +151,7 @@ export class PeerLink {
     if (this.#opensStream) this.onAddressChange();
   }
 
-  /** The network may have changed. Tests a resting stream, and tries to replace a carried one. */
+  /** The network may have changed. Tests a resting stream, and tries to replace a relayed one. */
   check(): void {
     if (this.#open === null) return;
     this.#open.keepAlive.wake();

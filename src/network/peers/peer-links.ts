@@ -1,7 +1,7 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { carrierOf } from '../carrying/carried-connection.ts';
+import { relayOf } from '../carrying/carried-connection.ts';
 import type { PeerDiscovery, Reconnector } from '../discovery/peer-discovery.ts';
 import { ProtocolError } from '../errors.ts';
 import type { Notices } from '../shared/notices.ts';
@@ -61,9 +61,9 @@ export class PeerLinks implements Reconnector {
     return this.#links.get(peer)?.connected ?? false;
   }
 
-  carrierOf(peer: MemberId): MemberId | null {
+  relayOf(peer: MemberId): MemberId | null {
     const connection = this.contact(peer)?.connection ?? null;
-    return connection === null ? null : carrierOf(connection);
+    return connection === null ? null : relayOf(connection);
   }
 
   /** Returns null if the peer isn't a member. */
@@ -96,7 +96,7 @@ export class PeerLinks implements Reconnector {
     const opensStream = this.#host.self < peer;
     const dialer: PeerDialer = {
       connect: (signal) => {
-        // A carrier works in both directions, so one side is enough to look for it.
+        // A relay works in both directions, so one side is enough to look for it.
         if (opensStream) this.#detours.dialing(peer, this.#count);
         return this.#host.connect(peer, this.#discovery.addressesOf(peer), signal);
       },

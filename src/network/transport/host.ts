@@ -58,7 +58,7 @@ export interface Host {
     signal: AbortSignal,
     timeouts?: DialTimeouts,
   ): Promise<Connection>;
-  /** Like `connect`, but never returns a connection through a carrier. */
+  /** Like `connect`, but never returns a connection through a relay. */
   connectDirectly(peer: MemberId, addresses: Iterable<string>, signal: AbortSignal): Promise<Connection>;
   /** Dials `address`, a multiaddr, with long timeouts. Throws UnreachableError. */
   connectTo(address: string, signal: AbortSignal): Promise<Connection>;

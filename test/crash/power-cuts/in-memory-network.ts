@@ -134,7 +134,7 @@ class Endpoint implements Network {
     return this.#connected.has(peer);
   }
 
-  carrierOf(): null {
+  relayOf(): null {
     return null;
   }
 

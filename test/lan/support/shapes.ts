@@ -24,13 +24,13 @@ export async function arrange(laptops: readonly Laptop[], shape: Shape): Promise
   await Promise.all(laptops.map(arrangeAt));
 }
 
-/** Resolves when `laptop` reaches `other` through `carrier`, or directly if that is null. */
-export async function reaches(laptop: Laptop, other: Laptop, carrier: Laptop | null): Promise<void> {
+/** Resolves when `laptop` reaches `other` through `relay`, or directly if that is null. */
+export async function reaches(laptop: Laptop, other: Laptop, relay: Laptop | null): Promise<void> {
   await laptop.member.until(
-    `it reaches ${other.name} through ${carrier?.name ?? 'nobody'}`,
+    `it reaches ${other.name} through ${relay?.name ?? 'nobody'}`,
     ({ cluster }) => {
       const line = cluster?.members.find(({ member }) => member === other.id);
-      return line?.connected === true && line.through === carrier?.id;
+      return line?.connected === true && line.through === relay?.id;
     },
     60_000,
   );

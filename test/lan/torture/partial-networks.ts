@@ -8,7 +8,7 @@ export interface PartialFigures {
   readonly longestWaitMs: number;
 }
 
-/** Longer than the members need to notice a cut and to find a carrier. */
+/** Longer than the members need to notice a cut and to find a relay. */
 const shortestHoldMs = 10_000;
 const longestHoldMs = 14_000;
 const shapeNames = ['star', 'one link cut', 'chain', 'random links'] as const;

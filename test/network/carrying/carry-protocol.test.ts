@@ -37,14 +37,14 @@ afterEach(async () => {
 const addressOf = ({ network }: App): string => network.addresses()[0]!;
 const portOf = (app: App): number => Number(addressOf(app).split('/')[4]);
 
-/** Ana and Bo reach only the carriers. Ana has the smaller PeerId. */
-async function keptApart(carrierCount = 1): Promise<readonly [ana: App, bo: App, ...carriers: [App, ...App[]]]> {
+/** Ana and Bo reach only the relays. Ana has the smaller PeerId. */
+async function keptApart(relayCount = 1): Promise<readonly [ana: App, bo: App, ...relays: [App, ...App[]]]> {
   const pair = await startPair();
-  const carriers = (await Promise.all(Array.from({ length: carrierCount }, () => startApp()))) as [App, ...App[]];
+  const relays = (await Promise.all(Array.from({ length: relayCount }, () => startApp()))) as [App, ...App[]];
   for (const app of pair) closedPorts.add(portOf(app));
-  makeMembers([...pair, ...carriers]);
-  await untilConnected([...pair, ...carriers]);
-  return [...pair, ...carriers];
+  makeMembers([...pair, ...relays]);
+  await untilConnected([...pair, ...relays]);
+  return [...pair, ...relays];
 }
 
 /** Returns a hostile member that has a raft stream with `neighbour`. */
@@ -71,8 +71,8 @@ async function ask(peer: HostilePeer, asked: App, request: CarryAsk | Uint8Array
 
 test('two members that cannot dial each other exchange frames through a third, until a direct way opens', async () => {
   const [ana, bo, shelf] = await keptApart();
-  expect([ana.network.carrierOf(bo.self), bo.network.carrierOf(ana.self)]).toEqual([shelf.self, shelf.self]);
-  expect(ana.network.carrierOf(shelf.self)).toBeNull();
+  expect([ana.network.relayOf(bo.self), bo.network.relayOf(ana.self)]).toEqual([shelf.self, shelf.self]);
+  expect(ana.network.relayOf(shelf.self)).toBeNull();
 
   const frames = [0, 1024 * 1024, 10, 2 * 1024 * 1024, 0].map((bytes, round) => someFrame(round, bytes));
   const bytesOf = (all: typeof frames): Buffer => Buffer.concat(all.map(encodePeerFrame));
@@ -88,13 +88,13 @@ test('two members that cannot dial each other exchange frames through a third, u
   bo.info = { ...bo.info, name: 'Bo in the office' };
   bo.network.announce();
   const isDirect = (app: App, other: App): boolean =>
-    app.network.isConnected(other.self) && app.network.carrierOf(other.self) === null;
+    app.network.isConnected(other.self) && app.network.relayOf(other.self) === null;
   await ana.until(() => isDirect(ana, bo), 'Ana has a direct stream');
   await bo.until(() => isDirect(bo, ana), 'Bo has a direct stream');
   expect([...ana.notices, ...bo.notices, ...shelf.notices]).toEqual([]);
 });
 
-test('a carrier replaces a silently cut stream before the stream times out', async () => {
+test('a relay replaces a silently cut stream before the stream times out', async () => {
   const [ana, bo] = await startPair();
   makeMembers([ana, bo]);
   await untilConnected([ana, bo]);
@@ -107,25 +107,25 @@ test('a carrier replaces a silently cut stream before the stream times out', asy
   vi.spyOn(Detours.prototype, 'dialing').mockReturnValue();
   for (const app of [ana, bo]) closedPorts.add(portOf(app));
   for (const socket of direct) socket.removeAllListeners('data').cork();
-  await ana.until(() => ana.network.carrierOf(bo.self) === shelf.self, 'Shelf carries');
+  await ana.until(() => ana.network.relayOf(bo.self) === shelf.self, 'Shelf carries');
 });
 
-test('a removed member is not carried any more, even if the other end has not heard of the removal', async () => {
+test('a removed member is not relayed any more, even if the other end has not heard of the removal', async () => {
   const [ana, bo, shelf] = await keptApart();
   shelf.memberships.set(ana.self, { type: 'removed', by: 'Bo', atMs: 0, index: asLogIndex(7) });
   shelf.network.setMembers(new Map([[bo.self, []]]));
   await bo.until(() => !bo.network.isConnected(ana.self), 'Bo has lost Ana');
 });
 
-test('another carrier takes over when the first one stops', async () => {
-  const [ana, bo, ...carriers] = await keptApart(2);
-  const first = carriers.find(({ self }) => self === ana.network.carrierOf(bo.self))!;
-  const second = carriers.find((carrier) => carrier !== first)!;
+test('another relay takes over when the first one stops', async () => {
+  const [ana, bo, ...relays] = await keptApart(2);
+  const first = relays.find(({ self }) => self === ana.network.relayOf(bo.self))!;
+  const second = relays.find((relay) => relay !== first)!;
   await stopApp(first);
-  await bo.until(() => bo.network.carrierOf(ana.self) === second.self, 'the second one carries');
+  await bo.until(() => bo.network.relayOf(ana.self) === second.self, 'the second one carries');
 });
 
-test('a carrier serves only members, and only towards members', async () => {
+test('a relay serves only members, and only towards members', async () => {
   const [bo, shelf] = await startPair();
   makeMembers([bo, shelf]);
   await untilConnected([bo, shelf]);

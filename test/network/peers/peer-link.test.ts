@@ -143,7 +143,7 @@ test('a dead resting stream is closed within 6 s once it has frames to send', as
   expect(links[0]!.connected).toBe(false);
 });
 
-test('a cut stream that has rested for minutes is overdue 3 s after a write, and gives way to a carrier', async () => {
+test('a cut stream that has rested for minutes is overdue 3 s after a write, and gives way to a relay', async () => {
   await vi.advanceTimersByTimeAsync(600_000);
   wire.isCut = true;
   await vi.advanceTimersByTimeAsync(2_000);
@@ -155,7 +155,7 @@ test('a cut stream that has rested for minutes is overdue 3 s after a write, and
   expect(areConnected()).toEqual([false, false]);
 });
 
-test('a stream survives a stall of four seconds, and a carrier that comes too late', async () => {
+test('a stream survives a stall of four seconds, and a relay that comes too late', async () => {
   await vi.advanceTimersByTimeAsync(10_500);
   wire.isCut = true;
   await vi.advanceTimersByTimeAsync(4_000);
@@ -193,7 +193,7 @@ test('a check ends a dead stream of a large cluster within 6 s, and lets a livin
   wire.isCut = true;
   links[0]!.check();
   await vi.advanceTimersByTimeAsync(6_000);
-  // No frame waits, so the search for a carrier takes its turn among the other links.
+  // No frame waits, so the search for a relay takes its turn among the other links.
   expect([overdue[0], links[0]!.connected]).toEqual([false, false]);
 });
 

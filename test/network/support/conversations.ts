@@ -67,11 +67,11 @@ export const conversations: Readonly<Record<keyof typeof protocols, Conversation
     const request = raftpad.ImageRequest.encode({ name: `${'a'.repeat(64)}.png`, offset: 0, size: 10 });
     return async () => askOnce(await ana.network.requestImages(bo.self), request);
   },
-  neighbours: throughCarrier,
-  carry: throughCarrier,
+  neighbours: throughRelay,
+  carry: throughRelay,
 };
 
-async function throughCarrier(start: StartApp): ReturnType<Conversation> {
+async function throughRelay(start: StartApp): ReturnType<Conversation> {
   const [ana, bo] = [await start({ isBehindRouter: true }), await start({ isBehindRouter: true })];
   const shelf = await start();
   return () => connectAndSend(ana, bo, shelf);

@@ -96,7 +96,7 @@ async function converse(name: ProtocolName, onStep: (step: StreamStep, place: st
     const { protocol, stream, connection, index } = step;
     // Only libp2p knows an incoming stream before it has a protocol, so one conversation is enough for those steps.
     if ((protocol || protocols.hello) !== protocols[name]) return;
-    const peer = connection.remotePeer.toString() === apps[2]?.self ? 'carrier' : 'peer';
+    const peer = connection.remotePeer.toString() === apps[2]?.self ? 'relay' : 'peer';
     onStep(step, `step ${index} of an ${stream.direction} stream with the ${peer}`);
   };
   for (const { self } of apps) listeners.set(self, listener);

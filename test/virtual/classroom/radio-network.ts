@@ -16,7 +16,7 @@ const dialLimitsMs = [1_000, 5_000, 5_000, 5_000, 5_000, 10_000, 10_000, 10_000]
 const dialCostPerTripMs = 5;
 const answerLimitMs = 10_000;
 
-/** A network in which every packet costs time on the processors and on one radio. It has no carriers. */
+/** A network in which every packet costs time on the processors and on one radio. It has no relays. */
 export class RadioNetwork extends MemoryNetwork {
   readonly radio: Radio;
   readonly restoreTimers: () => void;

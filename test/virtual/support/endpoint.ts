@@ -76,7 +76,7 @@ export class Endpoint implements Network, NetworkHost {
     return this.streams.has(peer);
   }
 
-  carrierOf(): null {
+  relayOf(): null {
     return null;
   }
 

@@ -28,7 +28,7 @@ export interface MemberDirectoryOptions {
   /** The present name of this laptop. */
   readonly ownName: () => string;
   readonly formerNames: Pick<FormerNames, 'names'>;
-  readonly network: Pick<Network, 'self' | 'addresses' | 'knownAddresses' | 'carrierOf'>;
+  readonly network: Pick<Network, 'self' | 'addresses' | 'knownAddresses' | 'relayOf'>;
   readonly notes: NotesState;
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
   readonly trusted: TrustedPeers;
@@ -109,8 +109,8 @@ export class MemberDirectory {
     const rankOf = ({ member }: KnownMember): number => {
       if (member === network.self) return 0;
       if (this.addressesOf(member).some(isAnnouncedAddress)) return 1;
-      // A newcomer probably cannot dial a member that this laptop reaches only through a carrier.
-      return isConnected(member) && network.carrierOf(member) === null ? 2 : 3;
+      // A newcomer probably cannot dial a member that this laptop reaches only through a relay.
+      return isConnected(member) && network.relayOf(member) === null ? 2 : 3;
     };
     return [...this.admitters()]
       .sort((a, b) => rankOf(a) - rankOf(b))

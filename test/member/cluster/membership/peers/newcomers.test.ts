@@ -75,7 +75,7 @@ it('an uncommitted configuration of a neighbour does not bring back a removed la
     formerNames: { names: [] },
     identity: { id: '', name: 'Camp', introduction: null },
     ownName: () => 'Bo',
-    network: { self: bo, addresses: () => [], carrierOf: () => null, knownAddresses: () => [] },
+    network: { self: bo, addresses: () => [], relayOf: () => null, knownAddresses: () => [] },
     consensus: { status: () => status, propose: () => undefined },
     notes,
     trusted,
