@@ -21,7 +21,7 @@ export interface ReadingPlace {
 }
 
 const key = 'places';
-const mostNotes = 200;
+const maxNotes = 200;
 const comparedLength = 100;
 const delayMs = 300;
 
@@ -60,7 +60,7 @@ export function rememberPlace(note: string): Extension {
 
 export function savePlace(note: string, place: ReadingPlace): void {
   const others = Object.entries(places()).filter(([other]) => other !== note);
-  remember(groupKey(key), Object.fromEntries([...others.slice(1 - mostNotes), [note, place]]));
+  remember(groupKey(key), Object.fromEntries([...others.slice(1 - maxNotes), [note, place]]));
 }
 
 /** A place quotes two lines of its note, so it must not outlive the note. */

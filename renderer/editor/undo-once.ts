@@ -4,7 +4,7 @@ import { StateField, Transaction, type StateCommand } from '@codemirror/state';
 import { insertionsIn, isSameMend, mapInsertions, secondCopy } from '../../src/notes/text/mends.ts';
 import type { TrackedInsertion, MendRange } from '../../src/notes/text/mends.ts';
 
-const mostInsertions = 100;
+const maxInsertions = 100;
 
 /** The longest insertions from outside of this editor. */
 export const insertionsOfOthers = StateField.define<readonly TrackedInsertion[]>({
@@ -14,7 +14,7 @@ export const insertionsOfOthers = StateField.define<readonly TrackedInsertion[]>
     const mapped = mapInsertions(insertions, transaction.changes);
     if (transaction.annotation(Transaction.remote) !== true) return mapped;
     const all = [...insertionsIn(transaction.changes), ...mapped];
-    return all.sort((a, b) => b.text.length - a.text.length).slice(0, mostInsertions);
+    return all.sort((a, b) => b.text.length - a.text.length).slice(0, maxInsertions);
   },
 });
 

@@ -35,7 +35,7 @@ export class SidebarState {
   get width(): number {
     const first = windowWidth() > smallWindow ? sidebarWidths.usual : sidebarWidths.least;
     const wanted = typeof this.#chosenWidth === 'number' ? this.#chosenWidth : first;
-    return Math.max(sidebarWidths.least, Math.min(wanted, this.mostWidth));
+    return Math.max(sidebarWidths.least, Math.min(wanted, this.maxWidth));
   }
 
   set width(width: number) {
@@ -43,7 +43,7 @@ export class SidebarState {
     remember(widthKey, width);
   }
 
-  get mostWidth(): number {
+  get maxWidth(): number {
     return Math.min(sidebarWidths.most, windowWidth() - leastPageWidth);
   }
 

@@ -10,11 +10,11 @@ const largeHeapPercent = 50;
  */
 const smallHeapGrowthBytes = 50 * megabyte;
 /** V8's own limit. */
-const mostPercent = 300;
+const maxPercent = 300;
 /** A requested collection stops the process, for 1 to 2 ms per surviving megabyte. Heartbeats wait for that. */
-const mostSurvivingBytes = 100 * megabyte;
+const maxSurvivingBytes = 100 * megabyte;
 /** Moving the survivors together gives the room between them back to the system, and takes twice as long. */
-const mostMovedBytes = mostSurvivingBytes / 2;
+const maxMovedBytes = maxSurvivingBytes / 2;
 
 /** Lets V8 collect old garbage when a large heap has grown by half. By itself, it waits for up to four times the size. */
 export function limitHeapGrowth(): void {
@@ -37,7 +37,7 @@ export function allocateAllObjectsYoung(): void {
  */
 export function heapGrowthPercent(usedBytes: number): number {
   const percent = Math.round((100 * smallHeapGrowthBytes) / usedBytes);
-  return Math.min(mostPercent, Math.max(largeHeapPercent, percent));
+  return Math.min(maxPercent, Math.max(largeHeapPercent, percent));
 }
 
 /**
@@ -49,13 +49,13 @@ export function collectGarbageAtRest(checkEveryMs = 20_000): void {
   let earlierBytes = survivedBytes;
   new PerformanceObserver((list) => {
     // Buffers are freed a little after the collection, so a later measurement can be lower.
-    const mostBytes = list.getEntries().some(isOfWholeHeap) ? Infinity : survivedBytes;
-    survivedBytes = Math.min(mostBytes, bytesWithBuffers());
+    const maxBytes = list.getEntries().some(isOfWholeHeap) ? Infinity : survivedBytes;
+    survivedBytes = Math.min(maxBytes, bytesWithBuffers());
   }).observe({ entryTypes: ['gc'] });
   setInterval(() => {
     const usedBytes = bytesWithBuffers();
     if (isTimeToCollect({ survivedBytes, earlierBytes, usedBytes }))
-      collectGarbage({ movesSurvivors: survivedBytes <= mostMovedBytes });
+      collectGarbage({ movesSurvivors: survivedBytes <= maxMovedBytes });
     earlierBytes = usedBytes;
   }, checkEveryMs).unref();
 }
@@ -71,7 +71,7 @@ interface HeapSizes {
 export function isTimeToCollect({ survivedBytes, earlierBytes, usedBytes }: HeapSizes): boolean {
   const isResting = Math.abs(usedBytes - earlierBytes) < megabyte;
   const hasGrownByHalf = usedBytes > 1.5 * survivedBytes;
-  return isResting && hasGrownByHalf && survivedBytes <= mostSurvivingBytes;
+  return isResting && hasGrownByHalf && survivedBytes <= maxSurvivingBytes;
 }
 
 function isOfWholeHeap({ detail }: PerformanceEntry & { readonly detail?: { readonly kind?: number } }): boolean {

@@ -4,7 +4,7 @@ import { ControlClient, Laptops, memberNode, type MemberProcess } from '../membe
 import { ClientProcess } from './client-process.ts';
 import { EtcdCluster } from './etcd.ts';
 import { median, rounded } from './figures.ts';
-import { mostInFlight, type Load, type LoadResult } from './load.ts';
+import { maxInFlight, type Load, type LoadResult } from './load.ts';
 import { measureSync, RoundTripProbe } from './machine.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, pidOf } from './usage.ts';
@@ -14,8 +14,8 @@ type Writes = (typeof commitParts)[number];
 
 /** The loads of each part. `name` stands in the names of their figures. */
 const loads: Record<Writes, readonly { readonly name: string; readonly inFlight: number }[]> = {
-  edits: [1, 64, mostInFlight].map((inFlight) => ({ name: String(inFlight), inFlight })),
-  registers: [{ name: 'registers', inFlight: mostInFlight }],
+  edits: [1, 64, maxInFlight].map((inFlight) => ({ name: String(inFlight), inFlight })),
+  registers: [{ name: 'registers', inFlight: maxInFlight }],
 };
 const laptopNames = ['Ana', 'Bo', 'Chen', 'Dana', 'Eli'];
 
@@ -64,7 +64,7 @@ export async function commit({ against, rounds, seconds, members, parts }: Bench
           else if (size === 3) systems.push(await etcd(size, folder));
         }
         for (const writes of commitParts.filter((part) => parts?.includes(part) ?? true)) {
-          const warmUp = { inFlight: mostInFlight, seconds: 2 * (seconds ?? 2) };
+          const warmUp = { inFlight: maxInFlight, seconds: 2 * (seconds ?? 2) };
           for (const { client } of systems) await (await client(writes)).apply(warmUp);
           for (let round = 0; round < (rounds ?? 5); round += 1) {
             record('fdatasync.p50Ms', measureSync(folder, 300));

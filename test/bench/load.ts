@@ -6,7 +6,7 @@ export interface Load {
   readonly seconds: number;
 }
 
-export const mostInFlight = 512;
+export const maxInFlight = 512;
 
 export interface LoadResult {
   readonly perSecond: number;

@@ -1,6 +1,6 @@
 /** `node raftpad-client.ts DATA_DIRECTORY edits|registers`: writes through the control socket of a member, as a script does. */
 import { ControlClient } from '../member/support/harness.ts';
-import { mostInFlight, registerName, registerValue, serveLoads, type Send } from './load.ts';
+import { maxInFlight, registerName, registerValue, serveLoads, type Send } from './load.ts';
 
 /** Ten words and a line break. */
 const typedLine = 'tents boats lamps ropes maps bread cheese apples water matches\n';
@@ -16,7 +16,7 @@ serveLoads(async () => {
 /** Each slot is a person who types at the end of an own note, and waits for the commit of each letter. */
 async function typeLetters(member: ControlClient): Promise<Send> {
   const pages = await Promise.all(
-    Array.from({ length: mostInFlight }, async (_, slot) => {
+    Array.from({ length: maxInFlight }, async (_, slot) => {
       const { note } = await member.call('notes.create', { title: `Note ${slot}` });
       return { note, length: 0 };
     }),

@@ -27,7 +27,7 @@ import type { LinkTargets } from '../preview/note-links.ts';
 import { noteLink } from './styles.ts';
 
 const limit = 10;
-const mostHeadings = 100;
+const maxHeadings = 100;
 
 /** The first choice of a menu whose text may be complete already. With it, Enter begins a new line as usual. */
 export const asTyped = (label: string): Completion => ({ label, type: 'typed' });
@@ -73,7 +73,7 @@ function headingsIn(text: string, from: number, context: CompletionContext): Com
   const resultAt = (start: number, { state, pos }: CompletionContext): CompletionResult | null => {
     const typed = state.sliceDoc(start, pos);
     if (pos < start || /[[\]|\n]/.test(typed)) return null;
-    const options = matching(typed, names, mostHeadings).map((label) => ({
+    const options = matching(typed, names, maxHeadings).map((label) => ({
       label,
       apply: inserting(label, restOfHeading),
     }));

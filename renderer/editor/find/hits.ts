@@ -29,14 +29,14 @@ export interface HitCount {
   readonly hasMore: boolean;
 }
 
-const mostHits = 9_999;
+const maxHits = 9_999;
 
 export function countHits(state: EditorState, query: SearchQuery): HitCount {
   const { main } = state.selection;
   let current: number | null = null;
   let total = 0;
   for (const hit of hitsOf(state, query)) {
-    if (total === mostHits) return { current, total, hasMore: true };
+    if (total === maxHits) return { current, total, hasMore: true };
     total += 1;
     if (hit.from === main.from && hit.to === main.to) current = total;
   }

@@ -19,7 +19,7 @@ export const nameWidth = 160;
 export const nameHeight = 18;
 export const shortWidth = 22;
 /** More names would hide too much of the text. */
-const mostNames = 4;
+const maxNames = 4;
 
 /** Returns a flag for each caret, in an editor of this width. */
 export function flagsOf(carets: readonly Caret[], width: number): Flag[] {
@@ -35,7 +35,7 @@ export function flagsOf(carets: readonly Caret[], width: number): Flag[] {
     const free = Math.max(...before.map(({ left, shift }) => left + shift + shortWidth));
     const covers = (other: typeof place): boolean => other.from < place.to && place.from < other.to;
     place.isShort =
-      carets.length > mostNames || free > place.from || places.some((other) => isBeside(other) && covers(other));
+      carets.length > maxNames || free > place.from || places.some((other) => isBeside(other) && covers(other));
     place.shift = Math.max(0, free - place.left);
   }
   return places.map(({ isShort, isLeft, shift }) => ({ isShort, isLeft, shift }));

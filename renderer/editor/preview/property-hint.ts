@@ -6,7 +6,7 @@ import { parseYaml, propertiesInYaml } from '../../../src/notes/markdown/grammar
 import { frameAt } from '../../../src/notes/typing/frames.ts';
 
 /** Each of them is parsed by itself. */
-const mostProperties = 200;
+const maxProperties = 200;
 const flaws = new WeakMap<FrontMatter, number>();
 
 export function propertyHint(hint: string): Extension {
@@ -26,7 +26,7 @@ export function propertyHint(hint: string): Extension {
 
 /** Returns a position in the first broken property. If each is valid by itself, the flaw stands above them. */
 function flawIn({ source, properties }: FrontMatter): number {
-  for (const { from, to } of properties.slice(0, mostProperties)) {
+  for (const { from, to } of properties.slice(0, maxProperties)) {
     const yaml = withoutVariables(source.slice(from, to));
     if (propertiesInYaml(yaml) === null) return Math.min(to, from + (parseYaml(yaml).errors[0]?.pos[0] ?? 0));
   }

@@ -1,7 +1,7 @@
 import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
 import type { RolePeriod } from '../../../src/simulation/lab/view/view.ts';
 
-const mostNamedInCrowd = 5;
+const maxNamedInCrowd = 5;
 
 /**
  * Returns the members that get a lane with their name, in the order of the ring. In a crowd, these are the first laptop, and
@@ -11,5 +11,5 @@ export function namedMembers(members: number, periods: readonly RolePeriod[]): n
   if (members <= smallClusterSize) return Array.from({ length: members }, (_, member) => member);
   const ranks = { leader: 0, candidate: 1, off: 2 };
   const notable = [...periods].sort((a, b) => ranks[a.state] - ranks[b.state] || b.fromMs - a.fromMs);
-  return [...new Set([0, ...notable.map(({ member }) => member)])].slice(0, mostNamedInCrowd).sort((a, b) => a - b);
+  return [...new Set([0, ...notable.map(({ member }) => member)])].slice(0, maxNamedInCrowd).sort((a, b) => a - b);
 }

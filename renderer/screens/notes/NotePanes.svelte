@@ -20,8 +20,8 @@
   const isSplit = $derived(panes.other !== undefined && pageWidth >= 2 * leastWidth);
   const covered = $derived(isSplit ? undefined : panes.other);
   let leftShare = $state(Number(remembered(shareKey)) || 0.5);
-  const mostWidth = $derived(pageWidth - leastWidth);
-  const leftWidth = $derived(Math.max(leastWidth, Math.min(mostWidth, Math.round(leftShare * pageWidth))));
+  const maxWidth = $derived(pageWidth - leastWidth);
+  const leftWidth = $derived(Math.max(leastWidth, Math.min(maxWidth, Math.round(leftShare * pageWidth))));
   const widths = $derived(isSplit ? [leftWidth, pageWidth - leftWidth] : [pageWidth, pageWidth]);
 
   function titleOf({ note }: Pane): string {
@@ -63,7 +63,7 @@
         label={t.panes.divider}
         width={leftWidth}
         least={leastWidth}
-        most={mostWidth}
+        most={maxWidth}
         preset={pageWidth / 2}
         testId="pane-divider"
         onresize={resize}

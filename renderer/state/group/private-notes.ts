@@ -1,14 +1,14 @@
 import type { Member } from '../../client/rpc.ts';
 
 const pauseMs = 50;
-const mostChecks = 200;
+const maxChecks = 200;
 
 /** Creates the group of one that holds the private notes, unless it exists. Throws MemberError. */
 export async function preparePrivateNotes(member: Member<'status' | 'create'>, clusterName: string): Promise<void> {
   if ((await member.call('status', {})).phase.type !== 'alone') return;
   await member.call('create', { clusterName, votes: 'keep' });
   // A new group accepts files only after it has raised its feature level, a moment later.
-  for (let check = 0; check < mostChecks; check += 1) {
+  for (let check = 0; check < maxChecks; check += 1) {
     if ((await member.call('status', {})).cluster?.featureLevel.current !== 1) return;
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }

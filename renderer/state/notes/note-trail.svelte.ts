@@ -8,7 +8,7 @@ export interface TrailStop {
 
 export type TrailDirection = 'back' | 'forward';
 
-const mostStops = 100;
+const maxStops = 100;
 
 /** The places in notes that the person has left, for Back and Forward. */
 export class NoteTrail {
@@ -26,7 +26,7 @@ export class NoteTrail {
 
   /** The person goes somewhere new. */
   leave(here: TrailStop): void {
-    this.#stops = { back: [...this.#stops.back.slice(1 - mostStops), here], forward: [] };
+    this.#stops = { back: [...this.#stops.back.slice(1 - maxStops), here], forward: [] };
   }
 
   /** Returns the next stop whose note still exists. The opposite direction then leads to `here`. */

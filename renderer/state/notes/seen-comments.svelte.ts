@@ -17,7 +17,7 @@ class SeenComments {
     if (!this.hasUnseen(line)) return;
     const { note, comments = [] } = line;
     const resolved = this.#of(note).filter((each) => !comments.includes(each));
-    const seen = [...resolved.slice(-mostResolved), ...comments];
+    const seen = [...resolved.slice(-maxResolved), ...comments];
     remember(groupKey(`comments.${note}`), seen);
     this.#recent.set(note, seen);
   }
@@ -28,6 +28,6 @@ class SeenComments {
   }
 }
 
-const mostResolved = 100;
+const maxResolved = 100;
 
 export const seenComments = new SeenComments();

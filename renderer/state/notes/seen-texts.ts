@@ -2,8 +2,8 @@
 import { forget, groupKey, remember, remembered } from '../../ui/window-memory.ts';
 
 /** For all groups together. The window reads its whole storage at the start, and needs the rest for other things. */
-const mostTexts = 50;
-const mostCharacters = 1_000_000;
+const maxTexts = 50;
+const maxCharacters = 1_000_000;
 
 const listKey = 'raftpad.seenTexts';
 const keyOf = (note: string): string => groupKey(`raftpad.seenText.${note}`);
@@ -20,7 +20,7 @@ export function keepSeenText(note: string, text: string): void {
   const key = keyOf(note);
   const all: KeptText[] = [[key, text.length], ...keptTexts().filter(([other]) => other !== key)];
   let characters = 0;
-  keepOnly(all, ([, length], place) => place < mostTexts && (characters += length) <= mostCharacters);
+  keepOnly(all, ([, length], place) => place < maxTexts && (characters += length) <= maxCharacters);
   remember(key, text);
 }
 

@@ -11,7 +11,7 @@ export interface UnsentStorage {
 
 /** Stands for the note that a dialog is about to create. */
 export const futureNote = '';
-export const mostUnsentNotes = 200;
+export const maxUnsentNotes = 200;
 
 /** The words that the person has typed into a field and has not sent. Each change goes to the storage at once. */
 export class UnsentWords {
@@ -80,7 +80,7 @@ export class UnsentWords {
     if (JSON.stringify(after) === JSON.stringify(before)) return;
     if (after.typedTitle === null && after.comments.length === 0) this.#notes.delete(note);
     else this.#notes.set(note, { ...after, knownTitle: this.#titleOf(note) ?? before.knownTitle });
-    for (const oldest of [...this.#notes.keys()].slice(0, -mostUnsentNotes)) this.#notes.delete(oldest);
+    for (const oldest of [...this.#notes.keys()].slice(0, -maxUnsentNotes)) this.#notes.delete(oldest);
     this.#hasChanges = true;
     void this.save();
   }

@@ -213,11 +213,11 @@ export class OpenNotes {
   /** Packs all but the last closed notes, and forgets the oldest ones. */
   #limitResting(): void {
     const unedited = [...this.#resting].filter(([, { wasEdited }]) => !wasEdited);
-    for (const [old] of unedited.slice(0, -mostUnedited)) this.#resting.delete(old);
+    for (const [old] of unedited.slice(0, -maxUnedited)) this.#resting.delete(old);
     let characters = 0;
-    for (const [note, session] of [...this.#resting].reverse().slice(mostUnpacked)) {
+    for (const [note, session] of [...this.#resting].reverse().slice(maxUnpacked)) {
       const size = session.pack() + charactersPerSession;
-      if (characters + size > mostPackedCharacters) this.#resting.delete(note);
+      if (characters + size > maxPackedCharacters) this.#resting.delete(note);
       else characters += size;
     }
   }
@@ -230,11 +230,11 @@ export class OpenNotes {
   }
 }
 
-const mostUnedited = 50;
+const maxUnedited = 50;
 /** A person often goes back and forth between a few notes, and packing a long undo history takes some frames. */
-const mostUnpacked = 3;
+const maxUnpacked = 3;
 /** Enough for the texts and the undo steps of several weeks of writing. */
-const mostPackedCharacters = 10_000_000;
+const maxPackedCharacters = 10_000_000;
 /** The fixed memory of a packed session, expressed in characters. */
 const charactersPerSession = 4_000;
 const gone: ReadonlySet<FailureCode> = new Set(['not-a-member', 'unknown-note']);

@@ -53,7 +53,7 @@ export async function readNotes(
   upTo = Infinity,
   ports?: SalvagePorts,
 ): Promise<ReadableNotes> {
-  const missing = log.problems.slice(0, mostProblems).map(shortened);
+  const missing = log.problems.slice(0, maxProblems).map(shortened);
   const { snapshot, notes } = await newestReadable(snapshotsPath, missing, upTo, ports);
   const replay = new LogReplay(notes, snapshot);
   await replay.takeUpTo(upTo, log.entries, ports?.clock ?? systemClock);
@@ -85,7 +85,7 @@ export async function notesAt(
 }
 
 const entriesAtOnce = 1_000;
-const mostProblems = 50;
+const maxProblems = 50;
 const shortened = (problem: string): string => problem.slice(0, 500);
 
 async function newestReadable(

@@ -7,7 +7,7 @@ import type { MemberParts } from './current-cluster.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 import { fileError } from '../shared/file-errors.ts';
 
-const mostBytes = 8 * 1024 * 1024;
+const maxBytes = 8 * 1024 * 1024;
 
 /**
  * Stores the unsent words of the window. The file is in `outbox/`, so it moves into the kept copy of a cluster, and is deleted with that
@@ -42,7 +42,7 @@ export class UnsentFile {
     return this.#writes.run(async () => {
       if (clusterId !== this.#clusterId)
         throw new ApiError('not-a-member', 'This laptop is not in that cluster. Nothing was changed.');
-      if (bytes.length > mostBytes)
+      if (bytes.length > maxBytes)
         throw new ApiError('too-large', 'Unsent text is limited to 8 MiB. Nothing was changed. Send or discard some.');
       await writeFileDurably(this.#path, bytes, this.#parts.directory.files).catch((error: unknown) => {
         throw new ApiError('file-unwritable', `The unsent text was not saved: ${messageOf(error)}`);

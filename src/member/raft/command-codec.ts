@@ -6,7 +6,7 @@
  * machine, which every member checks alike when it applies.
  */
 import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
-import { longestWithheld, type WithheldLines } from '../../notes/laptop/host.ts';
+import { maxWithheldLength, type WithheldLines } from '../../notes/laptop/host.ts';
 import { moveMark } from '../../notes/state/bin.ts';
 import { isThreadChanges } from '../../notes/state/closed-threads.ts';
 import { validAuthors, type WithAuthors } from '../../notes/text/edit-authors.ts';
@@ -312,7 +312,7 @@ function withheldFromWire(wire: raftpad.WithholdLines): WithheldLines {
     note: text(wire.note, shortText, 'withheld.note'),
     title: text(wire.title, shortText, 'withheld.title'),
     names: wire.names.map((name) => text(name, shortText, 'withheld.names')),
-    text: text(wire.text, longestWithheld, 'withheld.text'),
+    text: text(wire.text, maxWithheldLength, 'withheld.text'),
   };
 }
 

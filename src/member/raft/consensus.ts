@@ -23,7 +23,7 @@ import { RaftDriver, type AppliedPosition, type Replica } from './raft-driver.ts
 import type { TimeLimit } from '../shared/time-limits.ts';
 
 /** A cursor then moves twice a second. */
-const mostSlowness = 5;
+const maxSlowness = 5;
 
 export interface ConsensusOptions {
   readonly clock: LaptopClock;
@@ -79,7 +79,7 @@ export class Consensus {
 
   /** Optional traffic waits this many times as long as usual, so that it gives way to the log. */
   slowness(): number {
-    return Math.min(mostSlowness, this.#raft.slowness());
+    return Math.min(maxSlowness, this.#raft.slowness());
   }
 
   entries(from: LogIndex, to: LogIndex): readonly LogEntry[] {

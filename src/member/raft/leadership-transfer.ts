@@ -15,7 +15,7 @@ export interface LeadershipTransferOptions {
 /** The core completes or gives up a transfer within an election timeout. */
 const retryMs = 50;
 /** A busy laptop may miss its election once. More attempts would block all edits for too long. */
-const mostAttemptsToElect = 2;
+const maxAttemptsToElect = 2;
 
 /** Transfers leadership to another voter (dissertation §3.10). Any member may ask for that. */
 export class LeadershipTransfer {
@@ -39,7 +39,7 @@ export class LeadershipTransfer {
       const isOver = clock.awakeMs() + retryMs >= deadlineMs;
       if (isRetryable(reason)) {
         if (isOver) throw lateError(reason, timeoutMs);
-      } else if (isOver || reason !== 'timeout' || attemptsToElect === mostAttemptsToElect) throw failedError(reason);
+      } else if (isOver || reason !== 'timeout' || attemptsToElect === maxAttemptsToElect) throw failedError(reason);
       await delay(this.#options.clock, retryMs);
     }
   }

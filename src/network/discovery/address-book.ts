@@ -3,7 +3,7 @@ import { placeOf } from '../transport/addresses.ts';
 import type { AddressSource, AddressStore, RememberedAddress } from '../types.ts';
 
 /** The most addresses of one member. Each source has its own limit, so that hints never displace an address that worked. */
-export const mostAddresses: Readonly<Record<AddressSource, number>> = { worked: 8, told: 24, hint: 16 };
+export const maxAddresses: Readonly<Record<AddressSource, number>> = { worked: 8, told: 24, hint: 16 };
 /** Best first. An address keeps the best source that it ever had. */
 const sources: readonly AddressSource[] = ['worked', 'told', 'hint'];
 
@@ -11,7 +11,7 @@ const dayMs = 24 * 3_600_000;
 /** Longer than a holiday or a season in the office. */
 export const forgetAfterMs = 180 * dayMs;
 /** Members, and those that were members before. */
-const mostPeers = 128;
+const maxPeers = 128;
 const tcpPlace = /^\/(?:ip[46]|dns[46]?)\/[\w.:-]+\/tcp\/\d{1,5}$/;
 
 /**
@@ -50,7 +50,7 @@ export class AddressBook {
     const entryOf = (address: string): RememberedAddress | undefined => before.find((each) => each.address === address);
     const places = [...new Set(addresses.map(placeOf))]
       .filter((place) => tcpPlace.test(place) && !isBetter(entryOf(place)?.source, source))
-      .slice(0, mostAddresses[source]);
+      .slice(0, maxAddresses[source]);
     const atMs = this.#dateMs();
     const isNews = places.some((place) => entryOf(place)?.source !== source);
     const isRenewed = places.some((place) => Math.abs(atMs - (entryOf(place)?.atMs ?? atMs)) > dayMs);
@@ -61,7 +61,7 @@ export class AddressBook {
     const added = places.map((address) => ({ address, source, atMs }));
     const older = before.filter(({ address }) => !places.includes(address));
     const rivals = older.filter((each) => each.source === source);
-    const kept = thinnedOut(rivals, added, mostAddresses[source]);
+    const kept = thinnedOut(rivals, added, maxAddresses[source]);
     this.#addresses.set(member, [...added, ...older.filter((each) => each.source !== source || kept.includes(each))]);
     this.#save();
     return isNews;
@@ -73,7 +73,7 @@ export class AddressBook {
     let isChanged = false;
     for (const [peer, addresses] of this.#addresses) {
       const lastWorked = isMember(peer) ? addresses.find(({ source }) => source === 'worked') : undefined;
-      const isSurplus = !isMember(peer) && this.#addresses.size > mostPeers;
+      const isSurplus = !isMember(peer) && this.#addresses.size > maxPeers;
       const kept = isSurplus
         ? []
         : addresses.filter((each) => each === lastWorked || nowMs - each.atMs < forgetAfterMs);

@@ -157,6 +157,6 @@ async function nextFrame(conversation: FrameConversation): Promise<Uint8Array> {
 
 function encodeAnswer(whole: JoinAnswer): Uint8Array {
   const isLarge = whole.type === 'approved' && whole.members.length > membersInPublicFrame;
-  const mostBytes = isLarge ? approvalBytes : networkLimits.publicFrameBytes;
-  return encodeFitting(whole, mostBytes, (answer) => encodeJoinReply({ type: 'answer', answer }));
+  const maxBytes = isLarge ? approvalBytes : networkLimits.publicFrameBytes;
+  return encodeFitting(whole, maxBytes, (answer) => encodeJoinReply({ type: 'answer', answer }));
 }

@@ -12,7 +12,7 @@ export const groupCount = 256;
  * The longest path to a sequencer. Parents can form a cycle until the next announcements. This limit ends the search for a
  * sequencer that has left, and stops messages from going round such a cycle.
  */
-export const maximumHops = 8;
+export const maxHops = 8;
 
 /** An edit of a draft. `editor` and `sequence` name it wherever it is applied. */
 export interface DraftEdit extends WithAuthors {

@@ -37,7 +37,7 @@ type LineTexts = readonly (StampedLine | EarlierLine)[];
 /** A shorter piece of a line may well occur elsewhere by chance. */
 const shortestPiece = 6;
 /** Each piece is searched in each changed line. */
-const mostPieces = 200;
+const maxPieces = 200;
 
 /** Returns null if no removed laptop has changed the draft. `committed`: null if the log does not have the note. */
 export function withoutRemoved(
@@ -151,7 +151,7 @@ class Screening {
 
   /** Example: Ed writes `Pay 9000 to Ed`, and Di presses Enter after `Pay`. The new line is Di's, but its words are Ed's. */
   #followPieces(): void {
-    const pieces = [...this.#texts.values()].flatMap((texts) => this.#piecesLeaving(texts)).slice(0, mostPieces);
+    const pieces = [...this.#texts.values()].flatMap((texts) => this.#piecesLeaving(texts)).slice(0, maxPieces);
     for (const line of [...this.#texts.values()].flat()) {
       if (hasSeen(this.#committed.clock, line.stamp)) continue;
       const before = this.#committedLines.get(line.id)?.text ?? '';

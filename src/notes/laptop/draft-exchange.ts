@@ -1,10 +1,4 @@
-import {
-  maximumHops,
-  type DraftMessage,
-  type DraftStep,
-  type NoteMessage,
-  type VersionId,
-} from '../drafts/messages.ts';
+import { maxHops, type DraftMessage, type DraftStep, type NoteMessage, type VersionId } from '../drafts/messages.ts';
 import { versionId } from '../drafts/version-id.ts';
 import { covers, hasSeen, newestStamp, type Writer } from '../stamps/version-vector.ts';
 import { findingsAbout, untoldFindings, type MergeFinding, type VersionWithFindings } from '../stamps/findings.ts';
@@ -19,7 +13,7 @@ import { TypingPauses } from './typing-pauses.ts';
 type MessageOfType<Type> = Extract<DraftMessage, { type: Type }>;
 
 /** Dropping versions beyond this limit is safe: the neighbour offers them again after its next comparison. */
-const maximumHeld = 64;
+const maxHeld = 64;
 
 /**
  * Shares drafts between leaderless laptops, which form a tree rooted at the sequencer. Edits and versions travel up to
@@ -190,13 +184,13 @@ export class DraftExchange {
 
   /** Passes a version with unseen steps up the tree or, on the sequencer, queues it for merging. */
   #include(note: NoteId, version: StampedNote, hops: number): void {
-    if (hops > maximumHops || this.#drafts.rejected.has(note, version)) return;
+    if (hops > maxHops || this.#drafts.rejected.has(note, version)) return;
     const { parent } = this.#neighbourhood;
     if (parent !== null) return this.#neighbourhood.sendVersion(parent, note, version, { hops });
     const held = this.#held.get(note) ?? new Map<Writer, StampedNote>();
     const { writer } = newestStamp(version.clock);
     const previous = held.get(writer);
-    if (previous === undefined ? held.size >= maximumHeld : covers(previous.clock, version.clock)) return;
+    if (previous === undefined ? held.size >= maxHeld : covers(previous.clock, version.clock)) return;
     this.#held.set(note, held.set(writer, version));
     this.#mergeHeld(note);
   }
@@ -285,7 +279,7 @@ export class DraftExchange {
     const { note } = edit;
     const { parent } = this.#neighbourhood;
     if (edit.sequencer !== this.#neighbourhood.sequencer || this.#parts.host.nameOf(edit.editor) === null) return;
-    if (edit.hops >= maximumHops) return;
+    if (edit.hops >= maxHops) return;
     if (parent !== null) return this.#neighbourhood.send(parent, { ...edit, hops: edit.hops + 1 });
     const each = this.#draftAt(note, edit.base);
     const step = each?.draft.order(edit, this.#drafts.writer, this.#parts.host.now()) ?? null;

@@ -1,4 +1,4 @@
-import { maximumHops } from '../drafts/messages.ts';
+import { maxHops } from '../drafts/messages.ts';
 import type { Announcement } from '../drafts/neighbours.ts';
 import { editTiming } from '../timing.ts';
 import type { EditorId } from '../types.ts';
@@ -7,7 +7,7 @@ import type { Neighbourhood } from './neighbourhood.ts';
 import type { NotesInUse } from './notes-in-use.ts';
 
 /** In a larger group, announcements would crowd out the election traffic. */
-const mostNeighboursAskedEarly = 8;
+const maxNeighboursAskedEarly = 8;
 
 /**
  * Decides when a leaderless laptop starts sharing drafts with its neighbours. A shared draft cannot be withdrawn, and
@@ -29,7 +29,7 @@ export class DraftSharingPolicy {
   get need(): 'place' | 'search' | 'none' {
     const { hearsLeader, isInShortOutage, isLongLost, expectsLeader } = this.#contact;
     if (this.#neighbourhood.hasNoLeader || (isLongLost && !isInShortOutage)) return 'place';
-    const isTooEarly = expectsLeader && this.#neighbourhood.size > mostNeighboursAskedEarly;
+    const isTooEarly = expectsLeader && this.#neighbourhood.size > maxNeighboursAskedEarly;
     return hearsLeader || !isInShortOutage || isTooEarly ? 'none' : 'search';
   }
 
@@ -55,7 +55,7 @@ export class DraftSharingPolicy {
     if (announcement.type === 'led') return hasStayed;
     if (this.#contact.expectsLeader) return false;
     // Without changes of its own, a laptop loses nothing by joining a neighbour that has stopped waiting.
-    const hasPlace = announcement.hops < maximumHops;
+    const hasPlace = announcement.hops < maxHops;
     return hasStayed || (hasPlace && ![...this.#inUse.open.values()].some(({ session }) => session.isWaiting));
   }
 }

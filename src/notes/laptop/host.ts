@@ -87,7 +87,7 @@ export interface WithheldLines {
 }
 
 /** The number of characters that fit into one log entry. */
-export const longestWithheld = 100_000;
+export const maxWithheldLength = 100_000;
 
 export interface FoundText {
   readonly note: NoteId;

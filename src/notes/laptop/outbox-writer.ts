@@ -18,7 +18,7 @@ interface StoredDraft {
 }
 
 /** A draft is rewritten in full after this many incremental records, to keep startup fast. */
-const maximumRecords = 500;
+const maxRecords = 500;
 
 /** Batches changed notes into the next outbox write, and holds back effects until the changes are durable. */
 export class OutboxWriter {
@@ -218,9 +218,9 @@ export class OutboxWriter {
     const { version } = draft;
     const steps = draft.takeUnsaved();
     let stored: StoredDraft = { draft, version, first: this.#nextRecord, count: 1 };
-    if (previous?.draft !== draft || previous.count >= maximumRecords) {
+    if (previous?.draft !== draft || previous.count >= maxRecords) {
       // The outbox refers to the old records until this write completes, so the new ones need fresh numbers.
-      this.#nextRecord += maximumRecords;
+      this.#nextRecord += maxRecords;
       put(draftKey(note, stored.first), wholeRecord(version));
     } else if (version === previous.version) {
       stored = previous;

@@ -5,7 +5,7 @@ import { hasSeen, type Stamp } from '../stamps/version-vector.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
 import type { DraftKeeper } from './draft-keeper.ts';
-import { longestWithheld, type WithheldLines } from './host.ts';
+import { maxWithheldLength, type WithheldLines } from './host.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 
 /**
@@ -49,6 +49,6 @@ export class RemovedWriters {
     const title = version.title.text || brought.title.text;
     const names = editors.map((editor) => host.nameOf(editor) ?? '?');
     if (text !== '') outbox.keep({ note, title, text, removed: names });
-    return { type: 'withhold-lines', note, title, names, text: text.length > longestWithheld ? '' : text };
+    return { type: 'withhold-lines', note, title, names, text: text.length > maxWithheldLength ? '' : text };
   }
 }

@@ -8,9 +8,9 @@ interface Race {
 }
 
 /** A laptop that has lost only once might not retry, because the winning merge may have included its draft. */
-const fewestLosses = 2;
+const minLosses = 2;
 /** Laptops running 0.5 don't give way, so after this many losses the others stop waiting in vain. */
-const mostLosses = 6;
+const maxLosses = 6;
 
 /**
  * Prevents merge starvation. The log accepts a merge only if the note hasn't changed in the meantime, and with ten
@@ -39,7 +39,7 @@ export class RightOfWay {
     const count = last !== undefined && attemptMs < longest ? last.count + 1 : 1;
     race.losses.set(bringer, { count, atMs: nowMs });
     const durationMs = Math.min(longest, Math.max(shortest, 2 * attemptMs));
-    race.turn = count >= fewestLosses && count <= mostLosses ? { bringer, sinceMs: nowMs, durationMs } : null;
+    race.turn = count >= minLosses && count <= maxLosses ? { bringer, sinceMs: nowMs, durationMs } : null;
   }
 
   /** Called when the log accepts a merge or rejects it permanently. */

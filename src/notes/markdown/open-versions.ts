@@ -4,11 +4,11 @@ import { isVersionHeading, versionsAt, type TwoVersions } from '../text/second-v
 import { propertyVersionsAt } from './property-versions.ts';
 
 /** The editor reads these after each key. Further ones follow when the first are settled. */
-const mostVersions = 200;
+const maxVersions = 200;
 
 export function openVersionsIn(text: Text): TwoVersions[] {
   return headingsIn(text)
-    .slice(0, mostVersions)
+    .slice(0, maxVersions)
     .flatMap((number) => openVersionsAt(text, text.line(number)) ?? []);
 }
 

@@ -33,7 +33,7 @@ export interface EditShape {
 }
 
 /** The maximum for an edit of the longest text. */
-export const maximumRecordBytes = 8 * limits.noteLength + 3 * limits.editLength + 64;
+export const maxRecordBytes = 8 * limits.noteLength + 3 * limits.editLength + 64;
 
 const kinds = { keep: 0, delete: 1, replace: 2 } as const;
 
@@ -75,7 +75,7 @@ function editBody({ author, sequence, changes, continues, afterBreak }: HistoryE
 
 /** Returns the next record without its length. */
 export function readRecord(reader: ByteReader): Uint8Array {
-  return reader.bytes(reader.number(maximumRecordBytes));
+  return reader.bytes(reader.number(maxRecordBytes));
 }
 
 /** Checks a record for `readEdit`. Throws a `SnapshotError`. */

@@ -27,7 +27,7 @@ export interface ChangeSize {
   readonly length: number;
 }
 
-export const mostPieces = 3;
+export const maxPieces = 3;
 /** About two lines of English, or a paragraph of Chinese. */
 const largeDeletion = 150;
 const fewWords = 20;

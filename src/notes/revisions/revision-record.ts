@@ -4,7 +4,7 @@ import { damaged } from '../encoding/snapshot-error.ts';
 import type { Splice } from '../text/splices.ts';
 import { limits } from '../types.ts';
 import type { ReverseChange } from './reverse-change.ts';
-import { mostTypedRanges, type TypedRange } from './typed-ranges.ts';
+import { maxTypedRanges, type TypedRange } from './typed-ranges.ts';
 
 /** Writing in one note without a pause. */
 export interface Revision {
@@ -75,7 +75,7 @@ function writeTyped(typed: readonly TypedRange[]): void {
 }
 
 /** Returns the size of a record in which each number has its greatest length. Needs no encoding. */
-export function mostBytesOf(authors: number, reverse: ReverseChange, typedRanges = 0): number {
+export function maxBytesOf(authors: number, reverse: ReverseChange, typedRanges = 0): number {
   return 26 + 10 * (authors + typedRanges) + 9 * reverse.splices.length + reverse.textBytes;
 }
 
@@ -115,7 +115,7 @@ export function readRevision(record: Uint8Array, textLength: number): Revision {
 
 function readTyped(reader: ByteReader, textLength: number): TypedRange[] {
   const typed: TypedRange[] = [];
-  for (let left = reader.number(mostTypedRanges), to = 0; left > 0; left -= 1) {
+  for (let left = reader.number(maxTypedRanges), to = 0; left > 0; left -= 1) {
     const from = to + reader.number(textLength - to);
     to = from + reader.number(textLength - from);
     const typist = reader.number(limits.editors);

@@ -4,13 +4,13 @@ import { ByteWriter } from '../encoding/byte-writer.ts';
 import { damaged } from '../encoding/snapshot-error.ts';
 import type { LevelRules } from '../feature-levels.ts';
 import { limits } from '../types.ts';
-import { joinPieces, mostPieces, sizeOfPiece } from './deletions.ts';
+import { joinPieces, maxPieces, sizeOfPiece } from './deletions.ts';
 import type { Pieces, Regrouped } from './deletions.ts';
 import { emptyRevision, groupEdit } from './grouping.ts';
 import type { AuthoredEdit, Authorship } from './grouping.ts';
 import { extendReverse, noChange } from './reverse-change.ts';
 import type { ReverseChange } from './reverse-change.ts';
-import { mostBytesOf, nextRecord, readRevision, writeRevision } from './revision-record.ts';
+import { maxBytesOf, nextRecord, readRevision, writeRevision } from './revision-record.ts';
 import type { Revision } from './revision-record.ts';
 import { typedAfter, typedChanges } from './typed-ranges.ts';
 
@@ -55,7 +55,7 @@ export class Revisions {
     }
     const later: Revision[] = [];
     let length = textLength;
-    for (let start = starts.pop(); start !== undefined && later.length < mostPieces; start = starts.pop()) {
+    for (let start = starts.pop(); start !== undefined && later.length < maxPieces; start = starts.pop()) {
       const piece = readRevision(nextRecord(new ByteReader(bytes.subarray(start))), length);
       if (!rules.separatesDeletions && piece.kind !== 'writing' && piece.kind !== 'restore') break;
       if (!rules.knowsTypists && piece.typed.length > 0) break;
@@ -75,7 +75,7 @@ export class Revisions {
   get bytes(): number {
     let bytes = this.#records.length;
     for (const { authors, reverse, typed } of this.#newest ?? [])
-      bytes += mostBytesOf(authors.length, reverse, typed.length);
+      bytes += maxBytesOf(authors.length, reverse, typed.length);
     return bytes;
   }
 
@@ -168,7 +168,7 @@ export class Revisions {
 
 /** Returns true if a revision of this size fits into the budget of a note. */
 export function canKeep(reverse: ReverseChange, rules: LevelRules): boolean {
-  return mostBytesOf(1, reverse) <= rules.noteRevisionBytes;
+  return maxBytesOf(1, reverse) <= rules.noteRevisionBytes;
 }
 
 /** Leaves out revisions whose edits cancel each other. */

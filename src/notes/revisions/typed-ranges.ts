@@ -14,7 +14,7 @@ export interface TypedChange<Typist = number> extends TypedRange<Typist> {
 }
 
 /** Each keystroke moves all ranges. An hour of two people has about 80. */
-export const mostTypedRanges = 1_000;
+export const maxTypedRanges = 1_000;
 
 export function typedChanges(
   changes: ChangeDesc,
@@ -67,5 +67,5 @@ export function typedAfter<Typist>(
     done = to;
   }
   keepUpTo(Infinity);
-  return ranges.length > mostTypedRanges ? [{ from: 0, to: ranges.at(-1)?.to ?? 0, by: null }] : ranges;
+  return ranges.length > maxTypedRanges ? [{ from: 0, to: ranges.at(-1)?.to ?? 0, by: null }] : ranges;
 }

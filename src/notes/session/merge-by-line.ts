@@ -16,7 +16,7 @@ interface TextsApart {
 }
 
 /** A merge blocks the member, and rebasing over a full history can take seconds. */
-const maximumRebasedEdits = 1_000;
+const maxRebasedEdits = 1_000;
 
 /**
  * Merges edits of feature level 1, which have no stamps, with the changes of the others. Afterwards, `waiting` applies to the
@@ -35,7 +35,7 @@ export function mergeByLine(
   const { text: merged, quoting } = mergeLines(common, text, local, author);
   waiting.restartWaiting(nowMs);
   // Separate edits keep their revisions, so they stay if rebasing leads to the same text.
-  const isRebased = missed !== null && missed.length <= maximumRebasedEdits;
+  const isRebased = missed !== null && missed.length <= maxRebasedEdits;
   if (isRebased) for (const edit of missed) waiting.applied(edit, ChangeSet.fromJSON(edit.changes));
   if (isRebased && waiting.localText(text).eq(merged)) waiting.sendAgain();
   else waiting.skipTo(version, { changes: diffText(text, merged), sinceMs: nowMs });

@@ -15,9 +15,9 @@ export interface ReceivedUpdates {
 }
 
 /** More windows than a laptop or a visitor has open at the same time. */
-const maximumWindows = 8;
+const maxWindows = 8;
 /** The windows of all visitors together. A phone may return after many others have written. */
-const maximumVisitorWindows = 128;
+const maxVisitorWindows = 128;
 
 /** Reads the entries from a saved session (`NoteSession.toSave`). */
 export function receivedFrom(saved: unknown): readonly ReceivedUpdates[] {
@@ -55,7 +55,6 @@ export function receivedAfter(
 function withoutOldest(entries: readonly ReceivedUpdates[], owner: string | null): readonly ReceivedUpdates[] {
   const ofOwner = entries.filter(({ clientId }) => visitorOf(clientId) === owner);
   const ofVisitors = entries.filter(({ clientId }) => visitorOf(clientId) !== null);
-  const oldest =
-    ofOwner.length > maximumWindows ? ofOwner.slice(0, -maximumWindows) : ofVisitors.slice(0, -maximumVisitorWindows);
+  const oldest = ofOwner.length > maxWindows ? ofOwner.slice(0, -maxWindows) : ofVisitors.slice(0, -maxVisitorWindows);
   return entries.filter((entry) => !oldest.includes(entry));
 }

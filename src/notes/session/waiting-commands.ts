@@ -28,7 +28,7 @@ import type { Listed, NoteCommand, WaitingCommand, WaitingCommandsJson, WaitingE
 export const pieceLength = 32_768;
 
 /** Each round lets one laptop through. If many return together, they stop checking each other, so that no edit waits long. */
-const mostGuardedRounds = 6;
+const maxGuardedRounds = 6;
 
 /** The effect of an accepted edit on the waiting ones. */
 export type AppliedEdit =
@@ -201,7 +201,7 @@ export class WaitingCommands {
   guardEdits(): void {
     if (!this.has('edit-note')) return;
     // Restored commands are not counted in `added`.
-    this.#guard = { upTo: Math.max(1, this.#added), rounds: mostGuardedRounds };
+    this.#guard = { upTo: Math.max(1, this.#added), rounds: maxGuardedRounds };
     const sent = this.sentEdit;
     if (sent === null || this.#inFlight?.type !== 'edit-note') return;
     const rebased = { base: this.#version, changes: changesToJson(sent.changes), ...authorsIn(sent) };
@@ -450,18 +450,14 @@ export class WaitingCommands {
   }
 
   /** Puts the first command in flight, with the current version as base and a new number. */
-  #launch(maximumParts: number = limits.editParts): void {
+  #launch(maxParts: number = limits.editParts): void {
     const [first, ...others] = this.#commands;
     if (first === undefined) return;
     this.#isUnsent = true;
     const { note } = this;
     const { atMs } = first;
     if (first.type === 'edit-note') {
-      const { first: changes, rest } = splitChanges(
-        first.changes,
-        Math.min(pieceLength, limits.editLength),
-        maximumParts,
-      );
+      const { first: changes, rest } = splitChanges(first.changes, Math.min(pieceLength, limits.editLength), maxParts);
       if (rest !== null) {
         // The second part of a long insertion must directly follow the first.
         const continues = first.continues || OwnText.empty.afterOwn(changes).isContinuedBy(rest);

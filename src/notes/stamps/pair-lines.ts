@@ -93,7 +93,7 @@ function firstNotBelow(length: number, isBelow: (index: number) => boolean): num
   return low;
 }
 
-const mostComparisons = 400;
+const maxComparisons = 400;
 
 /**
  * Pairs changed lines with their successors. In a split or join, the longest part continues the line. An empty line has no successor,
@@ -101,7 +101,7 @@ const mostComparisons = 400;
  */
 export function successors(before: readonly string[], after: readonly string[]): IndexPair[] {
   if (before.length === 1 && after.length === 1) return before[0] === '' ? [] : [[0, 0]];
-  if (before.length * after.length > mostComparisons) {
+  if (before.length * after.length > maxComparisons) {
     const inPlace = before.length === after.length ? before : [];
     return inPlace.flatMap((line, i) => (likeness(line, after[i] ?? '') > 0 ? [[i, i] as const] : []));
   }

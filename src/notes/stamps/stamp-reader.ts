@@ -2,7 +2,7 @@ import type { ByteReader } from '../encoding/byte-reader.ts';
 import { damaged } from '../encoding/snapshot-error.ts';
 import { isVisitorName } from '../text/edit-authors.ts';
 import { limits } from '../types.ts';
-import { firstStamp, isVouchingLog, isWriter, mostWriters } from './version-vector.ts';
+import { firstStamp, isVouchingLog, isWriter, maxWriters } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
 import { LineRuns } from './line-runs.ts';
 import { firstIdOf } from './lines.ts';
@@ -36,30 +36,30 @@ export class StampReader {
     this.#names = [...knownNames];
   }
 
-  stamps(mostLines: number): ReadStamps {
-    const { runs, ...others } = this.listedStamps(mostLines);
+  stamps(maxLines: number): ReadStamps {
+    const { runs, ...others } = this.listedStamps(maxLines);
     return { ...others, runs: LineRuns.of(runs) };
   }
 
   /** Enough to verify the stamps, and faster. */
-  listedStamps(mostLines: number): ReadStamps<readonly LineRun[]> {
+  listedStamps(maxLines: number): ReadStamps<readonly LineRun[]> {
     const clock = this.clock();
     const title = { stamp: this.stamp(), edit: this.edit() };
-    const runs = this.#runs(mostLines);
+    const runs = this.#runs(maxLines);
     const repeated = this.list(repeatLimits.edits, () => this.#repeated());
     return { clock, title, runs, repeated, lines: runs.reduce((sum, { count }) => sum + count, 0) };
   }
 
   clock(): VersionVector {
-    const stamps = this.list(mostWriters, () => this.stamp());
+    const stamps = this.list(maxWriters, () => this.stamp());
     const clock = new Map(stamps.map(({ writer, step }) => [writer, step]));
     if (clock.size < stamps.length || stamps.includes(firstStamp)) throw damaged('a clock is invalid');
     return clock;
   }
 
-  #runs(mostLines: number): LineRun[] {
-    let left = mostLines;
-    const runs = this.list(mostLines, () => {
+  #runs(maxLines: number): LineRun[] {
+    let left = maxLines;
+    const runs = this.list(maxLines, () => {
       const count = this.#bytes.number(left);
       const stamp = this.stamp();
       const edit = this.edit();

@@ -23,7 +23,7 @@ export const firstStamp: Stamp = { writer: '-', step: 0 };
 /** A step of a draft forgets the oldest writers above this number. */
 const usualWriters = 256;
 /** The hard limit on the size of a version vector. */
-export const mostWriters = 2 * usualWriters;
+export const maxWriters = 2 * usualWriters;
 
 const logPrefix = 'log-';
 
@@ -118,10 +118,10 @@ function forgetOldest(clock: Map<Writer, number>, newest: Writer, merged: Versio
   };
   if (hasVouchingLog(clock)) {
     // The log remembers twice as many writers as a draft, so a draft does not reintroduce those that the log has just forgotten.
-    forget(isLogWriter(newest) ? mostWriters : usualWriters, isLogWriter);
+    forget(isLogWriter(newest) ? maxWriters : usualWriters, isLogWriter);
   } else {
     // At level 2, a merge covers the version that it took in only if it keeps all writers of that version.
     forget(usualWriters, (writer) => isLogWriter(writer) || merged?.has(writer) === true);
   }
-  forget(mostWriters, () => false);
+  forget(maxWriters, () => false);
 }

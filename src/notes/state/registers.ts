@@ -32,7 +32,7 @@ export const ownRegisters = {
   mergeTurn: 'raftpad/merge-turn',
 } as const;
 const ownNames: readonly string[] = Object.values(ownRegisters);
-export const mostRegisters = limits.registers + ownNames.length;
+export const maxRegisters = limits.registers + ownNames.length;
 
 /**
  * Small named values. Until the next snapshot, a value is a view of its command, which remains in the log anyway. This

@@ -3,7 +3,7 @@ import { ByteQueue } from '../encoding/byte-queue.ts';
 import { ByteReader, decodeText } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { rulesOf, supportedFeatureLevel, type LevelRules } from '../feature-levels.ts';
-import { maximumRecordBytes } from '../recent-edits/edit-record.ts';
+import { maxRecordBytes } from '../recent-edits/edit-record.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import { moveMark, type BinnedCapture } from './bin.ts';
 import { decodeClosedThreads, noClosedThreads } from './closed-threads.ts';
@@ -18,7 +18,7 @@ import { parseDoubts } from './note-doubts.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { Notebook } from './notebook.ts';
-import { mostRegisters, Registers } from './registers.ts';
+import { maxRegisters, Registers } from './registers.ts';
 import { Roster } from './roster.ts';
 import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
 import { cutLength, deletedPerBlock, historyBlockBytes, idLength, magic, stampBlockBytes } from './state-format.ts';
@@ -30,9 +30,9 @@ import type { EditorId, HeldTitle, NoEffectReason, NoteId } from '../types.ts';
 
 const newestRules = rulesOf(supportedFeatureLevel);
 /** The largest blocks contain edits or revisions. */
-const maximumBlockBytes = Math.max(historyBlockBytes + maximumRecordBytes + 8, newestRules.noteRevisionBytes);
+const maxBlockBytes = Math.max(historyBlockBytes + maxRecordBytes + 8, newestRules.noteRevisionBytes);
 /** Each line can have a run with a new writer and a new editor. */
-const mostStampBytes = 512 * limits.noteLength;
+const maxStampBytes = 512 * limits.noteLength;
 const headerLength = magic.length + 1;
 
 /** Receives one block at each `yield`. */
@@ -113,7 +113,7 @@ export class StateRestorer {
   #nextBlock(): Uint8Array | null {
     if (this.#state !== null || this.#queue.length < 4) return null;
     const length = this.#queue.peek(4).reduceRight((sum, byte) => sum * 256 + byte, 0);
-    if (length > maximumBlockBytes) throw damaged('a block is too long');
+    if (length > maxBlockBytes) throw damaged('a block is too long');
     if (this.#queue.length < 4 + length) return null;
     this.#queue.take(4);
     return this.#queue.take(length);
@@ -125,7 +125,7 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
   const notes = sizes.number(limits.notes);
   const binned = sizes.number(limits.notes);
   const deleted = sizes.number(limits.deletedNotes);
-  const registerCount = sizes.number(mostRegisters);
+  const registerCount = sizes.number(maxRegisters);
   const members = sizes.number(limits.rosterEntries);
   const featureLevel = sizes.number();
   const inviteCount = sizes.number(limits.invites);
@@ -297,7 +297,7 @@ function* parseStamps(): BlockParser<Uint8Array> {
   if (first.length < stampBlockBytes) return first;
   const stamps = new ByteWriter();
   for (let block: Uint8Array = first; ; block = yield) {
-    if (block.length > stampBlockBytes || stamps.length > mostStampBytes)
+    if (block.length > stampBlockBytes || stamps.length > maxStampBytes)
       throw damaged('the stamps of a note are too large');
     stamps.bytes(block);
     if (block.length < stampBlockBytes) return stamps.view().slice();

@@ -2,7 +2,7 @@ import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { Hasher } from '../encoding/hash128.ts';
 import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
-import { hasSeen, isLogWriter, mostWriters, stampKey, type VersionVector } from '../stamps/version-vector.ts';
+import { hasSeen, isLogWriter, maxWriters, stampKey, type VersionVector } from '../stamps/version-vector.ts';
 import { sameEdit, type EditName, type StampedLine } from '../stamps/lines.ts';
 import { isRepeated, repeatLimits } from '../stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
@@ -34,7 +34,7 @@ export function joinTombstones(a: Tombstone, b: Tombstone): Tombstone {
   const clock = new Map(a.clock);
   for (const [writer, step] of b.clock) clock.set(writer, Math.max(step, clock.get(writer) ?? 0));
   const lastEdits = [...a.lastEdits, ...b.lastEdits.filter((edit) => !containedEdit(a, edit))];
-  return { clock: new Map([...clock].slice(-mostWriters)), lastEdits: lastEdits.slice(-maxEdits) };
+  return { clock: new Map([...clock].slice(-maxWriters)), lastEdits: lastEdits.slice(-maxEdits) };
 }
 
 /** The time must match too, because a laptop with an outdated outbox can reuse a sequence number. */
@@ -92,7 +92,7 @@ export function writeTombstone(out: ByteWriter | Hasher, { clock, lastEdits }: T
 
 /** Reads a whole block. Throws a `SnapshotError`. */
 export function readTombstone(reader: ByteReader): Tombstone {
-  const writers = reader.number(mostWriters);
+  const writers = reader.number(maxWriters);
   const clock = new Map(Array.from({ length: writers }, () => [reader.text(), reader.number()]));
   if (clock.size < writers) throw damaged('a deleted note lists a writer twice');
   const lastEdits = Array.from({ length: reader.number(maxEdits) }, () => ({

@@ -12,8 +12,8 @@ interface RecentInsertion extends TrackedInsertion {
 
 /** After this time, a person has seen the first copy, and wants the second. */
 const unnoticedMs = 10_000;
-const mostInsertions = 200;
-const mostDeletions = 20;
+const maxInsertions = 200;
+const maxDeletions = 20;
 /** Corrections of a few letters must not displace an accident. */
 const shortestDeletion = 4;
 
@@ -36,12 +36,12 @@ export class DoubleMends {
     const recent = this.#insertions.filter((each) => Math.abs(atMs - each.atMs) < unnoticedMs);
     const added = source === 'merge' ? [] : insertionsIn(changes).map((each) => ({ ...each, source, atMs }));
     const kept = added.filter((each) => each.source !== 'own' || this.#wasDeleted(each.text));
-    this.#insertions = [...mapInsertions(recent, changes), ...kept].slice(-mostInsertions);
+    this.#insertions = [...mapInsertions(recent, changes), ...kept].slice(-maxInsertions);
     const deleted: string[] = [];
     changes.iterChangedRanges((from, to) => {
       if (to - from >= shortestDeletion) deleted.push(this.#text.sliceString(from, to));
     });
-    if (deleted.length > 0) this.#deletions = [...this.#deletions, ...deleted].slice(-mostDeletions);
+    if (deleted.length > 0) this.#deletions = [...this.#deletions, ...deleted].slice(-maxDeletions);
     this.#text = after;
   }
 

@@ -4,7 +4,7 @@ import { insertionsOf } from './rebase.ts';
 import type { Edit } from './rebase.ts';
 
 /** Far more places than one person edits before an edit is confirmed. */
-const maximumPlaces = 100;
+const maxPlaces = 100;
 
 /** The places of text that one editor inserted recently, to set `Edit.continues`. */
 export class OwnText {
@@ -47,7 +47,7 @@ export class OwnText {
       const continued = ranges.findIndex(([from, to]) => from <= fromB && toB <= to);
       ranges.push(...(continued === -1 ? [[fromB, toB] as const] : ranges.splice(continued, 1)));
     });
-    return new OwnText(ranges.slice(-maximumPlaces), deletedAt);
+    return new OwnText(ranges.slice(-maxPlaces), deletedAt);
   }
 
   /** Returns the places after `changes` by another editor. */

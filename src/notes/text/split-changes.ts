@@ -10,22 +10,22 @@ interface TextReplacement {
 }
 
 /**
- * Splits a change so that `first` inserts at most `maximumInserted` characters and has at most `maximumParts` parts.
+ * Splits a change so that `first` inserts at most `maxInserted` characters and has at most `maxParts` parts.
  * Applying `first` and then `rest` has the same effect as `changes`. `rest` is null if no split is necessary.
  */
 export function splitChanges(
   changes: ChangeSet,
-  maximumInserted: number,
-  maximumParts: number,
+  maxInserted: number,
+  maxParts: number,
 ): { readonly first: ChangeSet; readonly rest: ChangeSet | null } {
   // Each place needs up to two parts, itself and the unchanged text after it. One more part may come first.
-  const maximumPlaces = Math.max(1, Math.floor((maximumParts - 1) / 2));
+  const maxPlaces = Math.max(1, Math.floor((maxParts - 1) / 2));
   const first: TextReplacement[] = [];
   const rest: TextReplacement[] = [];
-  let space = maximumInserted;
+  let space = maxInserted;
   let shift = 0; // from positions of the old text to positions after `first`
   changes.iterChanges((from, to, _fromB, _toB, insert) => {
-    const full = rest.length > 0 || first.length >= maximumPlaces;
+    const full = rest.length > 0 || first.length >= maxPlaces;
     const taken = full ? 0 : wholeLength(insert, space);
     if (!full && taken === insert.length) {
       first.push({ from, to, insert });
@@ -39,7 +39,7 @@ export function splitChanges(
       rest.push({ from: from + shift, to: to + shift, insert });
     }
   });
-  if (rest.length === 0 && changesToJson(changes).length <= maximumParts) return { first: changes, rest: null };
+  if (rest.length === 0 && changesToJson(changes).length <= maxParts) return { first: changes, rest: null };
   // A new change set joins adjacent changes into one part.
   const firstChanges = ChangeSet.of(first, changes.length);
   if (rest.length === 0) return { first: firstChanges, rest: null };

@@ -144,11 +144,11 @@ function replacedWords(rewording: SuggestedWording): Splice {
 }
 
 /** A note has a thread once for each version of a line. The limit bounds the work for a text that repeats it thousands of times. */
-const mostPlaces = 16;
+const maxPlaces = 16;
 
 /** Leaves out the places that enclose an earlier one. */
 function placesOf(thread: CommentThread): ThreadPlace[] {
-  const whole = wholePlacesOf(thread).slice(0, mostPlaces);
+  const whole = wholePlacesOf(thread).slice(0, maxPlaces);
   return whole.filter(({ from }, i) => from > (whole[i - 1]?.to ?? -1));
 }
 

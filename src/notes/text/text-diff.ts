@@ -14,12 +14,12 @@ import { wholePairsLength } from './unicode.ts';
 type LinePair = readonly [before: number, after: number];
 type LineMatcher = (before: readonly string[], after: readonly string[]) => LinePair[];
 
-const maximumMovedLines = 500;
-const maximumUnrelatedLines = 100;
-const maximumChangedCharacters = 200;
-const maximumRefinedPlaces = 100;
-const maximumRefinedLength = 20_000;
-const maximumComparisons = 10_000_000;
+const maxMovedLines = 500;
+const maxUnrelatedLines = 100;
+const maxChangedCharacters = 200;
+const maxRefinedPlaces = 100;
+const maxRefinedLength = 20_000;
+const maxComparisons = 10_000_000;
 const longestShortDifference = 200_000;
 
 export function diffText(before: Text, after: Text): ChangeSet {
@@ -45,7 +45,7 @@ export function diffText(before: Text, after: Text): ChangeSet {
     compareUpTo(a.to, b.to);
   }
   compareUpTo(before.length, after.length);
-  let refinableLength = places.length > maximumRefinedPlaces ? 0 : maximumRefinedLength;
+  let refinableLength = places.length > maxRefinedPlaces ? 0 : maxRefinedLength;
   const changes = places.flatMap((place) => {
     const length = place.to - place.from + place.insert.length;
     if (place.from === place.to || place.insert === '' || length > refinableLength) return [place];
@@ -152,7 +152,7 @@ function equalLines(isWanted: (line: string) => boolean): LineMatcher {
   const candidates = (lines: readonly string[], other: ReadonlySet<string>): NumberedLine[] =>
     [...lines.entries()].filter(([, line]) => other.has(line) && isWanted(line));
   return (before, after) =>
-    commonLines(candidates(before, new Set(after)), candidates(after, new Set(before)), Object.is, maximumMovedLines);
+    commonLines(candidates(before, new Set(after)), candidates(after, new Set(before)), Object.is, maxMovedLines);
 }
 
 /** Matches a line that only gained or lost one piece, or whose unchanged start and end have `share` of its length. */
@@ -163,7 +163,7 @@ function similarLines(share: number): LineMatcher {
   };
   const candidates = (lines: readonly string[]): NumberedLine[] =>
     [...lines.entries()].filter(([, line]) => line !== '');
-  return (before, after) => commonLines(candidates(before), candidates(after), isSimilar, maximumUnrelatedLines);
+  return (before, after) => commonLines(candidates(before), candidates(after), isSimilar, maxUnrelatedLines);
 }
 
 type NumberedLine = readonly [index: number, line: string];
@@ -178,7 +178,7 @@ function commonLines(
   if (before.length === 0 || after.length === 0) return [];
   const parts = diffArrays(before, after, {
     comparator: (a, b) => matches(a[1], b[1]),
-    maxEditLength: Math.min(limit, maximumComparisons / before.length),
+    maxEditLength: Math.min(limit, maxComparisons / before.length),
   });
   const removed = new Set(parts?.flatMap((part) => (part.removed ? part.value : [])));
   const keptBefore = before.filter((line) => !removed.has(line));
@@ -189,7 +189,7 @@ function commonLines(
 /** Splits a replacement into the changes of single characters. */
 function refine(place: Splice, before: Text): Splice[] {
   const { from, to, insert } = place;
-  const parts = diffChars(before.sliceString(from, to), insert, { maxEditLength: maximumChangedCharacters });
+  const parts = diffChars(before.sliceString(from, to), insert, { maxEditLength: maxChangedCharacters });
   if (parts === undefined) return [place];
   const splices: Splice[] = [];
   let at = from;

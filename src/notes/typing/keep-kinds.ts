@@ -79,14 +79,14 @@ function repairOf(
 type ChangedRange = SourceRange & { readonly lines: number };
 
 /** A command with more changes knows the kinds of its lines, so only the lines below all changes count. */
-const mostSeparateChanges = 4;
+const maxSeparateChanges = 4;
 
 /** Returns the lines whose kind may have changed, in order. They are lines of the text before the transaction. */
 function linesAfterChanges(transaction: Transaction): Line[] {
   const ranges: ChangedRange[] = [];
   transaction.changes.iterChanges((from, to, _from, _to, { lines }) => ranges.push({ from, to, lines }));
   const asOne = ranges.slice(-1).map((last) => ({ ...last, from: ranges[0]?.from ?? last.from }));
-  const lines = (ranges.length > mostSeparateChanges ? asOne : ranges).flatMap((range) =>
+  const lines = (ranges.length > maxSeparateChanges ? asOne : ranges).flatMap((range) =>
     linesAfter(transaction, range),
   );
   const byNumber = new Map(lines.map((line) => [line.number, line]));

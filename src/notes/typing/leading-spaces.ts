@@ -23,7 +23,7 @@ export function keepIndentation(state: EditorState, rewrite: Rewrite, position: 
 }
 
 /** Four spaces at the start of a line make it a block of code. */
-const mostSpaces = 3;
+const maxSpaces = 3;
 
 /**
  * A paragraph keeps at most three spaces before its first word, so that it does not become code.
@@ -33,14 +33,14 @@ const mostSpaces = 3;
 export function keepParagraph(state: EditorState, rewrite: Rewrite, range: SourceRange): void {
   const { line, marker, textFrom } = lineMarksAt(state, range.from);
   const spaces = spacesBeforeText(rewrite, textFrom);
-  if (spaces === null || spaces.to - spaces.from <= mostSpaces) return;
+  if (spaces === null || spaces.to - spaces.from <= maxSpaces) return;
   if (marker !== '' || frameAt(state, range.from) !== null) return;
   // A deletion over several lines can pull the paragraph of its last line up.
   const beginsParagraph = [line, state.doc.lineAt(range.to)].some(({ from, text }) => {
     const paragraph = nodeAround(state, from + text.trimEnd().length, -1, ['Paragraph', ...underlinedHeadings]);
     return paragraph !== null && paragraph.from >= line.from;
   });
-  if (beginsParagraph) rewrite.change({ from: spaces.from + mostSpaces, to: spaces.to });
+  if (beginsParagraph) rewrite.change({ from: spaces.from + maxSpaces, to: spaces.to });
 }
 
 /** Returns the spaces with which a text begins after the rewrite. Null: there are none, or the marks of the line have changed. */

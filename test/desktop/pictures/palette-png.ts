@@ -5,7 +5,7 @@ import type { Picture } from '../support/png.ts';
 type Colour = readonly [red: number, green: number, blue: number];
 
 const signature = Buffer.from('89504e470d0a1a0a', 'hex');
-const mostColours = 256;
+const maxColours = 256;
 /** A colour with this many pixels fills an area, so it stays exact. */
 const areaPixels = 2_000;
 
@@ -38,9 +38,9 @@ function paletteFor(counts: ReadonlyMap<number, number>): Colour[] {
     for (const [code, count] of byFrequency) {
       const colour = colourOf(code);
       if (count >= areaPixels || palette.every((taken) => distance(taken, colour) >= gap)) palette.push(colour);
-      if (palette.length > mostColours) break;
+      if (palette.length > maxColours) break;
     }
-    if (palette.length <= mostColours) return palette;
+    if (palette.length <= maxColours) return palette;
   }
 }
 

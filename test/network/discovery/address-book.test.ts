@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { AddressBook, forgetAfterMs, mostAddresses } from '../../../src/network/discovery/address-book.ts';
+import { AddressBook, forgetAfterMs, maxAddresses } from '../../../src/network/discovery/address-book.ts';
 import type { AddressStore, RememberedMember } from '../../../src/network/types.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
 import { makeMembers, startApp, startPair, stopAllApps, untilConnected } from '../support/apps.ts';
@@ -32,7 +32,7 @@ test('an address that a member no longer names outlasts a restart', async () => 
 test.each(['worked', 'told', 'hint'] as const)('a new address each day does not displace the VPN: %s', (source) => {
   book.add(bo, source, [vpn]);
   for (let day = 1; day <= 100; day += 1) book.add(bo, source, [at(`10.1.${day % 3}.${day}`)]);
-  expect(book.of(bo, source)).toHaveLength(mostAddresses[source]);
+  expect(book.of(bo, source)).toHaveLength(maxAddresses[source]);
   expect(book.of(bo, source)).toEqual(expect.arrayContaining([vpn, at('10.1.1.100')]));
 });
 
@@ -41,7 +41,7 @@ test('hints neither displace nor renew an address that worked', () => {
   nowMs += 2 * dayMs;
   book.add(bo, 'hint', [vpn, ...Array.from({ length: 200 }, (_, n) => at(`${n}.0.0.1`))]);
   expect(saves.at(-1)![0]!.addresses).toContainEqual({ address: vpn, source: 'worked', atMs: 0 });
-  expect(book.of(bo, 'hint')).toHaveLength(mostAddresses.hint);
+  expect(book.of(bo, 'hint')).toHaveLength(maxAddresses.hint);
 });
 
 test('only addresses that can be dialed are kept', () => {

@@ -4,7 +4,7 @@
  *     node test/notes/laptop/main.ts [FIRST_SEED] [LAST_SEED]
  */
 import { messageOf } from '../../../src/member/errors.ts';
-import { kinds, maximumRepeatedShare, runDay } from './support/office-day.ts';
+import { kinds, maxRepeatedShare, runDay } from './support/office-day.ts';
 
 const [first = 1, last = process.argv.length > 2 ? first : 1_000] = process.argv.slice(2).map(Number);
 const counts = new Map(kinds.map((kind) => [kind, { seeds: 0, failed: 0, words: 0, repeated: 0, torn: 0 }]));
@@ -27,5 +27,5 @@ for (let seed = first; seed <= last; seed += 1) {
 console.table(Object.fromEntries(counts));
 console.log(`${(process.cpuUsage().user / 1_000 / (last - first + 1)).toFixed(1)} ms of processor time for each seed`);
 const rough = counts.get('rough')!;
-const isTooOften = first !== last && rough.repeated > maximumRepeatedShare * rough.words;
+const isTooOften = first !== last && rough.repeated > maxRepeatedShare * rough.words;
 if (isTooOften || [...counts.values()].some(({ failed }) => failed > 0)) process.exitCode = 1;

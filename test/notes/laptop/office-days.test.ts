@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { messageOf } from '../../../src/member/errors.ts';
-import { maximumRepeatedShare, runDay } from './support/office-day.ts';
+import { maxRepeatedShare, runDay } from './support/office-day.ts';
 
 /** Fixed, because the share of repeated words in so few days varies by chance. main.ts runs any other seeds. */
 const usualSeeds = Array.from({ length: 300 }, (_, i) => i + 1);
@@ -17,5 +17,5 @@ it('laptops in changing rooms lose no word, agree in the end, and come to rest',
   });
   const rough = days.filter(({ kind }) => kind === 'rough');
   const sum = (key: 'words' | 'repeated'): number => rough.reduce((total, day) => total + day[key], 0);
-  expect(sum('repeated')).toBeLessThanOrEqual(maximumRepeatedShare * sum('words'));
+  expect(sum('repeated')).toBeLessThanOrEqual(maxRepeatedShare * sum('words'));
 });

@@ -4,7 +4,7 @@ import { note } from '../support/commands.ts';
 import { Office } from './support/office.ts';
 import type { TestLaptop } from './support/test-laptop.ts';
 
-const mostLines = 100;
+const maxLines = 100;
 /** The first lines are touched only on every sixtieth day, so their writers are long forgotten by then. */
 const oldLines = 10;
 
@@ -21,7 +21,7 @@ class Years {
     const free = [...wanted].slice(day % 60 === 0 ? 0 : oldLines);
     const take = () => free.splice(day % 60 === 0 ? 0 : office.random.below(free.length), 1)[0];
     for (const laptop of office.laptops) {
-      const [changed, deleted] = [take(), wanted.size > mostLines ? take() : undefined];
+      const [changed, deleted] = [take(), wanted.size > maxLines ? take() : undefined];
       if (changed !== undefined) this.replace(laptop, changed, changed.replace(/v\d+$/, `v${day}`));
       if (deleted !== undefined) this.replace(laptop, deleted, null);
       const { length } = laptop.text(note)!;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { covers, logWriter, mostWriters } from '../../../src/notes/stamps/version-vector.ts';
+import { covers, logWriter, maxWriters } from '../../../src/notes/stamps/version-vector.ts';
 import { changeBetween } from '../../../src/notes/stamps/difference.ts';
 import { decodeDraft, encodeDraft } from '../../../src/notes/stamps/encoding.ts';
 import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
@@ -182,13 +182,13 @@ describe('a merge', () => {
 
   it('loses no line when clocks forget old writers, and covers the version that it took in', () => {
     const written = (name: string): StampedNote =>
-      Array.from({ length: mostWriters }, (_, i) => new Laptop(`${name}${i}`)).reduce(
+      Array.from({ length: maxWriters }, (_, i) => new Laptop(`${name}${i}`)).reduce(
         (note, laptop) => laptop.append(note, `\n${laptop.name}`),
         noteWith('List'),
       );
     const [a, b] = [written('a'), written('b')];
     const merged = laptops().ana.merge(a, b);
-    expect(merged.clock.size).toBeLessThan(mostWriters);
+    expect(merged.clock.size).toBeLessThan(maxWriters);
     expect(covers(merged.clock, b.clock)).toBe(true);
     expect(sortedLines(laptops().bo.merge(a, merged))).toEqual(
       [...new Set([...sortedLines(a), ...sortedLines(b)])].sort(),

@@ -38,7 +38,7 @@ const sentences = {
   English: ['The bus goes at six.', 'Our camp is by a lake.', 'Food is plain.', 'We return on Sunday.', 'Nights are cold.', 'Boats cost extra.', 'Tents are shared.', 'Phones stay home.', 'Rain is likely.', 'Parents may call.', 'That is all.'],
   Chinese: ['六点出发。', '营地靠山。', '饭很简单。', '周日回来。', '夜里很冷。', '船票另算。', '两人一间。', '手机留家。', '可能有风。', '家长可来。', '就是这些。'],
 };
-const mostTypists = 10;
+const maxTypists = 10;
 const calmMs = 2_500;
 const typingOnMs = 3_000;
 const usualSyncMs = 5;
@@ -123,11 +123,11 @@ class Lesson {
   async #openNote(): Promise<void> {
     const [{ time, laptops }, { language, isWatched }] = [this.#office, this.#run];
     const note = (this.#note = await this.#office.createNote(this.#noteWith([])));
-    for (const laptop of laptops.slice(0, -mostTypists)) {
+    for (const laptop of laptops.slice(0, -maxTypists)) {
       const { epoch, version } = await time.finish(laptop.call('notes.open', { note }));
       await time.finish(laptop.call('presence.show', { selection: { note, epoch, version, anchor: 0, head: 0 } }));
     }
-    for (const [i, laptop] of laptops.slice(-mostTypists).entries()) {
+    for (const [i, laptop] of laptops.slice(-maxTypists).entries()) {
       const window = await time.finish(laptop.open(note));
       this.#typists.set(
         laptop,

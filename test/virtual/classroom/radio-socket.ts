@@ -19,7 +19,7 @@ const costMs = { packet: 0.5, frame: 0.1 };
 const packetBytes = 1_400;
 const headerBytes = 40;
 /** Frames wait, and then share packets, while this many packets stand in a long queue of the radio. */
-const mostQueuedPackets = 4;
+const maxQueuedPackets = 4;
 const longQueueMs = 20;
 const receiptAfterMs = 40;
 
@@ -63,7 +63,7 @@ export class RadioSocket {
   }
 
   #writeSoon(): void {
-    if (this.#isWriting || this.#unsent.length === 0 || this.#queuedPackets >= mostQueuedPackets) return;
+    if (this.#isWriting || this.#unsent.length === 0 || this.#queuedPackets >= maxQueuedPackets) return;
     this.#isWriting = true;
     this.#hardware.work(costMs.packet);
     this.#sockets.radio.time.after(this.#hardware.busyMs, () => this.#write());

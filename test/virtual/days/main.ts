@@ -9,7 +9,7 @@
 import { parseArgs } from 'node:util';
 import { reportSections } from '../../notes/support/sections.ts';
 import { playSectionsDay } from './own-sections/play-day.ts';
-import { mostRepeatedShare, playSeed } from './play-seed.ts';
+import { maxRepeatedShare, playSeed } from './play-seed.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -48,5 +48,5 @@ async function reportDays(): Promise<void> {
   console.log(`${shareOf(totals.repeated - totals.unmarked)} are repeated, and a doubt or two versions point to them.`);
   console.log(`${shareOf(totals.unmarked)} are repeated without any mark.`);
   console.log(`The gate stepped in on ${totals.mended} days.`);
-  if (totals.failed > 0 || totals.unmarked / totals.words >= mostRepeatedShare) process.exitCode = 1;
+  if (totals.failed > 0 || totals.unmarked / totals.words >= maxRepeatedShare) process.exitCode = 1;
 }

@@ -73,9 +73,9 @@ function surplusWord({ base, a, b }: Story, order: Order, words: readonly string
   const baseWords = wordsIn([base]);
   for (const word of new Set(words)) {
     const ifHalfTyped = halfTyped.includes(word) ? Math.max(1, countOf(word, baseWords)) : 0;
-    const mostTimes = Math.max(countOf(word, finished), 2 * countOf(word, baseWords)) + ifHalfTyped;
-    if (mostTimes === 0) return `nobody wrote "${word}"`;
-    if (countOf(word, words) > mostTimes) return `"${word}" is there ${countOf(word, words)} times`;
+    const maxTimes = Math.max(countOf(word, finished), 2 * countOf(word, baseWords)) + ifHalfTyped;
+    if (maxTimes === 0) return `nobody wrote "${word}"`;
+    if (countOf(word, words) > maxTimes) return `"${word}" is there ${countOf(word, words)} times`;
   }
   return null;
 }

@@ -9,7 +9,7 @@ export interface CellReader {
 }
 
 /** A larger table would not fit into a note. */
-const mostCells = 300_000;
+const maxCells = 300_000;
 
 /** True if a table only arranges other content, as in a newsletter. */
 export function isLayout(table: HtmlElement): boolean {
@@ -38,7 +38,7 @@ export function tableOf(table: HtmlElement, reader: CellReader): Table {
         const height = integer(cell, 'rowspan') === 0 ? Infinity : Math.max(1, integer(cell, 'rowspan') ?? 1);
         const covered = rows.slice(at, at + height);
         cells += width * covered.length;
-        if (cells > mostCells) throw new RangeError('The table is too large.');
+        if (cells > maxCells) throw new RangeError('The table is too large.');
         const { blocks, alignment } = reader.read(cell, row);
         for (const line of covered) for (let step = 0; step < width; step += 1) line[column + step] = [];
         if (covered[0] !== undefined) covered[0][column] = blocks;
@@ -49,7 +49,7 @@ export function tableOf(table: HtmlElement, reader: CellReader): Table {
     for (const [at, row] of group.entries()) if (!reader.isHidden(row)) grid.push(rows[at] ?? []);
   }
   const columns = grid.reduce((most, row) => Math.max(most, row.length), 1);
-  if (columns > tableLimits.columns || columns * grid.length > mostCells)
+  if (columns > tableLimits.columns || columns * grid.length > maxCells)
     throw new RangeError('The table is too large.');
   return {
     type: 'table',

@@ -14,7 +14,7 @@
   const { tags, listFilter, connection } = useApp();
   const t = $derived(i18n.messages.tags);
   const id = $props.id();
-  const mostSuggestions = 8;
+  const maxSuggestions = 8;
   let input: HTMLInputElement;
   let typed = $state(untrack(firstName));
   let hasTried = $state(false);
@@ -23,7 +23,7 @@
   /** Spaces become hyphens, as in the tags of imported folders. */
   const name = $derived(typed.trim().replace(/^#/, '').replace(/\s+/g, '-'));
   const form = $derived(tagForm(question, name, tags, present));
-  const suggestions = $derived(form.choices.filter(({ tag }) => tag.includes(tagKey(name))).slice(0, mostSuggestions));
+  const suggestions = $derived(form.choices.filter(({ tag }) => tag.includes(tagKey(name))).slice(0, maxSuggestions));
   const refusal = $derived(hasTried ? form.refusal : null);
   const gone = $derived(goneTag(question, tags));
   const problem = $derived(gone === null ? refusal : t.gone(gone));

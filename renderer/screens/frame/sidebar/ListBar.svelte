@@ -62,7 +62,7 @@
         >
       {/each}
     {/if}
-    {#if app.tags.tree?.tags.length && app.sidebar.mostWidth >= sidebarWidths.forColumns}
+    {#if app.tags.tree?.tags.length && app.sidebar.maxWidth >= sidebarWidths.forColumns}
       <hr />
       <button
         type="button"

@@ -103,7 +103,7 @@
       label={t.panes.sidebarWidth}
       width={app.sidebar.width}
       least={sidebarWidths.least}
-      most={app.sidebar.mostWidth}
+      most={app.sidebar.maxWidth}
       preset={app.sidebar.otherWidth}
       testId="sidebar-edge"
       onresize={(width: number) => (app.sidebar.width = width)}

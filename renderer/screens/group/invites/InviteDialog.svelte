@@ -52,13 +52,13 @@
   };
   const names = ['tenMinutes', 'hour', 'day', 'week'] as const;
   const kinds = ['one', 'room'] as const;
-  const mostEnded = 5;
+  const maxEnded = 5;
 
   const ownMade = $derived(invites.find(({ invite }) => invite === made?.invite));
   const hasEnded = $derived(ownMade !== undefined && !isOpen(ownMade));
   const room = $derived(ownMade?.guests === null ? undefined : ownMade);
   const open = $derived(invites.filter((each) => isOpen(each) && each !== room));
-  const ended = $derived(invites.filter((each) => !isOpen(each)).slice(0, mostEnded));
+  const ended = $derived(invites.filter((each) => !isOpen(each)).slice(0, maxEnded));
   const withGuests = $derived(app.member.status === null ? [] : invitesWithGuests(app.member.status));
   const hasGuests = (id: string): boolean => withGuests.some(({ invite }) => invite === id);
   const isRoomUnsupported = $derived(kind === 'room' && cluster.featureLevel.current < 2);

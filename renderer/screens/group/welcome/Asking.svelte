@@ -13,7 +13,7 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.welcome.asking);
-  const mostNames = 3;
+  const maxNames = 3;
 
   /** A request to an address can lead to a group that this laptop does not see. */
   const group = $derived(
@@ -31,7 +31,7 @@
 <section data-testid="asking">
   <Meeting name={self.name} {people} total={group?.memberCount ?? people.length} />
   <h1 class="title">
-    {names.length > 0 && names.length <= mostNames ? words.title(names) : words.titleOfGroup(phase.clusterName)}
+    {names.length > 0 && names.length <= maxNames ? words.title(names) : words.titleOfGroup(phase.clusterName)}
   </h1>
   {#if phase.code === null}
     <div class="lead connecting"><Spinner label={words.connecting} /></div>

@@ -16,8 +16,8 @@
   const alone = $derived((app.member.nearby?.alone ?? []).map(({ name }) => name));
   const ask = new Action();
   let asked = $state<string | null>(null);
-  const mostFaces = 4;
-  const mostNames = 3;
+  const maxFaces = 4;
+  const maxNames = 3;
 
   function askToJoin(cluster: NearbyCluster): void {
     const { id: clusterId, epoch } = cluster;
@@ -40,10 +40,10 @@
   <div class:pane={clusters.length > 0}>
     {#each clusters as cluster, index (keyOf(cluster))}
       {@const people = peopleOf(cluster)}
-      {@const names = people.slice(0, mostNames).map(({ name }) => name)}
+      {@const names = people.slice(0, maxNames).map(({ name }) => name)}
       {@const isAsked = asked === keyOf(cluster)}
       <div class="group" data-testid="nearby-cluster">
-        <Faces {people} size={42} most={mostFaces} total={cluster.memberCount} />
+        <Faces {people} size={42} most={maxFaces} total={cluster.memberCount} />
         <div class="about">
           <h3>{cluster.name}</h3>
           <p class="hint">{words.people(names, cluster.memberCount - names.length)}</p>

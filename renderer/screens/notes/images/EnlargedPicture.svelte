@@ -20,7 +20,7 @@
   let { address, label, width, height, background, onclose }: Props = $props();
 
   /** A small picture gets blurred beyond this factor. */
-  const mostScale = 3;
+  const maxScale = 3;
 
   const t = $derived(i18n.messages);
   const title = $derived(label === '' ? t.images.image : label);
@@ -28,7 +28,7 @@
   let roomWidth = $state(0);
   let roomHeight = $state(0);
   let isZoomed = $state(false);
-  const fit = $derived(Math.min(mostScale, roomWidth / width, roomHeight / height));
+  const fit = $derived(Math.min(maxScale, roomWidth / width, roomHeight / height));
   const canZoom = $derived(fit < 1);
 
   /** `x` and `y`: the part of the picture that comes to the middle, from 0 to 1. */

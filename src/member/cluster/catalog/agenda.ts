@@ -67,7 +67,7 @@ export interface OwnLine extends ComparedLine {
 }
 
 /** The inbox has the last tasks, mentions and other comments of a note, up to this number of each. */
-const mostOwnLines = 1_000;
+const maxOwnLines = 1_000;
 const keyDigits = 12;
 
 const byDate = (a: FoundTask, b: FoundTask): number => compareTasks(a.task, b.task);
@@ -206,11 +206,11 @@ function ownLines(
   closed: readonly ClosedThread[],
   reader: OwnPerson,
 ): OwnLine[] {
-  const tasks = agenda.tasks.filter(({ people }) => people.includes(reader.name)).slice(-mostOwnLines);
+  const tasks = agenda.tasks.filter(({ people }) => people.includes(reader.name)).slice(-maxOwnLines);
   const addressed = mentionLines(source, agenda, reader);
   const mentions = [
-    ...addressed.filter(({ onMyText }) => onMyText === undefined).slice(-mostOwnLines),
-    ...addressed.filter(({ onMyText }) => onMyText !== undefined).slice(-mostOwnLines),
+    ...addressed.filter(({ onMyText }) => onMyText === undefined).slice(-maxOwnLines),
+    ...addressed.filter(({ onMyText }) => onMyText !== undefined).slice(-maxOwnLines),
     ...outcomeLines(source, closed, reader),
   ];
   if (tasks.length + mentions.length === 0) return [];

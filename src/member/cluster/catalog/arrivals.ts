@@ -27,9 +27,9 @@ export interface InboxArrivalsOptions {
 
 /** A line that returns within this time was cut and pasted, or its deletion was undone. Later, someone has written it again. */
 const returnMs = 10 * 60_000;
-const mostRecentLines = 1_000;
+const maxRecentLines = 1_000;
 /** One edit must not push all other marks out. */
-const mostNewLines = 100;
+const maxNewLines = 100;
 
 interface RecentLine extends LineInNote {
   /** See `likenessOf`. */
@@ -90,7 +90,7 @@ export class InboxArrivals {
       else if (marks.get(original.note, original.key)?.isDone === true)
         marks.set({ ...firstMark(note, line.key, clock.dateMs()), isDone: true });
     }
-    this.#markAsNew(note, news.filter(({ isTicked }) => !isTicked).slice(-mostNewLines));
+    this.#markAsNew(note, news.filter(({ isTicked }) => !isTicked).slice(-maxNewLines));
   }
 
   /** The other marks of a deleted note stay, because it may come back. */
@@ -141,7 +141,7 @@ export class InboxArrivals {
 
   #stillRecent<Line extends RecentLine>(lines: readonly Line[]): Line[] {
     const nowMs = this.#options.clock.uptimeMs();
-    return lines.filter(({ uptimeMs }) => nowMs - uptimeMs < returnMs).slice(-mostRecentLines);
+    return lines.filter(({ uptimeMs }) => nowMs - uptimeMs < returnMs).slice(-maxRecentLines);
   }
 
   #markAsNew(note: NoteId, lines: readonly OwnLine[]): void {

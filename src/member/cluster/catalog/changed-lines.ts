@@ -15,8 +15,8 @@ interface OwnLineChanges<Line> {
 }
 
 /** Each changed line is compared with several lost ones, so a replacement in a whole note is judged by its first lines. */
-const mostComparedLines = 50;
-const mostCandidates = 20;
+const maxComparedLines = 50;
+const maxCandidates = 20;
 
 /**
  * Tells what an edit has done to the lines that address a person.
@@ -38,8 +38,8 @@ export function changedLines<Line extends ComparedLine>(
   const added: Line[] = [];
   const reworded: [Line, Line][] = [];
   for (const [index, line] of without(after, before).entries()) {
-    const candidates = lost.slice(0, mostCandidates);
-    const old = index < mostComparedLines ? candidates.find((each) => isRewording(each, line)) : candidates[0];
+    const candidates = lost.slice(0, maxCandidates);
+    const old = index < maxComparedLines ? candidates.find((each) => isRewording(each, line)) : candidates[0];
     if (old === undefined) {
       added.push(line);
       continue;

@@ -4,7 +4,7 @@ import crc32 from 'crc-32';
 import { criticMarksIn, readComment } from '../../../notes/text/critic-marks.ts';
 
 /** The list of notes stays small, whatever a note contains. */
-const mostHashes = 1_000;
+const maxHashes = 1_000;
 /** A shorter text is read whole, which is faster than remembering its parts. */
 const shortLength = 20_000;
 
@@ -34,7 +34,7 @@ function signedComments(text: Text): readonly SignedComment[] {
       .toJSON()
       .filter((line) => line.includes('{>>'))
       .flatMap(commentsInLine);
-  const comments = found.length === 0 ? none : found.slice(-mostHashes);
+  const comments = found.length === 0 ? none : found.slice(-maxHashes);
   known.set(text, comments);
   return comments;
 }

@@ -32,7 +32,7 @@ export class OriginalLines {
 }
 
 const comparedLength = 200;
-const mostEmptyLines = 5;
+const maxEmptyLines = 5;
 
 function contextsOf(line: OwnLine, text: Text): string[] {
   const neighbours =
@@ -41,7 +41,7 @@ function contextsOf(line: OwnLine, text: Text): string[] {
 }
 
 function neighbourOf(number: number, step: number, text: Text): string | null {
-  for (let distance = 1; distance <= mostEmptyLines + 1; distance += 1) {
+  for (let distance = 1; distance <= maxEmptyLines + 1; distance += 1) {
     const other = number + step * distance;
     const words = other < 1 || other > text.lines ? '' : text.line(other).text.slice(0, comparedLength).trim();
     if (words !== '') return words;

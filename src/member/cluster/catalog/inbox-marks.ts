@@ -26,7 +26,7 @@ export interface InboxFile {
   save(saved: SavedInbox): Promise<void>;
 }
 
-const mostMarks = 5_000;
+const maxMarks = 5_000;
 
 /** Remembers which lines are new or done. The file contains no text of a note, and the start does not wait for it. */
 export class InboxMarks {
@@ -98,7 +98,7 @@ export class InboxMarks {
     const all = this.#all();
     const matters = ({ isDone, seenAtMs }: InboxMark): boolean => isDone || seenAtMs === null;
     const inOrder = [...all.filter((mark) => !matters(mark)), ...all.filter(matters)];
-    for (const { note, key } of inOrder.slice(0, -mostMarks)) this.#marks.delete(placeOf(note, key));
+    for (const { note, key } of inOrder.slice(0, -maxMarks)) this.#marks.delete(placeOf(note, key));
   }
 
   #count(): void {

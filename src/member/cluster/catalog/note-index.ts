@@ -38,9 +38,9 @@ export type ColourTest = (tag: string) => boolean;
 
 type NoteVisitor = (note: SearchableNote, entry: IndexEntry) => void;
 
-const maximumTags = 1_000;
+const maxTags = 1_000;
 /** Each level of `#a/b/c` is a tag with a name of its own, so one note could make a tree of 70 MB. */
-const mostCountedTags = 10_000;
+const maxCountedTags = 10_000;
 
 export interface NoteIndexOptions extends TextSources {
   readonly clock: LaptopClock;
@@ -61,7 +61,7 @@ export class NoteIndex {
     const { branches } = await this.#countTags(notes, countsColour);
     return Array.from(branches.values(), ({ tag, notes }) => ({ tag, notes }))
       .sort((a, b) => b.notes - a.notes || (a.tag < b.tag ? -1 : 1))
-      .slice(0, maximumTags);
+      .slice(0, maxTags);
   }
 
   /** Reads the last changed notes first, and begins no further note after `withinMs`. */
@@ -153,7 +153,7 @@ function* entryOf(text: Text): Generator<void, IndexEntry> {
 function firstTagsWithParents(names: readonly string[]): string[] {
   const tags = new Set<string>();
   for (const name of names) {
-    if (tags.size >= mostCountedTags) break;
+    if (tags.size >= maxCountedTags) break;
     for (const tag of withParentTags([name])) tags.add(tag);
   }
   return [...tags];

@@ -37,7 +37,7 @@ type LinkingNote = NoteDocument & { readonly note: NoteId };
 /** The link updates of so many notes share one write to the disk. */
 const notesPerWrite = 16;
 /** Each update of a note is rebased over the earlier ones. Further links keep the former title, which still opens their note. */
-const mostUpdatesOfNote = 50;
+const maxUpdatesOfNote = 50;
 
 /** Decides which note a link opens, and writes new titles into links. A link that misses its update opens its note by a former title. */
 export class NoteLinks {
@@ -144,7 +144,7 @@ export class NoteLinks {
     for (const { note, text, version: base } of documents.filter((each) => linking.has(each.note))) {
       const source = text.toString();
       const contents = await runInSlices(this.#options.clock, tagsAndLinksInSteps(source), sliceMs, {});
-      for (const replacement of replacementsIn(source, contents?.links ?? [], newTitles).slice(0, mostUpdatesOfNote))
+      for (const replacement of replacementsIn(source, contents?.links ?? [], newTitles).slice(0, maxUpdatesOfNote))
         commands.push({ type: 'update-links', note, sequence: 0, base, ...replacement });
     }
     const limit = this.#options.commitProgress.stallLimit();

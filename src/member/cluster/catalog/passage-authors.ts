@@ -56,7 +56,7 @@ export function* ownPassages(
   let traced: TracedWords[] = [];
   for (const passage of passages) {
     const [start, end] = passage;
-    for (const { from, to } of new BareText(text.sliceString(start, end)).parts.slice(0, mostParts))
+    for (const { from, to } of new BareText(text.sliceString(start, end)).parts.slice(0, maxParts))
       traced.push({ passage, from: start + from, to: start + to });
     yield;
   }
@@ -65,7 +65,7 @@ export function* ownPassages(
     for (const words of traced) {
       const { kept, isOwn } = traceBack(words, step);
       if (isOwn) own.add(words.passage);
-      earlier.push(...kept.slice(0, mostParts));
+      earlier.push(...kept.slice(0, maxParts));
       yield;
     }
     traced = earlier.filter(({ passage }) => !own.has(passage));
@@ -75,7 +75,7 @@ export function* ownPassages(
 }
 
 /** Limits the work for a passage with thousands of comments or changes. */
-const mostParts = 100;
+const maxParts = 100;
 
 /** The log may be ahead of the text, or of the base of the waiting edits. */
 function* withoutGaps(text: Text, steps: Iterable<WritingStep>): Generator<WritingStep> {

@@ -14,7 +14,7 @@ export interface WithheldTextsOptions {
 }
 
 /** Stops other members from using up the slots for recovered text that only this laptop has. */
-const mostOffers = 200;
+const maxOffers = 200;
 
 /** Tells the user when a member has kept a removed laptop's lines out of a note, and offers them as recovered text. */
 export class WithheldTexts {
@@ -33,8 +33,8 @@ export class WithheldTexts {
     const wasAdded = notes.document(id) !== null || notes.isDeleted(id);
     if (wasAdded || this.#told.has(id)) return;
     this.#told.add(id);
-    for (const oldest of [...this.#told].slice(0, -mostOffers)) this.#told.delete(oldest);
-    const isOffered = text !== '' && texts.size < mostOffers;
+    for (const oldest of [...this.#told].slice(0, -maxOffers)) this.#told.delete(oldest);
+    const isOffered = text !== '' && texts.size < maxOffers;
     if (isOffered && !texts.has(id)) rejectedTexts.keep({ note, title, text, removed: names }).catch(logFailure);
     events.notice({ type: 'lines-withheld', note, title, names, isOffered });
   }

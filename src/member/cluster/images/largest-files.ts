@@ -7,7 +7,7 @@ import type { Attachment } from './identify-image.ts';
 import type { ImageUsageOptions } from './image-usage.ts';
 import { referencesIn } from './references.ts';
 
-const mostFiles = 10;
+const maxFiles = 10;
 const longestLabel = 200;
 
 /** Returns the largest of the files, each with the last changed note that shows it. */
@@ -15,7 +15,7 @@ export async function largestFiles(
   options: ImageUsageOptions,
   files: readonly Pick<Attachment, 'name' | 'bytes'>[],
 ): Promise<LargeFileLine[]> {
-  const largest = [...files].sort((a, b) => b.bytes - a.bytes).slice(0, mostFiles);
+  const largest = [...files].sort((a, b) => b.bytes - a.bytes).slice(0, maxFiles);
   const shownIn = new Map<string, LargeFileLine['shownIn']>(largest.map(({ name }) => [name, null]));
   function* search(): Generator<void, void> {
     for (const { note, title, text } of localTexts(options)) {

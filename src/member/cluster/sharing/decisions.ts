@@ -10,7 +10,7 @@ type DecisionOrigin = 'here' | 'live' | 'catch-up';
 /** The wire has 32 bits for a round. */
 const lastRound = 2 ** 32 - 1;
 /** Deleted notes keep their decisions until the link ends. */
-const mostNotesOfLink = 4 * limits.notes;
+const maxNotesOfLink = 4 * limits.notes;
 
 /**
  * Says for each link of a tag which notes it may share. A note needs both: the tag, and the decision `isShared`.
@@ -61,7 +61,7 @@ export class Decisions {
       const ofLink = this.#byLink.get(decision.visit) ?? new Map<NoteId, SharingDecision>();
       this.#byLink.set(decision.visit, ofLink);
       const known = ofLink.get(decision.note);
-      if (known === undefined ? ofLink.size >= mostNotesOfLink : rankOf(decision) <= rankOf(known)) continue;
+      if (known === undefined ? ofLink.size >= maxNotesOfLink : rankOf(decision) <= rankOf(known)) continue;
       ofLink.set(decision.note, decision);
       decisions.push(decision);
     }

@@ -52,7 +52,7 @@ export interface TagLink {
 
 /** Laptops below this feature level neither send reports nor pass them on. */
 const levelWithReports = 4;
-const mostReports = 200;
+const maxReports = 200;
 
 /** The newest report of each member: its links for visitors, and the shared tags at which its cursor stands. */
 export class GroupLinks {
@@ -189,7 +189,7 @@ export class GroupLinks {
 
   /** Forgets the first report of a former member if necessary. Returns false if there is no room. */
   #makeRoom(): boolean {
-    if (this.#reports.size < mostReports) return true;
+    if (this.#reports.size < maxReports) return true;
     const former = this.reports().find(({ member }) => this.#options.trusted.membershipOf(member).type !== 'member');
     return former !== undefined && this.#reports.delete(former.member);
   }

@@ -45,7 +45,7 @@ interface NoteWait {
 /** After a longer time between two looks, this laptop has slept or stalled, and has not seen the cursors. */
 const longestGapMs = 3_000;
 /** A note can have 300,000 tags. */
-const mostPlaces = 20;
+const maxPlaces = 20;
 
 /** Shares the notes of one link of this laptop when their tag has stood for ten seconds without a cursor. */
 export class WaitingNotes {
@@ -132,7 +132,7 @@ export class WaitingNotes {
     const { clock, noteList } = this.#options;
     const written = (await runInSlices(clock, writtenTags(text.toString()), sliceMs, {})) ?? [];
     const places = written.flatMap(({ name, range }) => (isWithin(name, this.#link.tag) ? (range?.from ?? 0) : []));
-    const ofLines = places.slice(0, mostPlaces).flatMap((place) => this.#authorsAt(note, place));
+    const ofLines = places.slice(0, maxPlaces).flatMap((place) => this.#authorsAt(note, place));
     for (const member of [noteList.line(note)?.changedByMember ?? [], ofLines].flat())
       wait.writers.add(asMemberId(member));
     wait.hasAuthors = true;

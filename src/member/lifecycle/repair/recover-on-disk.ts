@@ -7,9 +7,9 @@ import { openCluster } from '../../disk/open-cluster.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
 import type { RecoveryPlan } from '../../cluster/membership/recovery/recovery-facts.ts';
 
-const mostFormer = 64;
-const mostForks = 8;
-const mostTerms = 100;
+const maxFormer = 64;
+const maxForks = 8;
+const maxTerms = 100;
 
 /**
  * Makes a stopped member the only member of its cluster: see `recoverFromLostMajority`. A single write to the log changes the
@@ -65,15 +65,15 @@ function factsOf(
     by: self,
     byName: fitName(ownName, self.slice(0, 8)),
     atMs: nowMs,
-    former: [...former].slice(0, mostFormer),
-    forks: [left, ...(before?.forks ?? [])].slice(0, mostForks),
+    former: [...former].slice(0, maxFormer),
+    forks: [left, ...(before?.forks ?? [])].slice(0, maxForks),
   };
 }
 
 function termsOf(entries: EntryRun): [term: number, from: number][] {
   const terms: [number, number][] = [];
   for (const { term, index: from } of entries) if (terms.at(-1)?.[0] !== term) terms.push([term, from]);
-  return terms.slice(-mostTerms);
+  return terms.slice(-maxTerms);
 }
 
 /** The log of a laptop in another epoch, as far as it is known. */

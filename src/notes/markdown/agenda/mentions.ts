@@ -2,7 +2,7 @@
 import { fold, unfoldRange } from '../../text/fold.ts';
 
 const longestName = 80;
-const mostSuggestions = 8;
+const maxSuggestions = 8;
 
 /** These scripts have no spaces between words. */
 const unspaced = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
@@ -30,7 +30,7 @@ export function suggestMentions(typed: string, people: readonly string[]): { fro
   if (fitting.length === 0) return null;
   const group = new GroupNames(people.map((name) => ({ name })));
   const names = fitting.filter((name) => group.mentionsIn(typed.slice(0, from + 1) + name).at(-1)?.from === from);
-  return names.length === 0 ? null : { from, names: names.slice(0, mostSuggestions) };
+  return names.length === 0 ? null : { from, names: names.slice(0, maxSuggestions) };
 }
 
 export interface NamedPerson {

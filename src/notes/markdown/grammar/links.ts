@@ -145,7 +145,7 @@ const definition = new RegExp(
   'd',
 );
 /** A definition has at most a few lines, and each line tests the whole paragraph again. */
-const mostLines = 5;
+const maxLines = 5;
 
 /** `[label]: address "title"`. Replaces the rule of Lezer, which takes any single word for an address. */
 export const definitionSyntax: MarkdownConfig = {
@@ -157,10 +157,10 @@ export const definitionSyntax: MarkdownConfig = {
         let lines = 0;
         return {
           nextLine: (context, line, leaf) =>
-            (lines += 1) <= mostLines &&
+            (lines += 1) <= maxLines &&
             !definition.test(`${leaf.content}\n${line.text.slice(line.pos)}`) &&
             addDefinition(context, leaf),
-          finish: (context, leaf) => lines < mostLines && addDefinition(context, leaf),
+          finish: (context, leaf) => lines < maxLines && addDefinition(context, leaf),
         };
       },
     },

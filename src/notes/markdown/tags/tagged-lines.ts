@@ -5,7 +5,7 @@ import { splicesOf } from '../../text/allowed-part.ts';
 import { tagChanges, type TagEdit } from './tag-edits.ts';
 import { writtenTags } from './written-tags.ts';
 
-const mostChangedTags = 64;
+const maxChangedTags = 64;
 
 export interface TaggedLine {
   readonly text: string;
@@ -29,9 +29,9 @@ export function tagsOnlyIn(line: TaggedLine, other: TaggedLine): string[] {
 /** Returns true if two lines are equal but for some tags and their separators. A tag in a sentence can lose its `#`, and stay as a word. */
 export function differOnlyInTags(before: TaggedLine, after: TaggedLine): boolean {
   const changed = [...tagsOnlyIn(before, after), ...tagsOnlyIn(after, before)];
-  if (changed.length === 0 || changed.length > mostChangedTags) return before.text === after.text;
+  if (changed.length === 0 || changed.length > maxChangedTags) return before.text === after.text;
   // A merge of two tags can write one of them twice in a sentence.
-  const twice = after.tags.slice(0, mostChangedTags).filter((name, i) => after.tags.indexOf(name) < i);
+  const twice = after.tags.slice(0, maxChangedTags).filter((name, i) => after.tags.indexOf(name) < i);
   const names = [...changed, ...twice].sort((a, b) => b.length - a.length);
   // A name has no character with a meaning in a pattern.
   const tag = new RegExp(`[,，、]?["']?#?(?:${names.join('|')})["']?[,，、]?`, 'g');

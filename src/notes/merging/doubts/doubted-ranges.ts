@@ -19,7 +19,7 @@ export interface DoubtedRange extends TextSpan {
 }
 
 /** Two copies share a card if they are at most this many characters apart. */
-const mostBetweenCopies = 200;
+const maxBetweenCopies = 200;
 
 export class DoubtedRanges {
   readonly #text: Text;
@@ -107,7 +107,7 @@ export function repeatedRange(merged: Text, copies: Both<TextSpan>): Omit<Doubte
   const between = slice(upper.to, lower.from);
   // A choice must not join two lines, or take the marker from the rest of an item.
   const areSeparable = !between.includes('\n') || copies.every((copy) => fillsLines(merged, copy));
-  if (between.length > mostBetweenCopies || !areSeparable) {
+  if (between.length > maxBetweenCopies || !areSeparable) {
     const texts = forBoth((side) => (side === upperSide ? null : slice(lower.from, lower.to)));
     return { ...common, from: lower.from, texts };
   }

@@ -16,7 +16,7 @@ type Readings = readonly (readonly NoteStatement[])[];
 /** The cost of reading one character, in comparisons. */
 const costPerCharacter = 20;
 /** A statement is compared only with the first few that have one of its rarest words. */
-const [rareWords, mostCandidates] = [4, 16];
+const [rareWords, maxCandidates] = [4, 16];
 
 /** Returns the copy of each side, with its position in `merged`. Sections come first. */
 export function repetitionsIn(merged: Text, sides: Both<Text>): Both<TextSpan>[] {
@@ -116,7 +116,7 @@ class WordingIndex {
       .filter((list) => list.some((each) => each !== wording))
       .sort((a, b) => a.length - b.length)
       .slice(0, rareWords)
-      .flatMap((list) => list.slice(0, mostCandidates));
+      .flatMap((list) => list.slice(0, maxCandidates));
     return [...new Set(candidates)].filter(
       (each) => each !== wording && this.#budget.spend(each.text.length) && areNearlyEqual(wording, each),
     );

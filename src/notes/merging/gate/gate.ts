@@ -29,7 +29,7 @@ export interface CheckedMerge extends VersionWithFindings {
  * Longer notes get the plain merge, because the rules take about three times as long and block the member while they
  * run.
  */
-const mostLines = 50_000;
+const maxLines = 50_000;
 
 export function mergeChecked(
   theirs: StampedNote,
@@ -80,7 +80,7 @@ function completed(note: StampedNote, doubts: readonly DraftDoubt[], { histories
 
 /** Returns false if one version covers the other, or if the note is too long. */
 export function needsRules(a: StampedNote, b: StampedNote): boolean {
-  return !covers(a.clock, b.clock) && !covers(b.clock, a.clock) && Math.max(a.text.lines, b.text.lines) <= mostLines;
+  return !covers(a.clock, b.clock) && !covers(b.clock, a.clock) && Math.max(a.text.lines, b.text.lines) <= maxLines;
 }
 
 /**

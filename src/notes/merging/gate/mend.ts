@@ -40,7 +40,7 @@ interface HarmedLine {
 }
 
 /** In larger merges, a line's heir is looked up by ID only. */
-const mostComparedLines = 200;
+const maxComparedLines = 200;
 
 /** Returns null if the proposed lines neither lose nor invent anything. */
 export function mend(proposed: readonly StampedLine[], plain: PlainMerge, sign: Signer): MendedLines | null {
@@ -114,7 +114,7 @@ function harmedLines(lost: WordCounts, { places, result }: TouchedLines, plain: 
 /** A line's heir is the result line with the same ID or, failing that, most of its words. */
 function heirsIn(result: readonly StampedLine[]): (line: StampedLine, words: WordCounts) => StampedLine | undefined {
   const byId = new Map(result.map((line) => [line.id, line]));
-  const compared = result.slice(0, mostComparedLines).map((line) => ({ line, words: WordCounts.in([line.text]) }));
+  const compared = result.slice(0, maxComparedLines).map((line) => ({ line, words: WordCounts.in([line.text]) }));
   return ({ id }, words) => byId.get(id) ?? compared.find((each) => 2 * words.shared(each.words) > words.size)?.line;
 }
 

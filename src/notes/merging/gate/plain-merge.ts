@@ -5,7 +5,7 @@ import type { LineId, StampedLine } from '../../stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../stamps/merge.ts';
 import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
 import { siblingQuotes } from '../passages/quotes.ts';
-import { mostLinesInPassage } from '../passages/word-flows.ts';
+import { maxLinesInPassage } from '../passages/word-flows.ts';
 import { idOf } from '../places/align.ts';
 import { LineHistories } from '../places/line-histories.ts';
 import { forBoth, type Both } from '../words/sides.ts';
@@ -51,7 +51,7 @@ export class PlainMerge {
       for (const [i, { first, second }] of quotes.entries()) {
         const versions = [...first, ...quotes.slice(0, i).flatMap((quote) => quote.second)];
         // No merge writes longer versions, and each quoted line is compared with all these lines.
-        const above = versions.slice(0, mostLinesInPassage).map(({ text }) => text);
+        const above = versions.slice(0, maxLinesInPassage).map(({ text }) => text);
         for (const { id } of second) this.quoted.set(id, [...(this.quoted.get(id) ?? []), ...above]);
       }
     }

@@ -21,7 +21,7 @@ interface Layout {
   readonly merged: readonly Column[];
 }
 
-const mostColumns = 64;
+const maxColumns = 64;
 const sampledRows = 20;
 
 export function alignColumns({ orders, stamp }: AlignedLines): void {
@@ -43,7 +43,7 @@ export function alignColumns({ orders, stamp }: AlignedLines): void {
 /** Returns null if both sides have the columns of the base, or if the table is too wide. */
 function changedLayout(head: LinePlace, rows: readonly LinePlace[]): Layout | null {
   if (head.base === null || !head.isChanged.includes(true)) return null;
-  if ([head.base, textOn(head, 0), textOn(head, 1)].some((text) => cellsOf(text).length > mostColumns)) return null;
+  if ([head.base, textOn(head, 0), textOn(head, 1)].some((text) => cellsOf(text).length > maxColumns)) return null;
   const base = cellsOf(head.base).map((_, i) => i);
   const ofSides = forBoth((side) => columnsOf(head, rows, side));
   if (ofSides.every((columns) => isSame(columns, base))) return null;
@@ -162,7 +162,7 @@ function reshape(
 /** Empties the cells that a side still has. A column can leave the head of a table and stay in a row. */
 function removedCells(before: readonly string[], after: readonly string[]): string[] {
   const count = (cells: readonly string[], cell: string): number => cells.filter((each) => each === cell).length;
-  return before.slice(0, mostColumns).map((cell) => (count(after, cell) < count(before, cell) ? cell : ''));
+  return before.slice(0, maxColumns).map((cell) => (count(after, cell) < count(before, cell) ? cell : ''));
 }
 
 function isSame(a: readonly Column[], b: readonly Column[]): boolean {

@@ -12,7 +12,7 @@ import { hasWordsInPlace } from '../words/later-base.ts';
 import type { Both } from '../words/sides.ts';
 
 /** Each suggestion is looked up in the whole passage. */
-const mostThreads = 200;
+const maxThreads = 200;
 
 /**
  * Applies the suggestions that both sides accepted to the base. Otherwise their words would be duplicated if both sides
@@ -32,7 +32,7 @@ export function withAcceptedByBoth(base: string, texts: Both<string>, budget: Di
     const accepted = withoutCriticMarks(accepting([suggestion], base));
     return changed.every((text) => hasWordsInPlace(old, accepted, text, budget));
   };
-  const threads = threadsOf(criticMarksIn(base)).threads.slice(0, mostThreads);
+  const threads = threadsOf(criticMarksIn(base)).threads.slice(0, maxThreads);
   return accepting(suggestionsAmong(threads, base).filter(isAccepted), base);
 }
 

@@ -14,7 +14,7 @@ import { isReplaced } from '../words/likeness.ts';
 import { isFence, isProse, parentsOf, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { continuesParagraph, isHardWrapped, isParagraphLine } from '../words/wrapping.ts';
-import { mostLinesInPassage, type WordFlows } from './word-flows.ts';
+import { maxLinesInPassage, type WordFlows } from './word-flows.ts';
 
 type Paragraph = readonly LinePlace[];
 
@@ -51,7 +51,7 @@ export class Paragraphs {
     return this.#old.paragraphs.filter(
       (old) =>
         old.length > 1 &&
-        old.length <= mostLinesInPassage &&
+        old.length <= maxLinesInPassage &&
         old.some((_, i) => this.#isContested(old, i)) &&
         isHardWrapped(old.map(({ base }) => base ?? '')),
     );
@@ -63,7 +63,7 @@ export class Paragraphs {
     for (let size = 0; size < places.size;) {
       size = places.size;
       for (const index of [this.#old, ...this.#ofSides]) {
-        if (places.size > mostLinesInPassage || !this.#budget.spend(places.size)) return null;
+        if (places.size > maxLinesInPassage || !this.#budget.spend(places.size)) return null;
         for (const place of index.span(places)) places.add(place);
       }
     }

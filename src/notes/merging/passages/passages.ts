@@ -13,7 +13,7 @@ import type { DiffBudget } from '../words/diff-budget.ts';
 import { isBlank } from '../words/line-syntax.ts';
 import { forBoth, sides, type Both } from '../words/sides.ts';
 import { Paragraphs, type ParagraphSpan } from './paragraphs.ts';
-import { mostLinesInPassage, WordFlows } from './word-flows.ts';
+import { maxLinesInPassage, WordFlows } from './word-flows.ts';
 
 export interface Passage {
   /** The place that gets the result. */
@@ -84,7 +84,7 @@ function withLinesBetween(linked: readonly LinePlace[], flows: WordFlows): LineP
   for (let size = 0; size < places.size;) {
     size = places.size;
     for (const side of sides) for (const place of flows.span([...places], side)) places.add(place);
-    if (places.size > mostLinesInPassage) return null;
+    if (places.size > maxLinesInPassage) return null;
   }
   const isNew = (place: LinePlace): boolean => sides.some((side) => newLine(place, side) !== null);
   return [...places].every((place) => place.base !== null || isNew(place)) ? [...places] : null;

@@ -10,7 +10,7 @@ import { isBlank, isRow, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { sentencesOf, WordBag } from '../words/word-bag.ts';
 
-export const mostLinesInPassage = 100;
+export const maxLinesInPassage = 100;
 /** Fewer words than this often match by chance, unless they make up most of a line. */
 const tellingWords = 3;
 
@@ -46,7 +46,7 @@ export class WordFlows {
   linkedWith(start: LinePlace): LinePlace[] {
     const linked = new Set([start]);
     for (const place of linked) {
-      if (linked.size > mostLinesInPassage) return [start];
+      if (linked.size > maxLinesInPassage) return [start];
       for (const side of sides) for (const partner of this.#partnersOf(place, side)) linked.add(partner);
     }
     return [...linked];
@@ -88,7 +88,7 @@ export class WordFlows {
     if (start === undefined) return [];
     const neighbours: LinePlace[] = [];
     for (const direction of [-1, 1]) {
-      for (let distance = 1; distance <= mostLinesInPassage; distance += 1) {
+      for (let distance = 1; distance <= maxLinesInPassage; distance += 1) {
         const next = order[start + direction * distance];
         if (next === undefined || (!next.isChanged[side] && !isBlank(textOn(next, side)))) break;
         neighbours.push(next);

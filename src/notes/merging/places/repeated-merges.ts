@@ -19,9 +19,9 @@ import { groupBy } from './group-by.ts';
 import type { LineHistories } from './line-histories.ts';
 
 /** Beyond these bounds, the result of a merge counts as a change. */
-const mostRuns = 200;
-const mostDroppedLines = 100;
-const mostMergesInRow = 8;
+const maxRuns = 200;
+const maxDroppedLines = 100;
+const maxMergesInRow = 8;
 
 /** Neighbouring lines that merges of one side have written, and the texts that these merges replaced. */
 interface MergedRun {
@@ -90,9 +90,9 @@ function mergedRuns(note: StampedNote, lines: readonly StampedLine[], histories:
     run.lines.push(line);
     run.inputs.push(...own, ...quoted.filter((input) => !run.inputs.includes(input)));
   }
-  return runs.slice(0, mostRuns).map((run) => {
+  return runs.slice(0, maxRuns).map((run) => {
     const merges = new Set(run.lines.map(({ stamp }) => stampKey(stamp)));
-    const dropped = [...merges].flatMap((merge) => inputsOf.get(merge) ?? []).slice(0, mostDroppedLines);
+    const dropped = [...merges].flatMap((merge) => inputsOf.get(merge) ?? []).slice(0, maxDroppedLines);
     const words = WordBag.of(run.lines.map(({ text }) => text).join('\n'));
     const wentIntoRun = ({ text }: EarlierLine): boolean => {
       const own = WordBag.of(text);
@@ -108,7 +108,7 @@ function hasCommonInputs({ lines, inputs }: MergedRun, side: Side, histories: Li
     if (histories.isCommon(stamp)) return true;
     const own = histories.textsOf(id, side).filter(({ until }) => sameStamp(until, stamp));
     const isMerge = own.length > 1 && own.every(({ replacedBy }) => replacedBy === null);
-    return isMerge && depth < mostMergesInRow && own.every((each) => isKnown(id, each.stamp, depth + 1));
+    return isMerge && depth < maxMergesInRow && own.every((each) => isKnown(id, each.stamp, depth + 1));
   };
   // One input for each line means that a rule has rewritten it for a reason elsewhere, such as a new column.
   const ids = new Set(inputs.map(({ id }) => id));

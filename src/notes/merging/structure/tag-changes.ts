@@ -9,7 +9,7 @@ import type { AlignedLines } from '../places/places.ts';
 import type { Side } from '../words/sides.ts';
 
 /** Limited because each change rescans the whole note. */
-export const mostChanges = 32;
+export const maxChanges = 32;
 
 /** A renamed or removed tag, which must apply to the lines of the other side too. */
 export interface SideTagEdit {
@@ -69,7 +69,7 @@ export function renamesInDraft({ oldOrder, histories }: AlignedLines, side: Side
     }),
   );
   const distinct = new Map(steps.sort((a, b) => a.step - b.step).map((each) => [`${each.tag} ${each.to}`, each]));
-  return [...distinct.values()].slice(0, mostChanges).map(({ tag, to }, i, all) => ({
+  return [...distinct.values()].slice(0, maxChanges).map(({ tag, to }, i, all) => ({
     tag,
     to: all.slice(i + 1).reduce((name, later) => renamedTag(name, later.tag, later.to), to),
   }));

@@ -24,7 +24,7 @@ import {
   type LinePlace,
 } from '../places/places.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { areRelated, editsBetween, mostChanges, renamesInDraft } from './tag-changes.ts';
+import { areRelated, editsBetween, maxChanges, renamesInDraft } from './tag-changes.ts';
 import type { SideTagEdit, TagCounts } from './tag-changes.ts';
 
 type LineTags = ReadonlyMap<LinePlace, TaggedLine | undefined>;
@@ -148,12 +148,12 @@ function editContestedLines(order: readonly LinePlace[], side: Side, edit: TagEd
 function inOrder(changes: readonly SideTagEdit[]): SideTagEdit[] {
   const keyOf = ({ edit, side }: SideTagEdit): string => `${JSON.stringify(edit)} ${side}`;
   const distinct = [...groupBy(changes, keyOf).values()].flatMap((equal) => equal.slice(0, 1));
-  const renames = distinct.filter(({ edit }) => edit.type === 'rename').slice(0, mostChanges);
+  const renames = distinct.filter(({ edit }) => edit.type === 'rename').slice(0, maxChanges);
   const isRenamed = ({ edit: { tag }, side }: SideTagEdit): boolean =>
     renames.some((each) => each.side === side && areRelated(tag, each.edit.tag));
   const removals = distinct.filter((change) => change.edit.type === 'remove' && !isRenamed(change));
   renames.sort((a, b) => (b.by?.atMs ?? 0) - (a.by?.atMs ?? 0) || (keyOf(a) < keyOf(b) ? -1 : 1));
-  return [...removals.slice(0, mostChanges), ...renames];
+  return [...removals.slice(0, maxChanges), ...renames];
 }
 
 function tagsByPlace(order: readonly LinePlace[], textOf: (place: LinePlace) => string): LineTags {

@@ -4,7 +4,7 @@ import { weightOf } from '../../text/tokens.ts';
 import { WordBag } from './word-bag.ts';
 
 /** Above this number of pairs of words, no word counts as respelled. */
-const mostComparisons = 400;
+const maxComparisons = 400;
 
 /**
  * Returns true if other words have taken the place of at least half of a text.
@@ -16,7 +16,7 @@ const mostComparisons = 400;
 export function isReplaced(base: string, text: string): boolean {
   const [before, after] = [WordBag.of(base), WordBag.of(text)];
   const [removed, added] = [before.without(after).words, after.without(before).words];
-  const checksSpelling = removed.length * added.length <= mostComparisons;
+  const checksSpelling = removed.length * added.length <= maxComparisons;
   const lost = removed.filter((old) => !checksSpelling || !added.some((word) => isRespelling(old, word)));
   const weigh = (words: readonly string[]): number => words.reduce((sum, word) => sum + weightOf(word), 0);
   return added.length > 0 && lost.length > 0 && 2 * weigh(lost) >= weigh(before.words);

@@ -19,7 +19,7 @@ const numberSeparator = /^[\s–:：年月点时]$/;
 /** Digits in an HTML tag, footnote or URL aren't an amount. */
 const references = /<[^<>]{1,500}>|\[\^[^\s[\]]{1,100}\]|\]\([^()]{1,1000}\)|https?:\/\/\S+/g;
 const chineseUnit = /^[元块个张份杯瓶斤次人]$/;
-const mostTokensBetween = 5;
+const maxTokensBetween = 5;
 const longestChineseName = 3;
 
 /** Returns the neighbouring changes of different sides that meet in one name or number. */
@@ -28,7 +28,7 @@ export function changesInOneName(base: readonly string[], changes: readonly Side
   return sorted.flatMap((left, i) => {
     const right = sorted[i + 1];
     if (right === undefined || right.side === left.side) return [];
-    if (right.from < left.to || right.from - left.to > mostTokensBetween) return [];
+    if (right.from < left.to || right.from - left.to > maxTokensBetween) return [];
     const between = base.slice(left.to, right.from);
     const parts = [partOf(base, left), partOf(base, right)];
     const isOne = isOneNumber(parts, between) || isOneName(parts, between) || isOneChineseName(parts, between);

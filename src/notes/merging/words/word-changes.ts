@@ -17,7 +17,7 @@ export interface SideChange extends WordChange {
   readonly side: Side;
 }
 
-const maximumChangedTokens = 1_000;
+const maxChangedTokens = 1_000;
 /** This many changes in a line are found even when the budget is exhausted, since that takes linear time. */
 const freeChangedTokens = 8;
 
@@ -62,7 +62,7 @@ function differences(base: readonly string[], changed: readonly string[], budget
   if (removed.length + insert.length === 0) return [];
   const whole = [{ from: start, to: start + removed.length, insert }];
   if (removed.length === 0 || insert.length === 0) return whole;
-  const affordable = Math.min(maximumChangedTokens, budget.remaining / (removed.length + insert.length));
+  const affordable = Math.min(maxChangedTokens, budget.remaining / (removed.length + insert.length));
   const parts = diffArrays(removed, insert, {
     comparator: (a, b) => {
       budget.spend(1);

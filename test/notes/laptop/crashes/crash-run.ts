@@ -46,8 +46,8 @@ export function playCrashes(seed: number): CrashOutcome {
   }
 
   /** The disk is slower than the network, so that the log often overtakes it. */
-  function work(mostSteps: number): void {
-    for (let steps = random.below(mostSteps); steps > 0; steps -= 1) {
+  function work(maxSteps: number): void {
+    for (let steps = random.below(maxSteps); steps > 0; steps -= 1) {
       office.work(0.5, 0.2);
       if (random.chance(0.05)) pass(random.pick([100, 200]));
       if (random.chance(0.02)) typeAsColleague();

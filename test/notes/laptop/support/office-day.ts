@@ -24,7 +24,7 @@ export interface DayResult {
 }
 
 /** The limit for the repeated words of all rough days. */
-export const maximumRepeatedShare = 0.005;
+export const maxRepeatedShare = 0.005;
 
 const actions = 60;
 

@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { reportSections } from '../../support/sections.ts';
 import { playOwnSections } from './own-sections.ts';
 import { play, retell } from './play.ts';
-import { mostMendedShare, storyOf, type Shape } from './story.ts';
+import { maxMendedShare, storyOf, type Shape } from './story.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -50,7 +50,7 @@ function reportStories(): void {
   });
   console.table(rows);
   const mended = [...totals.values()].reduce((sum, total) => sum + total.mended, 0);
-  const hidesBrokenRule = mended > Math.ceil(mostMendedShare * (last - first + 1));
+  const hidesBrokenRule = mended > Math.ceil(maxMendedShare * (last - first + 1));
   if (hidesBrokenRule) console.log('The gate steps in too often. A rule of the merge may be broken.');
   if (hidesBrokenRule || rows.some(({ failed }) => failed > 0)) process.exitCode = 1;
 }

@@ -17,20 +17,20 @@ export class Phrases {
   readonly #script: Script;
   readonly #random: Random;
   readonly #used: Set<string>;
-  readonly #mostWords: number;
+  readonly #maxWords: number;
 
-  /** Each word is new, until `used` has `mostWords`. */
-  constructor(script: Script, random: Random, used: Set<string>, mostWords = Infinity) {
+  /** Each word is new, until `used` has `maxWords`. */
+  constructor(script: Script, random: Random, used: Set<string>, maxWords = Infinity) {
     this.signs = scripts[script];
     this.#script = script;
     this.#random = random;
     this.#used = used;
-    this.#mostWords = mostWords;
+    this.#maxWords = maxWords;
   }
 
   word(): string {
     const random = this.#random;
-    if (this.#used.size >= this.#mostWords) return random.pick([...this.#used]);
+    if (this.#used.size >= this.#maxWords) return random.pick([...this.#used]);
     const syllable = (): string => 'bdfgklmnprstvz'.charAt(random.below(14)) + 'aeiou'.charAt(random.below(5));
     const word =
       this.#script === 'Latin'

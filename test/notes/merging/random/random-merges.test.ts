@@ -8,7 +8,7 @@ import { Judge } from './judge.ts';
 import { playOwnSections } from './own-sections.ts';
 import { countedWord } from './phrases.ts';
 import { play, retell, type StoryEnding } from './play.ts';
-import { mostMendedShare, shrink, storyOf } from './story.ts';
+import { maxMendedShare, shrink, storyOf } from './story.ts';
 import { sampleSize } from '../../../thorough.ts';
 
 const fails = ({ faults }: StoryEnding): boolean => faults.length > 0;
@@ -23,7 +23,7 @@ it('random stories lose and invent no word, whoever merges, and rarely need the 
   }
   // About one in 800 is usual.
   expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThanOrEqual(
-    Math.ceil(mostMendedShare * sample.length),
+    Math.ceil(maxMendedShare * sample.length),
   );
 });
 

@@ -44,7 +44,7 @@ const noteKinds = ['ordinary', 'Chinese', 'reshaped', 'twice', 'few words', 'res
 type NoteKind = (typeof noteKinds)[number];
 
 /** The gate may step in for this share of the stories. More means that it hides a broken rule. */
-export const mostMendedShare = 0.005;
+export const maxMendedShare = 0.005;
 
 /** Any 30 seeds in a row give each shape with each kind of note. */
 export function storyOf(seed: number): RandomStory {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { mostUnsentNotes, UnsentWords, type UnsentStorage } from '../../../../renderer/state/notes/unsent-words.ts';
+import { maxUnsentNotes, UnsentWords, type UnsentStorage } from '../../../../renderer/state/notes/unsent-words.ts';
 import type { UnsentInNote } from '../../../../src/api/notes/unsent.ts';
 
 class Disk implements UnsentStorage {
@@ -68,6 +68,6 @@ it('a failed write is reported, and the next connection repeats it', async () =>
 
 it('the oldest note makes room', async () => {
   const words = await new Disk().openPage();
-  for (let note = 0; note <= mostUnsentNotes; note += 1) words.keepTitle(String(note), 'Trip');
-  expect([words.has('0'), words.all.length]).toEqual([false, mostUnsentNotes]);
+  for (let note = 0; note <= maxUnsentNotes; note += 1) words.keepTitle(String(note), 'Trip');
+  expect([words.has('0'), words.all.length]).toEqual([false, maxUnsentNotes]);
 });

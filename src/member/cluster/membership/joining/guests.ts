@@ -10,9 +10,9 @@ import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MajorityRecovery } from '../recovery/majority-recovery.ts';
 
 /** The number of former guests that the log remembers. The oldest go first. */
-const mostFormer = 100;
+const maxFormer = 100;
 /** For each guest. The register must stay small. */
-const mostUsedInvites = 4;
+const maxUsedInvites = 4;
 const transferTimeoutMs = 1_500;
 
 export interface GuestsOptions {
@@ -75,7 +75,7 @@ export class Guests {
     const usedBy = (member: MemberId) =>
       this.invitesUsedBy(member)
         .filter((invite) => invite !== room?.invite)
-        .slice(-mostUsedInvites);
+        .slice(-maxUsedInvites);
     const added =
       room === null
         ? []
@@ -85,7 +85,7 @@ export class Guests {
       const { former = [] } = this.#options.recovery.facts() ?? {};
       const members = new Set([...membersOf(this.#options.consensus.status().configuration), ...former]);
       const guests = [...record.guests.filter(({ member }) => !newcomers.includes(member)), ...added];
-      const forgotten = guests.filter(({ member }) => !members.has(member)).slice(0, -mostFormer);
+      const forgotten = guests.filter(({ member }) => !members.has(member)).slice(0, -maxFormer);
       return { ...record, guests: guests.filter((guest) => !forgotten.includes(guest)) };
     });
   }

@@ -1,9 +1,9 @@
 import { limits } from '../../../../raft/limits.ts';
 
 /** A leader of release f61add3 refuses every change that leaves more members, even a removal. */
-const mostAtFirstLevel = 9;
+const maxAtFirstLevel = 9;
 
 /** The largest number of members of a cluster at this feature level. */
 export function memberLimit(featureLevel: number): number {
-  return featureLevel < 2 ? mostAtFirstLevel : limits.members;
+  return featureLevel < 2 ? maxAtFirstLevel : limits.members;
 }

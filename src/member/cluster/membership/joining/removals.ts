@@ -12,7 +12,7 @@ export interface RemovalsOptions {
 }
 
 /** The record must fit into a register. The oldest go first. */
-const mostLaptops = 200;
+const maxLaptops = 200;
 
 /**
  * Remembers which invites were open when a person removed or blocked a laptop. The record lists the IDs of invites and laptops, and an
@@ -72,7 +72,7 @@ export class Removals {
 function withRemoved(listed: readonly string[], open: readonly string[], removed: readonly string[]): string[] {
   const needed = listed.filter((id) => (isInviteId(id) ? open.includes(id) : !removed.includes(id)));
   const all = [...new Set([...needed, ...open, ...removed])];
-  const forgotten = all.filter((id) => !isInviteId(id)).slice(0, -mostLaptops);
+  const forgotten = all.filter((id) => !isInviteId(id)).slice(0, -maxLaptops);
   return all.slice(Math.max(0, all.findIndex(isInviteId))).filter((id) => !forgotten.includes(id));
 }
 

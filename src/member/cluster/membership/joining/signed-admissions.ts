@@ -7,7 +7,7 @@ import type { RecordedAdmissions } from './admission-record.ts';
 import type { TrustedPeers } from '../peers/trusted-peers.ts';
 
 /** The log keeps this many admissions, the latest of each member. The oldest go first. */
-const mostKept = 100;
+const maxKept = 100;
 
 /** The approver signs this with its identity key once the admission is committed, at `index`. */
 export type AdmissionStatement = Omit<SignedAdmission, 'signature'>;
@@ -26,7 +26,7 @@ export function withAdmissions(record: RecordedAdmissions, signed: readonly Sign
   const admitted = new Set(signed.map(({ member }) => member));
   return {
     ...record,
-    signed: [...record.signed.filter(({ member }) => !admitted.has(member)), ...signed].slice(-mostKept),
+    signed: [...record.signed.filter(({ member }) => !admitted.has(member)), ...signed].slice(-maxKept),
     guests: record.guests.map((guest) => (admitted.has(guest.member) ? { ...guest, hasJoined: true } : guest)),
   };
 }

@@ -5,7 +5,7 @@ import { fitName } from '../../../../notes/text/names.ts';
 import type { MemberId } from '../../../../raft/types.ts';
 import { Emitter } from '../../../shared/emitter.ts';
 import { fingerprint } from '../../../shared/names.ts';
-import { mostIntroduced, type TrustedPeers } from './trusted-peers.ts';
+import { maxIntroduced, type TrustedPeers } from './trusted-peers.ts';
 
 export type Newcomer = Pick<KnownMember, 'member' | 'name'>;
 
@@ -86,7 +86,7 @@ export class Newcomers {
   #replace(candidates: readonly Newcomer[]): void {
     const names = new Map<string, Newcomer>();
     for (const { member, name } of candidates) {
-      if (names.size === mostIntroduced || names.has(member) || !this.#isNew(member)) continue;
+      if (names.size === maxIntroduced || names.has(member) || !this.#isNew(member)) continue;
       names.set(member, { member, name: fitName(name, fingerprint(member)) });
     }
     const isSame = names.size === this.#names.size && [...names.keys()].every((member) => this.#names.has(member));

@@ -39,7 +39,7 @@ export function joinPositionOf({ configurationIndex, term, epoch }: Introduction
 }
 
 /** A hostile member could introduce any number of others. */
-export const mostIntroduced = 64;
+export const maxIntroduced = 64;
 
 /**
  * Decides which peers are members. Members are in the configuration in force or in the last committed one, because a removal
@@ -110,7 +110,7 @@ export class TrustedPeers {
     const unknown = members.filter(
       ({ member }) => this.membershipOf(member).type !== 'member' || isAdmittedAgain(member),
     );
-    for (const known of unknown.slice(0, mostIntroduced - this.#introduced.size)) {
+    for (const known of unknown.slice(0, maxIntroduced - this.#introduced.size)) {
       this.#introduced.set(known.member, {
         ...known,
         configurationIndex,

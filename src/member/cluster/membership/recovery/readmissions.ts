@@ -35,7 +35,7 @@ export const leastIntervalMs = 10_000;
 const otherAttemptMs = 4 * stepTimeoutMs;
 /** A removal counts as the first half of a readmission for this long. */
 const rememberMs = 10 * 60_000;
-const mostRemembered = 64;
+const maxRemembered = 64;
 
 /**
  * Readmits members that lost their log, without asking a person.
@@ -137,7 +137,7 @@ const busy: JoinAnswer = { type: 'unavailable', reason: 'busy' };
 
 function dropOldest(map: Map<MemberId, unknown>): void {
   for (const oldest of map.keys()) {
-    if (map.size <= mostRemembered) return;
+    if (map.size <= maxRemembered) return;
     map.delete(oldest);
   }
 }

@@ -12,7 +12,7 @@ import { newKey } from '../../../../network/support/apps.ts';
 import { HostilePeer } from '../../../../network/support/hostile-peer.ts';
 import { addressOf, idOf, Laptops, leaderOf, type MemberProcess } from '../../../support/harness.ts';
 
-const mostExtraBytes = 50 * 1024 * 1024;
+const maxExtraBytes = 50 * 1024 * 1024;
 
 /** No attack by a peer may crash a member, use much memory, change the leader or write into the log. */
 describe('hostile peers', { tags: 'linux' }, () => {
@@ -65,7 +65,7 @@ describe('hostile peers', { tags: 'linux' }, () => {
       console.log(
         `extra memory at its peak: ${extraBytes.map((bytes) => (bytes / 2 ** 20).toFixed(1)).join(', ')} MiB`,
       );
-      expect(Math.max(...extraBytes), 'extra memory').toBeLessThan(mostExtraBytes);
+      expect(Math.max(...extraBytes), 'extra memory').toBeLessThan(maxExtraBytes);
       return;
     }
   }
