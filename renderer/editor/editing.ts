@@ -26,7 +26,7 @@ import { deleteFrame, deleteLineMark, enterKeys, enterPairs } from './commands/l
 import { listKeys } from './commands/list-keys.ts';
 import { moveKeys } from './commands/move-lines.ts';
 import { typedSigns } from './commands/typed-signs.ts';
-import { behindTags } from './marks/behind-tags.ts';
+import { afterTags } from './marks/behind-tags.ts';
 import { wholeMarksOnClipboard } from './marks/clipboard.ts';
 import { inputMethods } from './marks/composition.ts';
 import { cursorInText, edgeKeys } from './marks/cursor.ts';
@@ -79,7 +79,7 @@ export const editing: Extension = [
   dropHardBreaks,
   keepKinds,
   separateText,
-  behindTags,
+  afterTags,
   pairFences,
   keepDetails,
   keepMarks,

@@ -58,13 +58,13 @@ export function formatsOf(words: FormatWords): Format[] {
     format('lines', 'subheading', toggleBlock('### '), 'subheading h3 heading3 小标题 三级标题 xiaobiaoti xbt'),
     format('lines', 'quote', quote, 'quote blockquote 引用 yinyong yy'),
     format('boxes', 'callout', callout('note'), 'callout note info box admonition 标注 高亮块 biaozhu bz'),
-    format('insert', 'image', behindSelection(chooseImages), 'image img picture photo 图片 照片 tupian tp'),
-    format('insert', 'file', behindSelection(chooseFiles), 'file attachment 文件 附件 wenjian wj fujian fj'),
-    format('insert', 'table', behindSelection(insertTable), 'table grid 表格 biaoge bg'),
+    format('insert', 'image', afterSelection(chooseImages), 'image img picture photo 图片 照片 tupian tp'),
+    format('insert', 'file', afterSelection(chooseFiles), 'file attachment 文件 附件 wenjian wj fujian fj'),
+    format('insert', 'table', afterSelection(insertTable), 'table grid 表格 biaoge bg'),
     format(
       'insert',
       'diagram',
-      behindSelection(insertBlock(`${diagram}\n\`\`\``, diagram.length)),
+      afterSelection(insertBlock(`${diagram}\n\`\`\``, diagram.length)),
       'diagram mermaid flowchart chart graph 图表 流程图 tubiao tb liuchengtu lct',
     ),
     format('boxes', 'codeBlock', toggleFences('```'), 'code codeblock pre 代码 daima dm'),
@@ -72,7 +72,7 @@ export function formatsOf(words: FormatWords): Format[] {
     format(
       'insert',
       'rule',
-      behindSelection(insertBlock('---\n', 4)),
+      afterSelection(insertBlock('---\n', 4)),
       'line rule hr divider separator 分隔线 分割线 fengexian fgx',
     ),
     format('text', 'bold', styles.bold, 'bold strong 粗体 加粗 cuti ct jiacu jc'),
@@ -107,7 +107,7 @@ export function formatsOf(words: FormatWords): Format[] {
 }
 
 /** A new block never replaces selected text. */
-const behindSelection =
+const afterSelection =
   (insert: Command): Command =>
   (view) => {
     dropSelection(view);

@@ -35,7 +35,7 @@ export function insertMenu(sources: readonly CompletionSource[]): Extension {
   ];
 }
 
-/** CodeMirror closes the menu at a change that touches its text, such as a line that someone appends behind the cursor. */
+/** CodeMirror closes the menu at a change that touches its text, such as a line that someone appends after the cursor. */
 const reopenMenu = ViewPlugin.define((view) => {
   /** The label of the selected option, until the menu is open again. */
   let choice: string | undefined;
@@ -63,8 +63,8 @@ export function formatCompletion(words: FormatWords, allFormats: readonly Format
     ...(id === 'task' && { detail: words.ticks(shortcutName(editorKeys.tick)) }),
     apply: (view, _completion, from, to) => {
       // The menu needs a space before its slash, but `H /subscript` means H₂.
-      const isBehindWord = /\S $/.test(textBefore(view.state, from));
-      const joinsWord = isBehindWord && (id === 'subscript' || id === 'superscript');
+      const isAfterWord = /\S $/.test(textBefore(view.state, from));
+      const joinsWord = isAfterWord && (id === 'subscript' || id === 'superscript');
       view.dispatch(insertCompletionText(view.state, '', joinsWord ? from - 1 : from, to));
       run(view);
     },
@@ -102,7 +102,7 @@ const textBefore = (state: EditorState, position: number): string =>
   state.sliceDoc(lineMarksAt(state, position).textFrom, position);
 
 /**
- * Behind other words, a slash is often text, and Enter must keep it: `cd /`, `yes /no`, `cd /code`. It asks for a format behind the end
+ * After other words, a slash is often text, and Enter must keep it: `cd /`, `yes /no`, `cd /code`. It asks for a format after the end
  * of a sentence (`Sold out. /foot`), or with a whole name that is long or Chinese (`sold out /footnote`).
  */
 function mayBeText(before: string, name: string, formats: readonly Format[]): boolean {

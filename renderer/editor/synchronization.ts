@@ -34,7 +34,7 @@ export function progressOf(state: EditorState): Progress {
   return state.field(field);
 }
 
-/** The position behind the text that this editor wrote last; null: there is none. */
+/** The position after the text that this editor wrote last; null: there is none. */
 export function endOfOwnText(state: EditorState): number | null {
   return state.field(field).ownText.end;
 }

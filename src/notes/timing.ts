@@ -53,7 +53,7 @@ export const editTiming = {
    * Edits queued after an offered version become steps this soon, so that a sequencer waiting for a pause sees the
    * typing.
    */
-  behindOfferMs: 1_000,
+  afterOfferMs: 1_000,
   /** A laptop whose leader is back waits at most this long for the sequencer to answer its last edit. */
   lastAnswerMs: 2_000,
   /** A sequencer rejects an edit that missed a step this old. */

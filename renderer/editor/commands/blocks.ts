@@ -140,7 +140,7 @@ function enclose(view: EditorView, above: readonly string[], below: readonly str
   return true;
 }
 
-/** Puts the next free number behind the selection, and the cursor into its footnote. Footnotes stand in the order of reading. */
+/** Puts the next free number after the selection, and the cursor into its footnote. Footnotes are kept in reading order. */
 export const insertFootnote: Command = (view) => {
   const { state } = view;
   const { doc, selection } = state;
@@ -152,13 +152,13 @@ export const insertFootnote: Command = (view) => {
   while (used.has(String(number))) number += 1;
   const at = outsideOfPairs(state, withWholeUnits({ from: end, to: end }, pairsAround(state, end)).to);
   // The menu needs a space before its slash, but the number belongs to the word.
-  const isBehindSpace =
+  const isAfterSpace =
     selection.main.empty && /^\S $/.test(state.sliceDoc(Math.max(lineMarksAt(state, at).textFrom, at - 2), at));
   const gap = at < doc.length && doc.lineAt(doc.length).length === 0 ? '\n' : '\n\n';
   const next = nextFootnoteFrom(state, at);
   const [before, after] = next === null ? [gap, ''] : ['', '\n\n'];
   const changes = state.changes([
-    { from: isBehindSpace ? at - 1 : at, to: at, insert: `[^${number}]` },
+    { from: isAfterSpace ? at - 1 : at, to: at, insert: `[^${number}]` },
     { from: next ?? doc.length, insert: `${before}[^${number}]: ${after}` },
   ]);
   const anchor = next === null ? changes.newLength : changes.mapPos(next, 1) - after.length;

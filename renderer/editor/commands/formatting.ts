@@ -74,7 +74,7 @@ export function toggleBlock(mark: string): FormatSwitch {
         hasMark(state, each) && !isMarked ? [] : { ...each, insert: isMarked ? '' : mark },
       ),
     );
-    // The cursor stays behind a new mark.
+    // The cursor stays after a new mark.
     const { anchor, head } = state.selection.main;
     const selection = { anchor: changes.mapPos(anchor, 1), head: changes.mapPos(head, 1) };
     view.dispatch({ changes, selection, userEvent: 'input.format', scrollIntoView: true });

@@ -94,7 +94,7 @@ function enterAtMarks(state: EditorState, marks: LineMarks, at: number, isSoft: 
 }
 
 /**
- * The text behind the cursor goes to the next line, without the spaces before it. An underline stays with its heading.
+ * The text after the cursor goes to the next line, without the spaces before it. An underline stays with its heading.
  *
  *     '- a‸ b' Enter → '- a⏎- ‸b'
  *     '- a‸' Shift-Enter → '- a⏎  ‸'
@@ -121,7 +121,7 @@ function leadingSpaces(state: EditorState, { line, textFrom }: LineMarks, end: n
   return text.slice(0, text.search(/\S|$/));
 }
 
-/** Behind the text of an item with sub-items, the new item is the first of these. Otherwise, it would take them away. */
+/** After the text of an item with sub-items, the new item is the first of these. Otherwise, it would take them away. */
 function startOfNextLine(state: EditorState, marks: LineMarks, end: number): string {
   const item = itemAround(state, marks.line);
   if (item === null) return continuationOf(marks);

@@ -26,7 +26,7 @@ export function canLink(state: EditorState): boolean {
 
 /**
  * Makes a link of the selection or of the word at the cursor, or changes the address of the link that is there.
- * `selects`: the text of the link is selected afterwards. Otherwise, the cursor is behind the link.
+ * `selects`: the text of the link is selected afterwards. Otherwise, the cursor is after the link.
  */
 export function linkTo(view: EditorView, address: string, selects = !view.state.selection.main.empty): void {
   const change = changeFor(view.state, escapeAddress(address), selects);

@@ -121,7 +121,7 @@ function isInSource(state: EditorState, range: KeyEdit): boolean {
 }
 
 /**
- * Text behind a single sign shows that the person has meant to replace the selection.
+ * Text after a single sign shows that the person has meant to replace the selection.
  *
  *     'costs ‸five‸.' "$5" → 'costs $5‸.'
  *     '‸a‸' "[b]" → '[b]‸'

@@ -100,7 +100,7 @@ export class BareCopy {
     return { changes: own, selection: { anchor: positionOf(anchor), head: positionOf(head) } };
   }
 
-  /** A key that reaches only marks means the letter behind them. */
+  /** A key that reaches only marks means the letter after them. */
   #letterAt(position: number, isForward: boolean): SourceRange {
     const { from, text } = this.#bare.doc.lineAt(position);
     const other = from + findClusterBreak(text, position - from, isForward);

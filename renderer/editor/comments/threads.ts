@@ -38,7 +38,7 @@ function addsMarks(transaction: Transaction): boolean {
 
 export const threadsIn = (state: EditorState): readonly CommentThread[] => state.field(threadsField)?.threads ?? [];
 
-/** In a long note, the first thread may lie behind the parsed part. */
+/** In a long note, the first thread may lie after the parsed part. */
 export const mayHaveCards = (state: EditorState): boolean =>
   marginCardsOf(state).length > 0 || (state.field(threadsField) !== null && !isParsed(state, state.doc.length));
 

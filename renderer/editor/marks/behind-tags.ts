@@ -1,6 +1,6 @@
 /**
  * A person who clicks below the text or presses Ctrl+End wants to write on. If the note ends with a line of tags, the next letter
- * therefore begins a new line. So does a letter behind a tag that a colleague has added at the cursor. `keep-marks.ts` explains the examples.
+ * therefore begins a new line. So does a letter after a tag that a colleague has added at the cursor. `keep-marks.ts` explains the examples.
  *
  *     '‸a⏎⏎#trip' Mod-End "b" → 'a⏎⏎#trip⏎b‸'
  *     '‸a⏎⏎#trip' Mod-End Compose:"好" → 'a⏎⏎#trip⏎好‸'
@@ -30,7 +30,7 @@ const arrival = StateField.define<'typed' | 'jumped' | 'other'>({
   },
 });
 
-/** A cursor at the end of a line moves behind the text that someone adds there, such as a further tag. */
+/** A cursor at the end of a line moves after the text that someone adds there, such as a further tag. */
 function isPushedOn({ startState, changes, newSelection }: Transaction): boolean {
   return newSelection.main.head > changes.mapPos(startState.selection.main.head, -1);
 }
@@ -51,7 +51,7 @@ function noteJump(view: EditorView, way: 'key' | 'click'): false {
   return false;
 }
 
-export const behindTags: Extension = [
+export const afterTags: Extension = [
   arrival,
   newLine,
   keymap.of(

@@ -34,7 +34,7 @@ function cursorIn(root: HTMLElement): number | null {
   return before.toString().length;
 }
 
-/** Puts the cursor behind the first `length` characters of `root`, into the node of the last of them. */
+/** Puts the cursor after the first `length` characters of `root`, into the node of the last of them. */
 function setCursor(root: HTMLElement, length: number): void {
   const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   let offset = length;

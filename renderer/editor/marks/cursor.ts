@@ -41,7 +41,7 @@ const outsideOfMarks = EditorState.transactionFilter.of((transaction) => {
 });
 
 /**
- * Behind the `…` of a fold, a selection seems to end in the heading, but it ends in the last hidden line. So it ends before the `…`, and
+ * After the `…` of a fold, a selection seems to end in the heading, but it ends in the last hidden line. So it ends before the `…`, and
  * only a step from there passes the fold. A hit of a search opens its fold instead.
  *
  *     '- a‸⏎  - b⏎- c' Fold ArrowRight → '- a⏎  - b⏎- ‸c'
@@ -79,7 +79,7 @@ function headOutsideOfFolds(state: EditorState, { anchor, head, empty }: Selecti
     if (!isStep) return fold.from;
     return empty ? (edgeOf(state, doc.lineAt(fold.to), 1) ?? fold.from) : fold.to + 1;
   }
-  // No line follows, so a selection that is to include the last fold ends behind it.
+  // No line follows, so a selection that is to include the last fold ends after it.
   const isToEnd = head === fold.to && (!isClick || anchor < doc.lineAt(fold.from).from);
   return !empty && (isStep || isToEnd) ? fold.to : fold.from;
 }
@@ -129,7 +129,7 @@ function edgeOf(state: EditorState, line: Line, direction: 1 | -1): number | und
   return undefined;
 }
 
-/** The cell at a position, or the text behind the marks of the line. Null: the line has no marks. */
+/** The cell at a position, or the text after the marks of the line. Null: the line has no marks. */
 function textAt(state: EditorState, position: number): (SourceRange & { readonly isCell: boolean }) | null {
   const { line, textFrom } = lineMarksAt(state, position);
   const cells = frameAt(state, position)?.name === 'Table' ? cellsOf(state, line) : [];

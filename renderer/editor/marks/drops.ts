@@ -30,7 +30,7 @@ const inTwoSteps = EditorState.transactionFilter.of((transaction) => {
   return { changes, selection: insertion.newSelection, userEvent: 'move.drop' };
 });
 
-/** A drop behind the `…` of a fold means the end of its heading. */
+/** A drop after the `…` of a fold means the end of its heading. */
 const beforeFolds = EditorState.transactionFilter.of((transaction) => {
   const drop = isEvent(transaction, /^(?:move|input)\.drop$/) ? dropOf(transaction) : null;
   const at = drop === null ? null : shownPosition(transaction.startState, drop.at);

@@ -15,7 +15,7 @@ export function foldAfter(state: EditorState, { to }: Line): SourceRange | null 
   return foldsTouching(state, { from: to, to }).find(({ from }) => from === to) ?? null;
 }
 
-/** Returns the outermost fold that hides a position. The place behind the `…` of a fold is the end of its last hidden line. */
+/** Returns the outermost fold that hides a position. The place after the `…` of a fold is the end of its last hidden line. */
 export function foldHiding(state: EditorState, position: number): SourceRange | null {
   return foldsTouching(state, { from: position, to: position }).find(({ from }) => from < position) ?? null;
 }

@@ -3,7 +3,7 @@
  *
  * | kind      | hidden text                                   | chosen by                                   |
  * | --------- | --------------------------------------------- | ------------------------------------------- |
- * | `fold`    | the lines behind a `…`                        | a selection that includes the `…`           |
+ * | `fold`    | the lines after a `…`                        | a selection that includes the `…`           |
  * | `address` | the target of a link                          | the cursor in the link, which shows it      |
  * | `drawing` | the source of a formula or a diagram          | the cursor in the drawing, which shows it   |
  * | `file`    | the address of a picture or an attached file  | nothing: it goes or moves only as a whole   |
@@ -57,7 +57,7 @@ export function isChosen(state: EditorState, { kind, owner }: HiddenText): boole
   return (kind === 'address' || kind === 'drawing') && main.from <= owner.to && owner.from <= main.to;
 }
 
-/** Opens the fold behind the line with this number. Unlike a position, the number also holds in a copy without comments. */
+/** Opens the fold after the line with this number. Unlike a position, the number also holds in a copy without comments. */
 export const revealFold: StateEffectType<number> = StateEffect.define();
 
 export const replacementEvent = 'input.replacement';
@@ -120,7 +120,7 @@ function harmedTexts(transaction: Transaction): HiddenText[] {
   });
 }
 
-/** New text destroys nothing, and opens its fold. The line break behind a fold keeps the next line out of the hidden one. */
+/** New text destroys nothing, and opens its fold. The line break after a fold keeps the next line out of the hidden one. */
 function removesFromFold(transaction: Transaction, edit: TextReplacement, fold: SourceRange): boolean {
   if (edit.from === edit.to || edit.to <= fold.from) return false;
   // The find bar has counted the hits in folds.

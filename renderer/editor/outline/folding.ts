@@ -84,7 +84,7 @@ function openDisturbedFolds(transaction: Transaction): Pick<TransactionSpec, 'ef
 
 const closing = (range: SourceRange): StateEffect<SourceRange> => foldEffect.of(range);
 
-/** `continued`: others have added text at the end of the fold, which would appear behind its `…`. */
+/** `continued`: others have added text at the end of the fold, which would appear after its `…`. */
 function changedFolds(transaction: Transaction): Record<'disturbed' | 'continued', SourceRange[]> {
   const { startState: state, changes } = transaction;
   const isRemote = transaction.annotation(Transaction.remote) === true;

@@ -10,7 +10,7 @@ import { shownPosition } from '../marks/folds.ts';
 const boundary = /[\s，。、；：！？]/;
 const restOfWord = /^[^\s，。、；：！？]*[，。、；：！？]*[”’」）]*/;
 
-/** Returns the place for a file that is dropped at a position. Within a word, that is behind the word and its punctuation. */
+/** Returns the place for a file that is dropped at a position. Within a word, that is after the word and its punctuation. */
 export function dropPosition(state: EditorState, pointed: number): number {
   const position = shownPosition(state, pointed);
   const note = parsedNoteOf(state);

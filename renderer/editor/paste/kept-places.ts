@@ -62,7 +62,7 @@ export class KeptPlace {
     }
   }
 
-  /** Text that is typed at the place comes behind the insertion. Selected text that has changed is not replaced any more. */
+  /** Text that is typed at the place comes after the insertion. Selected text that has changed is not replaced any more. */
   follow({ changes, state }: ViewUpdate, staysInFront: boolean): void {
     const from = changes.mapPos(this.#from, this.#replaced === '' && staysInFront ? -1 : 1);
     const to = Math.max(from, changes.mapPos(this.#to, -1));

@@ -77,7 +77,7 @@ class CursorMarker implements LayerMarker {
   static allOf(view: EditorView): CursorMarker[] {
     const all = peopleOf(view.state);
     const shown = all.flatMap((cursor) => {
-      // At a line wrap, the cursor stays behind the letter that was typed last.
+      // At a line wrap, the cursor stays after the letter that was typed last.
       const [caret] = RectangleMarker.forRange(view, '', EditorSelection.cursor(cursor.head, -1));
       return caret === undefined ? [] : { cursor, caret, name: cursor.name, left: caret.left, top: caret.top };
     });

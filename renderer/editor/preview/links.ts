@@ -24,7 +24,7 @@ export function decorateLink(node: SyntaxNode, preview: Preview): undefined {
   preview.hideMarks(node);
 }
 
-/** Returns the nodes at a position, the innermost first. The nodes behind the position come before those in front of it. */
+/** Returns the nodes at a position, the innermost first. The nodes after the position come before those in front of it. */
 export function nodesAt(state: EditorState, position: number): SyntaxNode[] {
   const nodes: SyntaxNode[] = [];
   for (const side of [1, -1] as const) {

@@ -53,7 +53,7 @@ class SpellChecker {
   readonly #view: EditorView;
   readonly #host: SpellingHost;
   #timer: ReturnType<typeof setTimeout> | null = null;
-  /** The cursor behind the last typed letter. The word there is not finished. */
+  /** The cursor after the last typed letter. The word there is not finished. */
   #typingAt: number | null = null;
   /** The start of the word in the open menu. Other people may write before the person chooses. */
   #offeredAt = 0;

@@ -30,13 +30,13 @@ function removeRow(view: EditorView, { rows, row, column, cell }: Place): boolea
   return change(view, changes, changes.mapPos((next?.[column] ?? next?.[0] ?? cell).to));
 }
 
-/** Adds a column behind the first `count` columns, and moves the cursor to its head. */
+/** Adds a column after the first `count` columns, and moves the cursor to its head. */
 function insertColumn(view: EditorView, { table }: Place, count: number): boolean {
   const { state } = view;
   const changes = linesBetween(state, table.from, table.to).flatMap((line, index) => {
     const cells = cellsOf(state, line);
     const text = ` ${index === 1 ? '---' : ''} |`;
-    // The new cell goes behind a bar, where no cursor of the cell before can be.
+    // The new cell goes after a bar, where no cursor of the cell before can be.
     const at = count === 0 ? (cells[0]?.between.from ?? 0) - 1 : cells[count - 1]?.between.to;
     if (at === undefined || cells.length === 0) return [];
     if (at >= line.from && state.sliceDoc(at, at + 1) === '|') return { from: at + 1, insert: text };

@@ -1,5 +1,5 @@
 /**
- * Writing above and below a table. Markdown makes a row of the line directly behind a table.
+ * Writing above and below a table. Markdown treats the line directly after a table as a row.
  */
 import { EditorSelection, EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension } from '@codemirror/state';
@@ -56,7 +56,7 @@ export const backToTable: Command = (view) => {
   return true;
 };
 
-/** Adds the blank line between a table and text that is written directly behind it. */
+/** Adds the blank line between a table and text that is written directly after it. */
 export const separateText: Extension = EditorState.transactionFilter.of((transaction) => {
   const { startState: state, changes, docChanged } = transaction;
   if (!docChanged || !transaction.isUserEvent('input')) return transaction;

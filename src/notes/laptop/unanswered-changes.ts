@@ -51,7 +51,7 @@ export class UnansweredChanges {
   isLate(session: NoteSession): boolean {
     const nowMs = this.#host.now();
     const waitedMs = Math.abs(nowMs - (this.#sinceMs.get(session) ?? nowMs));
-    const limitMs = session.draft?.awaitsSequencer === true ? editTiming.behindOfferMs : editTiming.lateAnswerMs;
+    const limitMs = session.draft?.awaitsSequencer === true ? editTiming.afterOfferMs : editTiming.lateAnswerMs;
     return waitedMs > limitMs && Math.abs(nowMs - this.#logAnsweredAtMs) > editTiming.lateAnswerMs;
   }
 }

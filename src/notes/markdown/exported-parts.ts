@@ -26,7 +26,7 @@ export function usedDefinitionsOf(note: ParsedNote): Set<number> {
   return used;
 }
 
-/** Reads a `FencedCode` or a `CodeBlock`. `label`: the text behind the opening fence. */
+/** Reads a `FencedCode` or a `CodeBlock`. `label`: the text after the opening fence. */
 export function codeOf(block: SyntaxNode, note: ParsedNote): { readonly label: string; readonly code: string } {
   const joined = (name: string): string => block.getChildren(name).reduce((text, part) => text + note.textOf(part), '');
   return { label: joined('CodeInfo'), code: joined('CodeText') };

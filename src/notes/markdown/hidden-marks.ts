@@ -101,7 +101,7 @@ function withSpace({ from, to }: SourceRange, note: ParsedNote, shown = ''): Hid
   return mark(from, /[ \t]/.test(note.slice(to, to + 1)) ? to + 1 : to, shown);
 }
 
-/** Text behind a summary begins a new line. */
+/** Text after a summary begins a new line. */
 function summaryMarks({ from, to, firstChild, lastChild }: SyntaxNode, note: ParsedNote): HiddenMark[] {
   const endsLine = /^[ \t]*(?:$|\n)/.test(note.slice(to, to + 80));
   return [mark(from, firstChild?.to ?? from), mark(lastChild?.from ?? to, to, endsLine ? '' : '\n')];

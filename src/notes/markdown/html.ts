@@ -149,21 +149,21 @@ class HtmlWriter {
     let html = '';
     /** The end of the written text. Null between blocks. */
     let written: number | null = null;
-    let isBehindDetails = false;
+    let isAfterDetails = false;
     const writeText = (to: number, isEnd = false): void => {
       if (written === null || to <= written) return;
       const whole = this.#shown.textOf({ from: written, to });
-      const text = isBehindDetails ? whole.trimStart() : whole;
+      const text = isAfterDetails ? whole.trimStart() : whole;
       html += escapeHtml(isEnd ? text.trimEnd() : text).replaceAll('\n', '<br>\n');
       written = to;
-      isBehindDetails = false;
+      isAfterDetails = false;
     };
     this.#note.tree.iterate({
       enter: ({ name, from, to, node }) => {
         const { place } = kindOf(node);
         if (place === 'mark') return false;
         writeText(from, isAmong(name, partsOfDetails));
-        isBehindDetails = isAmong(name, partsOfDetails);
+        isAfterDetails = isAmong(name, partsOfDetails);
         const markup = this.#markupOf(node);
         if (typeof markup === 'string') {
           html += markup;
@@ -180,7 +180,7 @@ class HtmlWriter {
       leave: ({ name, to }) => {
         const endsText = kindOf({ name }).place === 'text';
         writeText(to, endsText || name === 'Summary');
-        isBehindDetails = name === 'Summary';
+        isAfterDetails = name === 'Summary';
         html += this.#open.pop();
         if (endsText) written = null;
       },
@@ -317,7 +317,7 @@ class HtmlWriter {
     return diagram === null ? html : (this.#target.diagram?.(diagram, html) ?? html);
   }
 
-  /** HTML allows no details in a paragraph, so the paragraph ends before each part and begins again behind it. */
+  /** HTML allows no details in a paragraph, so the paragraph ends before each part and begins again after it. */
   #partOfDetails(node: SyntaxNode): Markup {
     const { parent } = node;
     // Within a heading, a link or emphasis, the text of the details is simply shown.
@@ -329,12 +329,12 @@ class HtmlWriter {
     if (node.name === 'DetailsEnd') return leave + this.#open.endDetails(levelsUp) + resume;
     this.#open.beginDetails(levelsUp);
     const open = /\sopen\b/i.test(this.#note.textOf(node)) ? ' open' : '';
-    const direction = this.#hasRightToLeft ? ` dir="${this.#directionBehind(node)}"` : '';
+    const direction = this.#hasRightToLeft ? ` dir="${this.#directionAfter(node)}"` : '';
     return `${leave}<details${open}${direction}>${resume}`;
   }
 
   /** The summary may stand in the next paragraph. */
-  #directionBehind({ to }: SourceRange): Direction {
+  #directionAfter({ to }: SourceRange): Direction {
     return directionOf(this.#shown.textOf({ from: to, to: to + 200 })) ?? this.#open.direction;
   }
 

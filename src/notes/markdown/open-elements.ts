@@ -38,7 +38,7 @@ export class OpenElements {
     if (container !== undefined) container.details += 1;
   }
 
-  /** Returns the HTML for an end tag. A tag in a deeper element, such as an item, takes effect behind that element. */
+  /** Returns the HTML for an end tag. A tag in a deeper element, such as an item, takes effect after that element. */
   endDetails(levelsUp: number): string {
     const index = this.#elements.map(({ details }) => details > 0).lastIndexOf(true);
     const [container, inner] = [this.#elements[index], this.#elements[index + 1]];

@@ -219,7 +219,7 @@ export function linkTextOf(node: SyntaxNode): SourceRange {
   return { from: open?.to ?? node.from, to: (node.getChild('ImageSize') ?? close)?.from ?? node.to };
 }
 
-/** Returns true for a `Task` or a `CalloutTitle` directly behind the mark of its item or quote. Later ones are paragraphs. */
+/** Returns true for a `Task` or a `CalloutTitle` directly after the mark of its item or quote. Later ones are paragraphs. */
 export function isFirstBlock(block: SyntaxNode): boolean {
   const before = block.prevSibling;
   return before !== null && kindOf(before).place === 'mark' && before.prevSibling === null;

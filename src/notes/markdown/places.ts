@@ -34,7 +34,7 @@ export function placesOf(note: ParsedNote): LinkPlace[] {
 }
 
 /**
- * Finds the place for the part of a link behind its `#`. Obsidian leaves out some punctuation of a heading, and writes
+ * Finds the place for the part of a link after its `#`. Obsidian leaves out some punctuation of a heading, and writes
  * `Chapter#Section`. GitHub writes `day-2-boats`.
  */
 export function findPlace(places: readonly LinkPlace[], wanted: string): LinkPlace | undefined {

@@ -58,9 +58,9 @@ export class ShownText {
   #characterAt(position: number): SourceRange {
     const index = lastIndexWhere(this.#places, (place) => place <= position);
     const mark = this.marks[index];
-    const behindMark = position - (this.#places[index] ?? 0) - (mark?.shown.length ?? 0);
-    if (mark !== undefined && behindMark < 0) return mark;
-    const from = (mark?.to ?? this.#from) + behindMark;
+    const afterMark = position - (this.#places[index] ?? 0) - (mark?.shown.length ?? 0);
+    if (mark !== undefined && afterMark < 0) return mark;
+    const from = (mark?.to ?? this.#from) + afterMark;
     return { from, to: from + 1 };
   }
 }

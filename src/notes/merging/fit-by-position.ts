@@ -105,7 +105,7 @@ function sharedGroups(
   return groups.filter((group) => new Set(group.map(({ isOwn }) => isOwn)).size === 2);
 }
 
-/** The position behind a full stop belongs to the next sentence of the line, if there is one. */
+/** The position after a full stop belongs to the next sentence of the line, if there is one. */
 function isOneSentence(base: Text, from: number, to: number): boolean {
   const line = base.lineAt(from);
   if (to > line.to) return false;
@@ -118,7 +118,7 @@ function addsPlainWords({ from, to, insert }: Splice, base: Text): boolean {
   if (taskOrRow.test(line.text) || markdownMark.test(insert)) return false;
   const old = base.sliceString(from, to);
   const { start, end } = sharedEnds(old, insert);
-  // Enter takes the space behind the cursor.
+  // Enter takes the space after the cursor.
   const removed = old.slice(start, old.length - end).replace(/ +$/, '');
   const letterBefore = base.sliceString(Math.max(line.from, from + start - 1), from + start);
   return removed === '' || (removed.length <= longestSlip && letters.test(letterBefore) && letters.test(removed));

@@ -10,7 +10,7 @@ import {
 } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
 
-/** Marks that stand together: an optional end of a passage, and the comments behind it. */
+/** Adjacent marks: an optional end of a passage, and the comments after it. */
 export interface ThreadPlace {
   readonly start: CriticMark | null;
   /** Never empty. */

@@ -9,24 +9,24 @@ export type Disturbance = (other: ChangeSet, edits: Edit, text: Text) => boolean
 /** The search for the ends of a word stops here, for languages without spaces. */
 export const longestWord = 30;
 const wordBefore = /[^\s，。！？；：、]*$/;
-const wordBehind = /^[^\s，。！？；：、]*/;
+const wordAfter = /^[^\s，。！？；：、]*/;
 
 /**
  * Returns true if `merge` changes the effect of waiting `edits`: rebasing them could glue two words, or leave a fragment of a
  * deleted line. Both apply to `text`.
  */
 export function disturbs(merge: ChangeSet, edits: Edit, text: Text): boolean {
-  const places: { from: number; to: number; isBehindWord: boolean }[] = [];
+  const places: { from: number; to: number; isAfterWord: boolean }[] = [];
   merge.iterChanges((from, to, _fromB, _toB, inserted) => {
-    places.push({ from, to, isBehindWord: from === to && /^\s/.test(inserted.sliceString(0, 1)) });
+    places.push({ from, to, isAfterWord: from === to && /^\s/.test(inserted.sliceString(0, 1)) });
   });
   let [next, isDisturbed] = [0, false];
   edits.changes.desc.iterChangedRanges((from, to) => {
     const start = from - wordLength(text.sliceString(Math.max(0, from - longestWord), from), wordBefore);
-    const end = to + wordLength(text.sliceString(to, to + longestWord), wordBehind);
+    const end = to + wordLength(text.sliceString(to, to + longestWord), wordAfter);
     while ((places[next]?.to ?? Infinity) < start) next += 1;
     for (let i = next; !isDisturbed && (places[i]?.from ?? Infinity) <= end; i += 1)
-      isDisturbed = !(edits.continues && from === to && places[i]?.isBehindWord === true && places[i]?.from === to);
+      isDisturbed = !(edits.continues && from === to && places[i]?.isAfterWord === true && places[i]?.from === to);
   });
   return isDisturbed;
 }

@@ -45,7 +45,7 @@ export function unfoldRange(text: string, [from, to]: TextRange): TextRange {
     const { length } = foldCharacter(character);
     const foldedTo = foldedFrom + length;
     if (foldedFrom > from) start ??= from + shift;
-    // An accent directly behind the range belongs to its last letter.
+    // An accent directly after the range belongs to its last letter.
     if (foldedFrom > to || (foldedFrom === to && length > 0)) break;
     if (foldedTo > from) start ??= index;
     if (foldedTo > to) return [start ?? index, index + character.length];

@@ -30,7 +30,7 @@ function movedSplice(splice: Splice, { earlier, present, since }: TwoTexts, lowe
   const { from: start, to: end } = splice;
   const isAllOfNote = earlier.length === 0 && present.length > 0;
   const insert = isAllOfNote ? splice.insert.replace(/(?<!\n)$/, '\n') : splice.insert;
-  // Whole lines come before the letters that someone has typed at their place, and all else comes behind them.
+  // Whole lines come before the letters that someone has typed at their place, and all else comes after them.
   const isWholeLines = start === end && beginsLine(earlier, start) && /^[^\n][^]*\n$/.test(insert);
   const from = Math.max(since?.mapPos(start, isWholeLines ? -1 : 1) ?? start, lowest);
   const to = from + end - start;
@@ -54,7 +54,7 @@ function deletionWithoutGap(splice: Splice, texts: TwoTexts, lowest: number): Sp
 }
 
 /**
- * Keeps the text behind a splice, which ends with a line break, at the start of its line. The brackets show what goes:
+ * Keeps the text after a splice, which ends with a line break, at the start of its line. The brackets show what goes:
  *
  *     Hello⏎⏎[#trip⏎]More      #food[ #trip]⏎More
  */

@@ -14,7 +14,7 @@ export class OwnText {
   readonly #ranges: readonly (readonly [from: number, to: number])[];
   /**
    * The place of the last change, if that only deleted. A word that is typed there replaces the deleted one. So it must stay in front of
-   * a line that a colleague has begun behind the old word: `Back on Friday⏎Bring soup`, not `Back on ⏎Bring soupFriday`.
+   * a line that a colleague has begun after the old word: `Back on Friday⏎Bring soup`, not `Back on ⏎Bring soupFriday`.
    */
   readonly #deletedAt: number | null;
 

@@ -8,7 +8,7 @@ export interface TextSelection {
 
 /**
  * Moves a selection through a change of the text. Text that its owner inserts at the cursor moves the cursor, and text of
- * other people does not. Positions behind the end of the text count as the end.
+ * other people does not. Positions after the end of the text count as the end.
  */
 export function mapSelection({ anchor, head }: TextSelection, changes: ChangeDesc, isByOwner: boolean): TextSelection {
   const from = Math.min(anchor, head, changes.length);

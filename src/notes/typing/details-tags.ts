@@ -137,8 +137,8 @@ function lineBreaksAround(
   const line = newDoc.lineAt(from);
   const before = newDoc.sliceString(line.from, from);
   const hasTextBefore = /[^\s>]/.test(before) && before !== startState.sliceDoc(marks.line.from, tag.from);
-  const hasTextBehind = newDoc.sliceString(to, line.to).trim() !== '';
-  return [...(hasTextBefore ? [{ from, insert }] : []), ...(hasTextBehind ? [{ from: to, insert }] : [])];
+  const hasTextAfter = newDoc.sliceString(to, line.to).trim() !== '';
+  return [...(hasTextBefore ? [{ from, insert }] : []), ...(hasTextAfter ? [{ from: to, insert }] : [])];
 }
 
 /**

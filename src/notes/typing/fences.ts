@@ -39,7 +39,7 @@ export const pairFences: Extension = EditorState.transactionFilter.of((transacti
 });
 
 /**
- * A new fence gets its partner at once. Text behind the cursor stays outside, except in a remark, which people type around a text.
+ * A new fence gets its partner at once. Text after the cursor stays outside, except in a remark, which people type around a text.
  *
  *     '‸⏎# a' "```" → '```‸⏎```⏎# a'
  *     '> ‸a' "$$" → '> $$‸⏎> $$⏎> a'

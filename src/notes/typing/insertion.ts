@@ -11,7 +11,7 @@ import { cellsOf } from './table-cells.ts';
 export interface Insertion {
   readonly at: number;
   readonly text: string;
-  /** Goes behind the cursor. */
+  /** Goes after the cursor. */
   readonly after?: string;
   /** Marks of the line that the text brings itself. */
   readonly replaces?: SourceRange;
@@ -62,7 +62,7 @@ function intoTable(state: EditorState, frame: Frame, at: number, text: string): 
   const line = state.doc.lineAt(at);
   const cells = cellsOf(state, line.number === frame.first.number + 1 ? frame.first : line);
   const cell = cells.find(({ between }) => at <= between.to) ?? cells.at(-1);
-  // A person who types a row has not written its last bar yet, or writes the next cell behind a bar.
+  // A person who types a row has not written its last bar yet, or writes the next cell after a bar.
   const isWritingRow =
     at === line.to && (text === '|' || cell === undefined || cells.length < cellsOf(state, frame.first).length);
   if (cell === undefined || isWritingRow) return { at, text };
@@ -92,9 +92,9 @@ function intoFrame(state: EditorState, frame: Frame, at: number, text: string): 
     return { at: line.to, text: indentation.slice(line.length) + text };
   const [own] = textsOfLine(state, frame, line);
   // A line break would make code of the name of the language.
-  const isBehindName = frame.name === 'FencedCode' && line.from === frame.first.from && text.startsWith('\n');
-  if (own !== undefined && at < frame.to) return { at: isBehindName ? own.to : clamp(at, own), text };
-  // The line has nothing but a fence. Text behind the first fence begins the content, and text within a fence joins the content.
+  const isAfterName = frame.name === 'FencedCode' && line.from === frame.first.from && text.startsWith('\n');
+  if (own !== undefined && at < frame.to) return { at: isAfterName ? own.to : clamp(at, own), text };
+  // The line has nothing but a fence. Text after the first fence begins the content, and text within a fence joins the content.
   if (at === frame.first.to && at < frame.to) return { at, text: inNewLine };
   const content = contentOf(state, frame);
   if (content !== null && at > frame.from && at < frame.to) return { at: clamp(at, content), text };
@@ -106,7 +106,7 @@ const longestMarker = 10;
 
 /**
  * People type a marker out of habit, although Enter has written one. A typed bullet replaces any marker, and a typed number only a
- * number: behind a bullet, it may begin a date.
+ * number: after a bullet, it may begin a date.
  *
  *     '- ‸' "* " → '* ‸'
  *     '- [ ] ‸' "[x] " → '- [x] ‸'
@@ -159,7 +159,7 @@ function linesAbove({ line, outer }: LineMarks, text: string): Insertion {
 }
 
 /**
- * Items that are pasted behind a text begin a new line. A single item within a paragraph is ordinary text.
+ * Items that are pasted after a text begin a new line. A single item within a paragraph is ordinary text.
  *
  *     '- a‸' Paste:"- b" → '- a⏎- b‸'
  *     'a ‸' Paste:"- b" → 'a - b‸'

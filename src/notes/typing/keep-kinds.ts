@@ -1,5 +1,5 @@
 /**
- * In Markdown, the kind of a line depends on the lines above it. A letter above a rule makes a heading, text behind a table is a
+ * In Markdown, the kind of a line depends on the lines above it. A letter above a rule makes a heading, text after a table is a
  * row, and an item without its parent is code. So a key that would change the kind of the next line also adds a blank line, or
  * takes away the indentation, if the parser agrees that this helps. The underline of a heading goes with the heading.
  * `keep-marks.ts` explains the examples.
@@ -93,7 +93,7 @@ function linesAfterChanges(transaction: Transaction): Line[] {
   return [...byNumber.values()].sort((one, other) => one.from - other.from);
 }
 
-/** Returns the first line with text behind a change, and the next ones if these may now be in other items or quotes. */
+/** Returns the first line with text after a change, and the next ones if these may now be in other items or quotes. */
 function linesAfter(transaction: Transaction, { from, to, lines }: ChangedRange): Line[] {
   const { startState, changes } = transaction;
   const { doc } = startState;
@@ -116,7 +116,7 @@ function linesAfter(transaction: Transaction, { from, to, lines }: ChangedRange)
   return found;
 }
 
-/** True if the marks of a line lie behind `position` and are still there after the transaction. */
+/** True if the marks of a line lie after `position` and are still there after the transaction. */
 function hasItsMarks({ startState, changes, newDoc }: Transaction, line: Line, position: number): boolean {
   const underline = underlineOf(startState, line);
   const { from, to } = underline ?? {

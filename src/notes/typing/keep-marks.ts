@@ -212,7 +212,7 @@ function pairsWithMarkIn(pairs: readonly Pair[], parts: readonly SourceRange[]):
 }
 
 /**
- * Text that would arrive within a mark goes to the text of the pair. Lines go behind a pair that cannot be split.
+ * Text that would arrive within a mark goes to the text of the pair. Lines go after a pair that cannot be split.
  *
  *     '*‸*a**' "b" → '**b‸a**'
  *     '![a‸b](/p)' Paste:"c⏎d" → '![ab](/p)c⏎d‸'
@@ -234,7 +234,7 @@ function cursorAfterRemoval(state: EditorState, parts: readonly SourceRange[], {
   const isFromEndToEnd = first.from < first.to && [first.from, first.to].every((at) => at === state.doc.lineAt(at).to);
   const cell = isFromEndToEnd ? cellAt(state, first.to) : null;
   if (cell !== null) return cell.rows[cell.row - 1]?.at(-1)?.to ?? first.from;
-  // After whole lines have gone, the cursor is behind the marks of the line that stays.
+  // After whole lines have gone, the cursor is after the marks of the line that stays.
   const isWholeLines = [first.from, first.to].every((at) => at === state.doc.lineAt(at).from);
   return isWholeLines && second !== undefined ? second.from : first.from;
 }

@@ -16,7 +16,7 @@ export interface LineMarks {
   readonly box: string;
   /** `## `, the `[!note] ` of a callout, the `[^1]: ` of a footnote, or empty. */
   readonly heading: string;
-  /** The position behind all these marks. */
+  /** The position after all these marks. */
   readonly textFrom: number;
 }
 
@@ -50,7 +50,7 @@ export function lineMarksAt(state: EditorState, position: number): LineMarks {
   return { line, outer, marker, box, heading, textFrom: line.from + end };
 }
 
-/** The number of spaces behind `column` that only place a later line of an item below the item's text. */
+/** The number of spaces after `column` that only place a later line of an item below the item's text. */
 function indentationOfItem(state: EditorState, line: Line, column: number): number {
   const spaces = line.text.slice(column).search(/\S|$/);
   const mark = spaces === 0 ? null : itemAround(state, line)?.getChild('ListMark');

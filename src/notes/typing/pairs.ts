@@ -103,7 +103,7 @@ export function addressOf(pair: Pair): SourceRange | null {
   return pair.open.endsWith('|') ? { from: pair.from + pair.open.indexOf('[') + 2, to: text.from - 1 } : null;
 }
 
-/** Moves a position out of the pairs at whose edge it is, and behind a pair that cannot be split. */
+/** Moves a position out of the pairs at whose edge it is, and after a pair that cannot be split. */
 export function outsideOfPairs(state: EditorState, position: number): number {
   for (const pair of pairsAround(state, position).reverse()) {
     const text = textOf(pair);

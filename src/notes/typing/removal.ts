@@ -51,7 +51,7 @@ function removalAbove(state: EditorState, { first }: Frame, from: number, isRepl
   return removalOf(state, { from, to: first.from - 1 }, isReplaced);
 }
 
-/** The line break behind a frame goes only together with whole lines. */
+/** The line break after a frame goes only together with whole lines. */
 function removalBelow(state: EditorState, { name, last }: Frame, to: number): SourceRange[] {
   // Without its blank line, a table would take in the text below.
   const next = state.doc.lineAt(last.to + 1);

@@ -79,7 +79,7 @@ export class Rewrite {
   }
 
   /**
-   * Closes the pairs around `gap` before it, and opens them again behind it.
+   * Closes the pairs around `gap` before it, and opens them again after it.
    *
    *     '**a‸b**' Enter → '**a**⏎**‸b**'
    */
@@ -105,7 +105,7 @@ export class Rewrite {
     }
   }
 
-  /** Moves a text to the other side of a mark. A cursor in or behind the text goes along. */
+  /** Moves a text to the other side of a mark. A cursor in or after the text goes along. */
   move({ from, to }: SourceRange, target: number): void {
     const offset = this.cursor - from;
     const changes = this.change([
@@ -121,7 +121,7 @@ export class Rewrite {
   }
 
   /**
-   * Writes `[label]` as `[text][label]` if its text has changed, or if a bracket behind it would become a part of it.
+   * Writes `[label]` as `[text][label]` if its text has changed, or if a bracket after it would become a part of it.
    *
    *     '[hu‸t]⏎⏎[hut]: x.org' "r" → '[hur‸t][hut]⏎⏎[hut]: x.org'
    */

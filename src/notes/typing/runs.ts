@@ -29,7 +29,7 @@ export function runAt(state: EditorState, position: number): MarkRun | undefined
   );
 }
 
-/** Returns the place in a run that lies behind the passages that end, and before those that start. */
+/** Returns the place in a run that lies after the passages that end, and before those that start. */
 export function betweenPassages({ from, marks }: MarkRun): number {
   return marks.filter(({ type }) => type !== 'start').at(-1)?.to ?? from;
 }

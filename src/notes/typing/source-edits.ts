@@ -34,8 +34,8 @@ function replacesWholeNote(state: EditorState, { from, to }: KeyEdit): boolean {
  */
 function isTypingFence(state: EditorState, frame: Frame, { to, text }: KeyEdit): boolean {
   const { head } = state.selection.main;
-  const isBehindFence = head === frame.first.to || head === frame.last.to;
-  return isBehindFence && isJustTyped(state, to) && !text.includes('\n');
+  const isAfterFence = head === frame.first.to || head === frame.last.to;
+  return isAfterFence && isJustTyped(state, to) && !text.includes('\n');
 }
 
 /**

@@ -30,7 +30,7 @@ export function intentionFor(text: string, words: Words, random: Random): Intent
   const line = lines[number]!;
   const inLine = line.split(' ');
   const at = random.below(inLine.length);
-  const behindWord = `${upToEndOf(number - 1)}\n${inLine.slice(0, at + 1).join(' ')}`;
+  const afterWord = `${upToEndOf(number - 1)}\n${inLine.slice(0, at + 1).join(' ')}`;
   const nextWord = inLine[at + 1];
   const intention = (actions: Action[], written: string[] = [], deleted: string[] = []): Intention => {
     return { name: `${name} at ${inLine[at]}`, actions, written, deleted };
@@ -38,7 +38,7 @@ export function intentionFor(text: string, words: Words, random: Random): Intent
   switch (name) {
     case 'add a word': {
       const word = words.next();
-      return intention([{ after: behindWord, type: ` ${word}` }], [word]);
+      return intention([{ after: afterWord, type: ` ${word}` }], [word]);
     }
     case 'add a line': {
       const written = [words.next(), words.next()];
@@ -47,14 +47,14 @@ export function intentionFor(text: string, words: Words, random: Random): Intent
     case 'replace a word': {
       if (nextWord === undefined) return null;
       const word = words.next();
-      return intention([{ after: `${behindWord} `, remove: nextWord, type: word }], [word], [nextWord]);
+      return intention([{ after: `${afterWord} `, remove: nextWord, type: word }], [word], [nextWord]);
     }
     case 'delete a word':
-      return nextWord === undefined ? null : intention([{ after: behindWord, remove: ` ${nextWord}` }], [], [nextWord]);
+      return nextWord === undefined ? null : intention([{ after: afterWord, remove: ` ${nextWord}` }], [], [nextWord]);
     case 'delete a line':
       return intention([{ after: upToEndOf(number - 1), remove: `\n${line}` }], [], inLine);
     case 'split a line':
-      return nextWord === undefined ? null : intention([{ after: behindWord, remove: ' ', paste: '\n' }]);
+      return nextWord === undefined ? null : intention([{ after: afterWord, remove: ' ', paste: '\n' }]);
     case 'join two lines':
       return isFinished(lines[number + 1]) ? intention([{ after: upToEndOf(number), remove: '\n', paste: ' ' }]) : null;
     case 'move a line': {

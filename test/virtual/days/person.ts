@@ -100,7 +100,7 @@ export class Person {
         continue;
       }
       await this.#place.office.time.delay(60 + this.#random.below(200));
-      if (!window.takesKeys || !this.#laptop.isLidOpen || !isCursorBehind(keys[position - 1]!, window)) return false;
+      if (!window.takesKeys || !this.#laptop.isLidOpen || !isCursorAfter(keys[position - 1]!, window)) return false;
       if (key.insert === '') window.backspace();
       else window.type(key.insert);
     }
@@ -120,7 +120,7 @@ export class Person {
 }
 
 /** A person looks before each key, and stops if the cursor is no longer behind the letters of the last one. */
-function isCursorBehind({ from, insert, text }: Key, window: NoteWindow): boolean {
+function isCursorAfter({ from, insert, text }: Key, window: NoteWindow): boolean {
   const lastLetters = (upTo: string): string => /\S*$/.exec(upTo)![0];
   const isFollowedByLetter = /\S/.test(window.text.charAt(window.cursor));
   return (

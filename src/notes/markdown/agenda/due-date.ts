@@ -5,7 +5,7 @@ const markedDate =
   /(?:([📅📆🗓⏳⌛🛫➕✅❌])\ufe0f?\s*|(\w{1,20})::\s*|(?<![\w/=.#-]))(\d{4}-\d\d-\d\d)(?![\d/]|[-.]\w)/gu;
 
 /**
- * A link to a note or to an attached file, or code. A date in these is part of a name. The group is a link that is only a date behind a
+ * A link to a note or to an attached file, or code. A date in these is part of a name. The group is a link that is only a date after a
  * mark, as in `📅 [[2026-03-14]]`.
  */
 const namedThing =

@@ -45,7 +45,7 @@ export interface PersonMention {
   readonly name: string;
 }
 
-/** One way to write a person behind the sign. */
+/** One way to write a person after the sign. */
 interface NameSpelling {
   readonly written: string;
   /** `written` without case and accents. */
@@ -80,7 +80,7 @@ export class GroupNames {
     this.#words = new Set(this.#wholeNames.flatMap(({ key }) => key.match(/[\p{L}\p{M}]+(?:'\p{L}{2,})*/gu) ?? []));
   }
 
-  /** Reads the name behind the sign at `position`. `@Ana Lee` means Ana Lee and not Ana, and `@Anabel` means neither. */
+  /** Reads the name after the sign at `position`. `@Ana Lee` means Ana Lee and not Ana, and `@Anabel` means neither. */
   #mentionAt(text: string, position: number): PersonMention | null {
     // Two further characters show whether the word of the longest name goes on.
     const behind = text.slice(position + 1, position + 1 + longestName + 2);

@@ -75,7 +75,7 @@ function keepingLastResult<Result>(compute: (source: string) => Result): (source
   };
 }
 
-/** The colon behind the signature of a comment would make a property of its line. */
+/** The colon after the signature of a comment would turn its line into a property. */
 function validProperties(yaml: string): Property[] | null {
   return signature.test(yaml) ? null : propertiesInYaml(yaml);
 }

@@ -7,7 +7,7 @@ export interface InlineRule {
   readonly nodes: NodeNames;
   /** The characters with which the construct can start. Empty: the rule reads a bare address. */
   readonly starts: string;
-  /** Returns the position behind the construct, or null if none starts here. */
+  /** Returns the position after the construct, or null if none starts here. */
   parse(text: InlineText, start: number): number | null;
 }
 

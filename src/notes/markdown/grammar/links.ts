@@ -21,7 +21,7 @@ const mailbox = String.raw`[a-z\d][\w.+-]{0,63}@[a-z\d-]{1,63}(?:\.[a-z\d-]{1,63
 const autolink = new RegExp(String.raw`<(?:[a-z][a-z\d+.-]{1,31}:[^\s<>]*|${mailbox})>`, 'iy');
 const bareMailbox = new RegExp(`(?:mailto:)?${mailbox}`, 'iy');
 const webAddressStart = /(?:https?:\/\/|www\.)[\p{L}\p{N}]/iuy;
-/** Chinese has no space behind an address, so its punctuation ends one. */
+/** Chinese has no space after an address, so its punctuation ends one. */
 const webAddressEnd = /\*\*|~~|%%|\[\[|[\s<>"`\\，。、；：！？（）【】《》「」“”]|$/y;
 
 /** Tells an address from a word: `[Bo]: disagrees` is a line in minutes, and `[[Plan]](draft)` a link with a remark. */
@@ -128,7 +128,7 @@ function bareUrl(text: InlineText, start: number): number | null {
   if (text.match(webAddressStart, start) === null) return null;
   const { context } = text;
   let end = start;
-  // One pattern for the whole address would read on behind that bracket, for each address in `www.a)www.a)…`.
+  // One pattern for the whole address would read on after that bracket, for each address in `www.a)www.a)…`.
   for (let position = start, depth = 0; depth >= 0 && text.match(webAddressEnd, position) === null; position += 1) {
     const character = context.slice(position, position + 1);
     if ('(['.includes(character)) depth += 1;

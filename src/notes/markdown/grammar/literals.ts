@@ -5,7 +5,7 @@ import { tagAt } from './tag-spelling.ts';
 
 /**
  * Backticks without a partner read the rest of the paragraph. That happens once for each length, so the length has a limit. Backticks
- * directly behind an escaped one close no code, and could do that again and again. So their code is short.
+ * directly after an escaped one close no code, and could do that again and again. So their code is short.
  */
 export const codePattern = /(?<!(?<!\\)`)(`{1,16})(?!`)(?:(?<!`\1)[^]*?|[^]{0,100}?)(?<!`)\1(?!`)/y;
 

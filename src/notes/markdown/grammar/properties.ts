@@ -23,7 +23,7 @@ export interface PropertyValue extends YamlRange {
 type NamedProperty = Omit<Property, 'to'>;
 
 export interface PropertyName extends Pick<Property, 'name' | 'from' | 'nameTo'> {
-  /** The position behind the colon. */
+  /** The position after the colon. */
   readonly valueFrom: number;
 }
 

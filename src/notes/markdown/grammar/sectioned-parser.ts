@@ -143,7 +143,7 @@ class SectionedParse implements PartialParse {
   /**
    * Reuses the old sections from this position on, as long as their text and the next two lines are unchanged. These decide where
    * the last block ends: a table, for example, begins where the second line has dashes. That end does not matter if it lies
-   * behind the place where the parse stops.
+   * after the place where the parse stops.
    */
   #reuseSections(): boolean {
     const from = this.parsedPos;

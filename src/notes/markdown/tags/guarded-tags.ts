@@ -47,7 +47,7 @@ function keptRangeOf(source: string, written: readonly WrittenTag[], tag: string
   return range === null ? null : { from: range.from - '#'.length, to: range.to, separator: ' ' };
 }
 
-/** Leaves out the changes within a range, and moves text that was typed into the range behind it. */
+/** Leaves out the changes within a range, and moves text that was typed into the range after it. */
 function sparing(before: Text, changes: ChangeSet, { from, to, separator }: KeptRange): ChangeSet {
   const isFrontMatter = separator === '\n';
   const outside = splicesOf(changes).flatMap((splice): Splice[] => {

@@ -65,7 +65,7 @@ function wholeLine(text: string, run: SourceRange): SourceRange | null {
   return { from: to === text.length && followsEmptyLine ? from - 1 : from, to };
 }
 
-/** Adds the separator behind the tags. The last tags of a line or a list take the one before them. */
+/** Adds the separator after the tags. The last tags of a line or a list take the one before them. */
 function withSeparator(text: string, run: PlacedTag): SourceRange {
   const { before, after } = lineAround(text, run);
   const behind = /^[,，、]?[ \t]*/.exec(after)?.[0] ?? '';

@@ -138,7 +138,7 @@ function mergeColumns(base: readonly Column[], first: readonly Column[], second:
 
 /**
  * Returns a row with the merged columns, or null if its cells do not fit the columns `from`. A new value in a removed column
- * is a *leftover*, and stays behind the last column: without the middle column, `| Dee | 9 | 70 |` becomes `| Dee | 70 | 9 |`.
+ * is a *leftover*, and stays after the last column: without the middle column, `| Dee | 9 | 70 |` becomes `| Dee | 70 | 9 |`.
  * `oldCells`: the values that were removed with their column.
  */
 function reshape(

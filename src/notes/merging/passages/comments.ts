@@ -82,21 +82,21 @@ function positionsIn(after: string, before: string, budget: DiffBudget): (mark: 
       const [from = 0, to = 0] = [offsets[change.from], offsets[change.to]];
       const { length } = change.insert.join('');
       if (at < from || (at === from && (type !== 'start' || from < to))) break;
-      if (at < to) return behindMarker(after, from + shift + (type === 'start' ? 0 : length));
+      if (at < to) return afterMarker(after, from + shift + (type === 'start' ? 0 : length));
       shift += length - (to - from);
     }
-    return behindMarker(after, at + shift);
+    return afterMarker(after, at + shift);
   };
 }
 
 /** A mark before a bullet, or before a row's first pipe, would turn it into plain text. */
-function behindMarker(text: string, position: number): number {
+function afterMarker(text: string, position: number): number {
   const start = position === 0 ? 0 : text.lastIndexOf('\n', position - 1) + 1;
   const { marker, body } = splitMarker(text.slice(start));
   return Math.max(position, start + marker.join('').length + (/^\| ?/.exec(body)?.[0].length ?? 0));
 }
 
-/** Gathers the comments of each thread behind its end: the old ones, and then the new ones by their time. */
+/** Gathers the comments of each thread after its end: the old ones, and then the new ones by their time. */
 function arranged(marks: readonly PlacedMark[], old: readonly PlacedMark[]): PlacedMark[] {
   // An edited comment has the signature of the old one, and takes its place.
   const signed = ({ source, id }: PlacedMark): string => JSON.stringify(readComment(source).signature ?? id);

@@ -48,7 +48,7 @@ function fitTogether(base: readonly string[], left: WordChange, right: WordChang
   return [{ from: left.from, to: Math.max(left.to, right.to), insert: tokensOf(insert), isRewrite }];
 }
 
-/** In `We meet at nine`, “ten” for “nine” and “ sharp” behind it give `We meet at ten sharp`. */
+/** In `We meet at nine`, “ten” for “nine” and “ sharp” after it give `We meet at ten sharp`. */
 function sideBySide(left: WordChange, right: WordChange): WordChange[] | null {
   if (!fitsNextTo(left, right) || !fitsNextTo(right, left)) return null;
   const insert = continuation(left.insert, right.insert);
@@ -96,7 +96,7 @@ const separator = /^\s*[,;，、；]/;
 
 /**
  * Two insertions at one place both stay. If the longer one begins with the shorter one, a whole entry or sentence counts once, and
- * a part of one is a choice (null), except in an enumeration. Two answers behind a colon are a choice too.
+ * a part of one is a choice (null), except in an enumeration. Two answers after a colon are a choice too.
  *
  *     Coming: Ana    “, Chris” and “, Christina”    Coming: Ana, Chris, Christina
  *     Coming: Ana    “, Bo” and “, Bo, Chen”        Coming: Ana, Bo, Chen

@@ -10,7 +10,7 @@ import { applied, smallestChanges, type WordChange } from './word-changes.ts';
 /** A shorter prefix, such as the “a” of “apples”, could happen to be someone else's word. */
 const shortestTellingText = 4;
 
-/** Returns true if `other` has each change from `base` to `typed`, possibly with further words behind it. */
+/** Returns true if `other` has each change from `base` to `typed`, possibly with further words after it. */
 export function hasAllChanges(base: string, typed: string, other: string, budget: DiffBudget): boolean {
   const [own, others] = [changesOf(base, typed, budget), changesOf(base, other, budget)];
   const contains = (whole: WordChange, { insert }: WordChange): boolean =>

@@ -22,7 +22,7 @@ export function isBlank(line: string): boolean {
   return line.trim() === '';
 }
 
-/** Returns false for a line without words behind its marker, such as `- [ ] ` or `| | |`. */
+/** Returns false for a line without words after its marker, such as `- [ ] ` or `| | |`. */
 export function saysSomething(line: string): boolean {
   return hasWords(splitMarker(line).body);
 }
