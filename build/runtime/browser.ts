@@ -20,7 +20,7 @@ export async function installOtherBrowsers(): Promise<void> {
 function installedBrowser(): string | null {
   const { PATH = '', ProgramFiles = '', 'ProgramFiles(x86)': programFiles32 = '' } = process.env;
   const places: Partial<Record<NodeJS.Platform, readonly string[]>> = {
-    // The shell has no address bar, which costs more processor time than most pages of the tests.
+    // The shell has no address bar, which costs more CPU time than most pages of the tests.
     linux: ['chromium-headless-shell', 'chromium', 'google-chrome'].flatMap((name) =>
       PATH.split(':').map((folder) => path.join(folder, name)),
     ),

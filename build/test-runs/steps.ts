@@ -34,7 +34,7 @@ export interface Step {
 export interface Plan {
   /** These steps run one after another. */
   readonly steps: readonly Step[];
-  /** These run one after another too, with the processor time that the steps leave. The output of each appears in one piece at its end. */
+  /** These run one after another too, with the CPU time that the steps leave. The output of each appears in one piece at its end. */
   readonly beside: readonly Step[];
 }
 

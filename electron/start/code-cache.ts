@@ -1,5 +1,5 @@
 /**
- * Runs a bundle with V8's code cache, which halves the processor time of a member's start (`bench keystroke --parts start`).
+ * Runs a bundle with V8's code cache, which halves the CPU time of a member's start (`bench keystroke --parts start`).
  *
  * A cache is code. It therefore lies next to its bundle, and never in the profile: in a packaged app, the fuses protect both alike.
  */

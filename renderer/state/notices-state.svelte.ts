@@ -9,7 +9,7 @@ export type WindowNotice =
   | { readonly type: 'failed'; readonly code: FailureCode }
   /** This laptop left its cluster; the notes stay in that folder. */
   | { readonly type: 'left'; readonly keptIn: string }
-  /** The kept notes of a group were deleted. `remainsIn`: the folder of files that could not be deleted yet. */
+  /** The archived notes of a group were deleted. `remainsIn`: the folder of files that could not be deleted yet. */
   | { readonly type: 'copy-deleted'; readonly clusterName: string; readonly remainsIn: string | null }
   /** It started anew from what could be read of a damaged cluster, whose files stay in that folder. */
   | { readonly type: 'started-anew'; readonly keptIn: string };

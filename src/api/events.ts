@@ -101,7 +101,7 @@ export type Notice =
       readonly deletedByMember: string;
     }
   /**
-   * This laptop had changes for a note that was deleted for ever. Its text is now in the new note `note`. `former`: the ID
+   * This laptop had changes for a note that was permanently deleted. Its text is now in the new note `note`. `former`: the ID
    * of the deleted one.
    */
   | { readonly type: 'note-rescued'; readonly note: string; readonly title: string; readonly former: string }

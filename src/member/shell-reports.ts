@@ -25,7 +25,7 @@ const phasesForPerson: readonly Phase['type'][] = [
 
 /**
  * Sends the summary and logs the situation, now and after each of their changes, but at most once a second. A new phase,
- * cluster or number of kept copies is sent at once, because the shell decides by them which members run.
+ * cluster or number of archived copies is sent at once, because the shell decides by them which members run.
  */
 export function reportChanges(member: Member, send: (summary: MemberSummary) => void): void {
   let last = { summary: '', situation: '' };

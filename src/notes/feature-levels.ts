@@ -41,7 +41,7 @@ export interface LevelRules {
   readonly separatesDeletions: boolean;
   /** A revision stores who typed which range, and ends before someone deletes the words of another (typed-ranges.ts). */
   readonly knowsTypists: boolean;
-  /** No command of an observer takes a note out of the bin for ever: it neither empties the bin, nor makes it overflow. */
+  /** An observer cannot delete a note permanently, either by emptying the bin or by making it overflow. */
   readonly guardsBin: boolean;
   /** `empty-bin` can name a single note, and bring its tombstone from another epoch. */
   readonly purgesById: boolean;

@@ -305,7 +305,7 @@ export type NotesEvent =
         | 'threads-recorded';
       readonly note: NoteId;
     }
-  /** The note left the bin for ever. */
+  /** The note was permanently deleted. */
   | { readonly type: 'note-purged'; readonly note: NoteId }
   /** `changedBy` changed a note without knowing that `deletedBy` deletes it, so the note is back or remains. */
   | {

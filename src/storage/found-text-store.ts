@@ -34,7 +34,7 @@ export type FoundTextSummary = Omit<FoundTextRecord, 'text'> & {
 export const foundLimits = { texts: 1_000, characters: 64 * 1024 * 1024, excerpt: 400 } as const;
 
 /**
- * The found texts in `found/` of a data directory, one file per text. Files are written atomically. Unreadable files
+ * The recovered texts in `found/` of a data directory, one file per text. Files are written atomically. Unreadable files
  * are ignored and kept.
  */
 export class FoundTextStore {

@@ -268,7 +268,7 @@ export interface EpochSwitch extends RejoinTerms {
 
 /** Limits on what a rejoin carries over. */
 export interface RejoinTerms {
-  /** Changed texts become found texts instead of being merged. */
+  /** Changed texts become recovered texts instead of being merged. */
   readonly skipsMerge?: true | undefined;
   /** The other epoch had removed this laptop, or never knew it as a full member. Its revocations do not count there. */
   readonly needsApproval?: true | undefined;

@@ -25,7 +25,7 @@ export function limitHeapGrowth(): void {
 
 /**
  * Lets all objects begin in the young generation. V8 otherwise takes the objects of waiting calls for long-lived ones, and only a
- * collection of the whole heap frees those. Saves 16 % of the processor time of an edit (`bench soak`).
+ * collection of the whole heap frees those. Saves 16 % of the CPU time of an edit (`bench soak`).
  */
 export function allocateAllObjectsYoung(): void {
   setFlagsFromString('--no-allocation-site-pretenuring');

@@ -175,7 +175,7 @@ async function etcd(size: number, folder: string): Promise<System> {
   };
 }
 
-/** Includes the processor time for one command, which other load on the machine hardly changes. */
+/** Includes the CPU time for one command, which other load on the machine hardly changes. */
 interface MeasuredLoad extends LoadResult {
   readonly leaderCpuMicros: number;
   /** The median of all followers. */

@@ -10,7 +10,7 @@ import { cpuSeconds, pidOf, memoryMb, rssMb, sleep } from './usage.ts';
  */
 const settlingSeconds = 100;
 
-/** Measures the processor time and memory of three idle members, and of whole apps with an open and a closed window. */
+/** Measures the CPU time and memory of three idle members, and of whole apps with an open and a closed window. */
 export async function idle({ seconds }: BenchOptions): Promise<Report> {
   const desktop = new Desktop();
   try {

@@ -381,7 +381,7 @@ async function focusText(app: DesktopApp): Promise<void> {
   await app.page.evaluate(`${view}.focus()`);
 }
 
-/** A blinking cursor would take processor time from the other version. */
+/** A blinking cursor would take CPU time from the other version. */
 async function blurText(app: DesktopApp): Promise<void> {
   await app.page.evaluate(`${view}.contentDOM.blur()`);
 }

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 export interface Span {
   /** Includes the time in which other processes had the processor. */
   readonly elapsedMs: number;
-  /** The processor time of the window's main thread. */
+  /** The CPU time of the window's main thread. */
   readonly cpuMs: number;
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { CDPSession } from 'playwright-core';
 
-/** Returns the processor time of all threads of a process, in seconds. Linux counts it in hundredths. */
+/** Returns the CPU time of all threads of a process, in seconds. Linux counts it in hundredths. */
 export function cpuSeconds(pid: number): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   // The program name in parentheses may contain spaces.

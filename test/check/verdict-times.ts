@@ -1,5 +1,5 @@
 /**
- * Measures the processor time of `raftpad check` and its program on a sample of the planted mistakes. Needs Linux.
+ * Measures the CPU time of `raftpad check` and its program on a sample of the planted mistakes. Needs Linux.
  *
  *     node test/check/verdict-times.ts out/command.cjs OTHER/out/command.cjs
  */

@@ -319,7 +319,7 @@ describe('a switch', () => {
 });
 
 describe('a folder that is used again', () => {
-  it('shows nothing of its former group, and lists the kept notes at once', async () => {
+  it('shows nothing of its former group, and lists the archived notes at once', async () => {
     const [app, team, lecture] = await Promise.all([
       desktop.start('Mira', '--no-mdns'),
       hostOf('Team', 'Design', 'Our plan'),

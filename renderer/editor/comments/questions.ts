@@ -1,4 +1,4 @@
-/** An open question is a place that a merge has left to people: a doubt, or two versions. */
+/** An open question is a place that a merge has left to people: a merge warning or a conflict. */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { doubtsField, type DoubtCard } from './doubts.ts';

@@ -3,7 +3,7 @@ import type { MemberStatus, Phase } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { Query } from '../query.svelte.ts';
 
-/** The kept notes of former groups, and the ones that are shown. */
+/** The archived notes of former groups, and the ones that are shown. */
 export class CopiesState {
   readonly #connection: MemberConnection;
   readonly #list = new Query(() => this.#connection.call('copies.list', {}));
@@ -42,7 +42,7 @@ export class CopiesState {
     this.#putAway = copy;
   }
 
-  /** For good. Answers where files are that could not be removed yet; null: there are none. */
+  /** Deletes permanently. Returns the location of any files that could not be removed yet, or null if there are none. */
   async delete(copy: string): Promise<string | null> {
     const { remainsIn } = await this.#connection.call('copies.delete', { copy });
     this.putAway(copy);

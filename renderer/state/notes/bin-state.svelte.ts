@@ -16,7 +16,7 @@ export class BinState extends Query<Results['bin.list']> {
     connection.onConnected(refresh);
   }
 
-  /** Deletes the notes for ever that the list had at the index `upTo`. */
+  /** Permanently deletes the notes that the list had at the index `upTo`. */
   async empty(upTo: number): Promise<void> {
     await this.#connection.call('bin.empty', { upTo });
     await this.load();

@@ -3,7 +3,7 @@ import type { ClusterStatus } from './cluster-status.ts';
 /** Counters and durations of this laptop since its member started. */
 export interface MetricsReport {
   readonly startedAtMs: number;
-  /** The processor time of the member. */
+  /** The CPU time of the member. */
   readonly processorMs: number;
   readonly memory: {
     /** The memory of the process of the member. */

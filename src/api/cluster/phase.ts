@@ -45,7 +45,7 @@ export type Phase =
     }
   /**
    * The data directory is a copy of another one, so this laptop starts as a new member. The copied files are in `keptIn`.
-   * `copy`: the kept copy with their notes. Null: the original was in no cluster.
+   * `copy`: the archived copy with their notes. Null: the original was in no cluster.
    */
   | { readonly type: 'copied'; readonly keptIn: string; readonly copy: string | null }
   /**

@@ -10,7 +10,7 @@ const untitled = z.string().max(40).optional();
 export const folderMethods = {
   /**
    * Creates a folder in `path` with a Markdown file for each note, and their attachments. `note`, `notes`: exports only
-   * these. `copy`: exports a kept copy (`copies.list`) instead of the current notes. `createPath`: creates `path` if it is missing.
+   * these. `copy`: exports an archived copy (`copies.list`) instead of the current notes. `createPath`: creates `path` if it is missing.
    */
   'notes.export': z
     .object({

@@ -1,5 +1,5 @@
 /**
- * The part of the contract (`contract.ts`) about kept copies. When this laptop leaves a cluster or is removed from it,
+ * The part of the contract (`contract.ts`) about archived copies. When this laptop leaves a cluster or is removed from it,
  * it keeps a copy of the last notes. People can read, save and delete these copies.
  */
 import { z } from 'zod';

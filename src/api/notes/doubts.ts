@@ -17,7 +17,7 @@ export const doubtMethods = {
    * note. `mine`: only those in which this laptop wrote a side. `limit`: 1,000 by default.
    */
   'doubts.list': listed,
-  /** Like `doubts.list`, for the lines that a note has in two versions. These are in its text, at every feature level. */
+  /** Like `doubts.list`, for a note's conflicts. These are in its text, at every feature level. */
   'doubts.versions': listed,
   /**
    * Ends a doubt for everyone. `take` puts the text of that side into the place, and the replaced text stays in the history. Without

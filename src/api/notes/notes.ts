@@ -74,7 +74,7 @@ export const noteMethods = {
   /** Brings a note back with its text, for everyone. */
   'bin.restore': z.object({ note: noteId, ...wait }).strict(),
   /**
-   * Deletes the notes of the bin for ever, except those that were deleted after this laptop last heard of the others. With the `index`
+   * Permanently deletes the notes in the bin, except those that were deleted after this laptop last heard of the others. With the `index`
    * of a `bin.list` as `upTo`, only the notes of that list go.
    */
   'bin.empty': z.object({ upTo: z.number().int().min(0).optional(), ...wait }).strict(),

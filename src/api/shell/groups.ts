@@ -44,7 +44,7 @@ export type MethodAcrossGroups = (typeof methodsAcrossGroups)[number];
 
 export interface GroupList {
   readonly shown: GroupFolder;
-  /** The folders with a group, with kept copies, or with private notes, in the order of `groupFolders`. */
+  /** The folders with a group, with archived copies, or with private notes, in the order of `groupFolders`. */
   readonly lines: readonly GroupLine[];
   /** The folder for the next group. Null: all are in use. */
   readonly free: GroupFolder | null;

@@ -8,7 +8,7 @@ export const folderContentsSchema = z.object({
   clusterId: z.string().max(200).nullable(),
   /** The name of that cluster, or of one that the member failed to join. Null: the folder is free for another group. */
   groupName: name.nullable(),
-  /** The names of the kept copies, newest first. */
+  /** The names of the archived copies, newest first. */
   formerGroups: z.array(name),
   laptopName: name,
 });

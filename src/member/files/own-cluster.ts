@@ -19,7 +19,7 @@ const leaveTimeoutMs = 3_000;
 
 /**
  * Replaces the cluster by a new one with all that the person sees. The new cluster has another ID, so it is no epoch of the old
- * one. Returns the folder of the kept copy.
+ * one. Returns the folder of the archived copy.
  *
  * @throws ApiError
  */
@@ -36,7 +36,7 @@ export async function startFromOwnCopy(options: OwnClusterOptions, clusterName: 
     const foundBefore = new Set(foundTexts.list().map(({ id }) => id));
     const own = { clusterName: name, name: undefined, bootstrap: bootstrapFromNotes(notes, file, name) };
     const keptIn = await lifecycle.replace(own, { force: true, timeoutMs: leaveTimeoutMs });
-    // Leaving has turned each draft into a found text, but the new notes contain them.
+    // Leaving has turned each draft into recovered text, but the new notes already contain it.
     for (const { id } of foundTexts.list()) {
       if (!foundBefore.has(id) && hasText(notes, await foundTexts.read(id))) await foundTexts.discard(id);
     }

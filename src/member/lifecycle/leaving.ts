@@ -14,7 +14,7 @@ import { saveFoundTexts } from './found/save-found-texts.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */
 const lingerMs = 400;
-/** Enough for `member.json` and a few folders. A person must be able to leave with a nearly full disk, to delete the kept copy. */
+/** Enough for `member.json` and a few folders. A person must be able to leave with a nearly full disk, to delete the archived copy. */
 const recordBytes = 64 * 1024;
 
 export interface Departure {
@@ -83,7 +83,7 @@ export class Leaving {
 
   #membersToRemove(cluster: Cluster): readonly MemberId[] {
     const { self, consensus } = cluster.parts;
-    // Nobody could ever commit for the observers again, so they get their kept copies now.
+    // Nobody could ever commit for the observers again, so they get their archived copies now.
     if (cluster.isOnlyFullMember()) return cluster.members().filter((member) => member !== self);
     return cluster.isObserver() && consensus.status().leader === null ? [] : [self];
   }
@@ -192,7 +192,7 @@ export class Leaving {
   }
 }
 
-/** Each note with waiting changes becomes a found text, with up to three bytes for a character. */
+/** Each note with waiting changes becomes recovered text, with up to three bytes for a character. */
 function bytesToLeave({ parts: { documents } }: Cluster): number {
   const lengths = documents.waitingNotes().map((note) => documents.local(note)?.text.length ?? 0);
   return lengths.reduce((bytes, length) => bytes + 3 * length, recordBytes);

@@ -165,7 +165,7 @@ export class Lifecycle implements ClusterEntry {
     });
   }
 
-  /** Like `create`, and leaves the present cluster once the new one is ready. Returns the folder of the kept copy. */
+  /** Like `create`, and leaves the present cluster once the new one is ready. Returns the folder of the archived copy. */
   replace(cluster: NewCluster, departure: Departure): Promise<string> {
     return this.current.transitions.run(() => this.#founding.found(cluster, () => this.leaving.leaveNow(departure)));
   }

@@ -17,7 +17,7 @@ import { fileError } from '../shared/file-errors.ts';
 import { appVersion } from '../shared/version.ts';
 import { interruptible, restoreStateFrom } from '../disk/restore-state.ts';
 
-/** The notes for a backup: of a running cluster, of a kept copy, or the readable part of damaged files. */
+/** The notes for a backup: of a running cluster, of an archived copy, or the readable part of damaged files. */
 export interface BackupSource {
   readonly notes: NotesState;
   readonly attachments: AttachmentReader;

@@ -10,7 +10,7 @@ import { fileError } from '../shared/file-errors.ts';
 const maxBytes = 8 * 1024 * 1024;
 
 /**
- * Stores the unsent words of the window. The file is in `outbox/`, so it moves into the kept copy of a cluster, and is deleted with that
+ * Stores the unsent words of the window. The file is in `outbox/`, so it moves into the archived copy of a cluster, and is deleted with that
  * copy. The window's own storage would keep the words after this, and reaches the disk only after seconds.
  */
 export class UnsentFile {

@@ -18,7 +18,7 @@ interface ChangeRequest {
   inDoubt: boolean;
   /** The caller has an answer. */
   isSettled: boolean;
-  /** The leader refused its group for good. Each request of that group is sent separately, to find the bad one. */
+  /** The leader refused its group permanently. Each request of that group is sent separately, to find the bad one. */
   alone: boolean;
 }
 

@@ -160,7 +160,7 @@ export class RaftDriver {
    * Numbers a command and proposes it. The core forwards it to the present leader or a later one, and applies it once.
    *
    * Commands of one turn of the event loop share one step, so one write and one message to each follower. Measured with 512
-   * commands in flight (`bench commit --parts registers`), this halves the processor time of the leader for each command.
+   * commands in flight (`bench commit --parts registers`), this halves the CPU time of the leader for each command.
    */
   propose(payload: Uint8Array): Sequence {
     const admission = this.#options.raft.checkProposal(payload.byteLength);

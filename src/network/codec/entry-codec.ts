@@ -21,7 +21,7 @@ const maxEntries = 65_536;
 
 /**
  * The entries that were encoded last. A leader sends the same entries to all followers in one turn of the event loop.
- * Without this cache, the leader of five members needs 20 % more processor time (`bench commit --parts registers`).
+ * Without this cache, the leader of five members needs 20 % more CPU time (`bench commit --parts registers`).
  */
 let lastEncoded: { readonly entries: readonly LogEntry[]; readonly bytes: Uint8Array } | null = null;
 

@@ -66,7 +66,7 @@ export interface InterfaceChange {
 }
 
 const watchIntervalMs = 500;
-/** After this time without a change, the laptop probably stays in place. Checking less often saves processor time. */
+/** After this time without a change, the laptop probably stays in place. Checking less often saves CPU time. */
 const calmAfterMs = 60_000;
 const calmWatchIntervalMs = 2_000;
 /** A tick that is this late means that the laptop slept or this process was suspended. */

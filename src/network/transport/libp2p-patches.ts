@@ -1,6 +1,6 @@
 /**
- * Patches libp2p's noise and yamux, which otherwise spend more processor time on each message than cryptography does.
- * A round trip is a frame and its answer. Without one of the patches, its processor time in two members grows by 35 %
+ * Patches libp2p's noise and yamux, which otherwise spend more CPU time on each message than cryptography does.
+ * A round trip is a frame and its answer. Without one of the patches, its CPU time in two members grows by 35 %
  * (writes of noise), 44 % (reads of noise) or 40 % (yamux). An implementation with other internals stays as it is.
  */
 import type { Connection, ConnectionEncrypter, MessageStream, SecuredConnection, Stream } from '@libp2p/interface';

@@ -1,4 +1,4 @@
-/** Finds the places where a note still has two versions of some lines, or of a property. */
+/** Finds the places where a note still has a conflict in its lines or properties. */
 import type { Line, Text } from '@codemirror/state';
 import { isVersionHeading, versionsAt, type TwoVersions } from '../text/second-version.ts';
 import { propertyVersionsAt } from './property-versions.ts';

@@ -4,7 +4,7 @@ import type { EditorId } from '../types.ts';
 import type { LineId } from './lines.ts';
 import { linesOf, type StampedNote } from './stamped-note.ts';
 
-/** A line of a merge that a person should read: it has two versions, or its meaning may have changed. */
+/** A line of a merge that a person should read: it has a conflict, or its meaning may have changed. */
 export interface MergeFinding {
   readonly kind: 'two-versions' | 'doubt';
   readonly line: LineId;

@@ -193,7 +193,7 @@ export class NotesState {
     return this.#notebook.deletedNotes();
   }
 
-  /** Returns the notes that have left the bin for ever. */
+  /** Returns the notes that have been permanently deleted. */
   purgedNotes(): NoteId[] {
     return this.#notebook.purgedNotes();
   }

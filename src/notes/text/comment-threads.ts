@@ -25,7 +25,7 @@ export interface CommentThread {
   readonly key: string;
   /** Each comment once, in the order of the text. */
   readonly comments: readonly NoteComment[];
-  /** Several if a line has two versions, or if a reply got separated from its thread. */
+  /** Several if a line has a conflict, or if a reply got separated from its thread. */
   readonly places: readonly [ThreadPlace, ...ThreadPlace[]];
 }
 

@@ -4,7 +4,7 @@ import { matchLines } from './text-diff.ts';
 
 export interface MergedLines {
   readonly text: Text;
-  /** Inserts the quote marks of second versions into the own text. Empty if no line has two versions. */
+  /** Inserts the quote marks of second versions into the local text. Empty if no line has a conflict. */
   readonly quoting: ChangeSet;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Two versions of the same lines are ordinary Markdown, so they survive export and can be edited by hand:
+ * Conflicts are ordinary Markdown, so they survive export and can be edited by hand:
  *
  *     We meet at ten.
  *     > **Ana · 2026-03-14 09:30**

@@ -40,7 +40,7 @@ export type Action = Readonly<
   | { type: 'add-observers'; asker: MemberTarget; count: number }
   /** A removed member joins again under its old name. */
   | { type: 'rejoin'; member: number; asker: number }
-  /** A laptop is lost for good, and a new one replaces it. */
+  /** A laptop is permanently lost, and a new one replaces it. */
   | { type: 'replace'; member: MemberTarget; asker: number }
   | { type: 'transfer'; asker: MemberTarget; to: number }
   | LoseMajority

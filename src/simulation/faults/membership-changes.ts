@@ -10,7 +10,7 @@ export function change(cluster: SimulatedCluster, action: Extract<Action, { type
   const changes: ConfigurationChange[] = [];
   for (let count = 0; count < action.add && !cluster.isFull; count += 1)
     changes.push({ type: 'add-learner', member: cluster.addNewcomer().id });
-  // A removal could destroy the last quorum while a member is lost for good. Users replace the lost member first.
+  // A removal could destroy the last quorum while a member is permanently lost. Users replace the lost member first.
   if (!isMemberMissing(cluster)) {
     const leader = cluster.leader();
     const voters = leader?.status?.configuration.voters ?? [];
@@ -59,7 +59,7 @@ export function rejoinAsLearner(cluster: SimulatedCluster, member: SimulatedMemb
   cluster.leader()?.changeMembership([{ type: 'add-learner', member: member.id }]);
 }
 
-/** A laptop is lost for good. A newcomer takes its place. */
+/** A laptop is permanently lost. A newcomer takes its place. */
 export function replace(cluster: SimulatedCluster, member: SimulatedMember, asker: number): void {
   if (cluster.isFull || member.isGone || isMemberMissing(cluster) || !isDispensable(cluster, member)) return;
   cluster.coverage.count('members replaced');
@@ -101,7 +101,7 @@ export function transfer(cluster: SimulatedCluster, action: Extract<Action, { ty
   asker.request((request) => ({ type: 'transfer', request, to }));
 }
 
-/** True if a member is lost for good, but not removed yet. */
+/** True if a member is permanently lost, but not removed yet. */
 export function isMemberMissing(cluster: SimulatedCluster): boolean {
   const configurations = cluster.invariants.configurationsInForce();
   return cluster.all.some(

@@ -1,7 +1,7 @@
 /**
  * CRC-32C and masking in WebAssembly, for every byte of a log. WebAssembly is fast from the first byte, while
  * JavaScript starts slowly until the engine has optimised the loops. Without the kernel, opening a log of 300,000 entries
- * takes 15 % more processor time (`bench reopen`), and receiving and reading a snapshot of 100 MB about 0.15 s more.
+ * takes 15 % more CPU time (`bench reopen`), and receiving and reading a snapshot of 100 MB about 0.15 s more.
  * `crc32c.ts` and `segment-format.ts` contain the same loops in JavaScript,
  * for short inputs, for engines without WebAssembly, and for the tests to compare.
  */

@@ -279,7 +279,7 @@ async function readAt(file: OpenFile, position: number, length: number): Promise
 
 /**
  * Frees the memory of `bytes` at once, if the engine supports that (ES2024) and nothing else uses the same buffer. This
- * cuts the processor time for reading a snapshot of 96 MB from about 0.65 s to 0.43 s, because the
+ * cuts the CPU time for reading a snapshot of 96 MB from about 0.65 s to 0.43 s, because the
  * garbage collector otherwise looks through the whole heap after every few dozen megabytes.
  */
 export function release({ buffer, byteLength }: Uint8Array): void {

@@ -165,7 +165,7 @@ async function failover(room: Classroom, rounds: number): Promise<Figures> {
   return { p50Ms: median(tookMs), slowestMs: Math.max(...tookMs) };
 }
 
-/** Divides the processor time of a follower in the largest group by that in the smallest one. */
+/** Divides the CPU time of a follower in the largest group by that in the smallest one. */
 function growth(figures: Figures, sizes: readonly number[]): Figures {
   if (sizes.length < 2) return {};
   const ratios: Record<string, number> = {};

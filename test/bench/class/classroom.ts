@@ -61,7 +61,7 @@ export class Classroom {
     return tookMs / 1000;
   }
 
-  /** Returns the processor time that the members used during `work`. The roles are those at its start. */
+  /** Returns the CPU time that the members used during `work`. The roles are those at its start. */
   async cpuSecondsDuring(work: () => Promise<void>): Promise<UsedSeconds> {
     const leader = await leaderOf(this.members);
     const before = this.members.map((member) => [member, cpuSeconds(pidOf(member))] as const);

@@ -16,9 +16,9 @@ interface Sample {
   readonly allTicks: number;
 }
 
-/** Lack of processor time in some period. Explains pauses that are no fault of the members. */
+/** Lack of CPU time in some period. Explains pauses that are no fault of the members. */
 export interface Starvation {
-  /** The share of all processor time that was in use by any process. */
+  /** The share of all CPU time that was in use by any process. */
   readonly busy: number;
   /** By laptop: the time that the member was ready to run, but waited for a processor. `test` is the stall of this process. */
   readonly waitedMs: Readonly<Record<string, number>>;

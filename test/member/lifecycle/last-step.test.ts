@@ -104,7 +104,7 @@ const operations: Record<string, Operation> = {
   'starting anew': { from: 'damaged', run: (member) => member.backups.startAnew('Anew'), harmless: 8 },
 };
 
-/** True if the titles are in the notes of the member or in one of its kept copies. */
+/** True if the titles are in the notes of the member or in one of its archived copies. */
 async function hasSomewhere(member: Member, titles: readonly string[]): Promise<boolean> {
   const copies = await Promise.all(member.keptCopies.list().map(({ copy }) => member.keptCopies.open(copy)));
   const kept = copies.flatMap(({ notes }) => notes.map(({ title }) => title));
@@ -194,7 +194,7 @@ it('a mirror goes on if the next one cannot be recorded', async () => {
   await member.stop();
 });
 
-it('a found text is deleted only when its note has it, also after an interrupted attempt', async () => {
+it('recovered text is deleted only when its note has it, also after an interrupted attempt', async () => {
   await cp(join(root, 'sound'), join(root, 'finder'), { recursive: true });
   const id = 'f'.repeat(32);
   const store = await FoundTextStore.open(join(root, 'finder', 'found'), nodeFiles);

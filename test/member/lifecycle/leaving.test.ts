@@ -113,7 +113,7 @@ async function leave(member: OpenedMember): Promise<void> {
   await leaving.archive('Field team', null, appliedIndex);
 }
 
-/** Finds the kept copy that contains the note with its waiting edit. */
+/** Finds the archived copy that contains the note with its waiting edit. */
 async function keptCopy({ directory, record }: OpenedMember): Promise<{ cameOver: boolean; name: string } | null> {
   const copies = new KeptCopies({ clock: systemClock, directory, record, events: new MemberEvents(systemClock) });
   try {
@@ -139,7 +139,7 @@ describe('The files from before a rejoin', () => {
     await rm(root, { recursive: true });
   });
 
-  it('are listed as a kept copy when the rejoin is complete', async () => {
+  it('are listed as an archived copy when the rejoin is complete', async () => {
     await furnish(root);
     await withMember(root, rejoin);
     await withMember(root, async (member) => {

@@ -52,7 +52,7 @@ it('merges the unsent work into a group that had to recover without the old lapt
   await expect.poll(() => textsOn(ana)).toEqual(merged);
 });
 
-it('lists the kept copies of the original too, even if the first start has not recorded them', async () => {
+it('lists the archived copies of the original too, even if the first start has not recorded them', async () => {
   const [ana] = await laptops.cluster('Ana');
   await ana!.call('leave', {});
   await ana!.call('create', { clusterName: 'Second' });

@@ -56,7 +56,7 @@ export async function untilImage(
   await expect.poll(line, { timeout: 45_000 }).toMatchObject(expected);
 }
 
-/** Returns the names of the image files in a data directory or a kept copy. */
+/** Returns the names of the image files in a data directory or an archived copy. */
 export async function imageFiles(folder: string): Promise<Set<string>> {
   return new Set((await readdir(join(folder, 'attachments')).catch(() => [])).filter(isAttachmentName));
 }

@@ -145,7 +145,7 @@ async function sendSnapshot(to: string, totalBytes: number): Promise<void> {
   print({ event: 'snapshot-sent', megabytesPerSecond: Math.round(totalBytes / 1e6 / seconds), ...cost() });
 }
 
-/** Measures event loop delay and processor time until the returned function is called. */
+/** Measures event loop delay and CPU time until the returned function is called. */
 function startMeasuring(): () => { readonly loopDelayP99Ms: number; readonly cpuMs: number } {
   const delay = monitorEventLoopDelay({ resolution: 1 });
   const startedAt = process.cpuUsage();

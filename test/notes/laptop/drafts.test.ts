@@ -236,7 +236,7 @@ describe('a merge', () => {
     expect(b.text(note)).toMatch(expected);
   });
 
-  it('that the log rejects goes to the found texts, and does not come back from a neighbour', () => {
+  it('that the log rejects goes to the recovered texts, and does not come back from a neighbour', () => {
     Object.assign(limits, { noteLength: 60 });
     const { office, a, b, c } = officeIn(['AB', 'CDE']);
     type(a, 'Bring:', ' milk'.repeat(6));

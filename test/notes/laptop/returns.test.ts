@@ -322,7 +322,7 @@ it('two laptops rescue their changes of a note that has left the bin into one no
   ]);
 });
 
-it('a rejected draft becomes a found text once, although a neighbour offers it again after a restart', () => {
+it('a rejected draft becomes recovered text once, although a neighbour offers it again after a restart', () => {
   const { office, ana, bo, chen } = officeIn(['CDE', 'AB']);
   Object.assign(limits, { notes: 2 });
   ana.create(otherNote, 'Flowers');

@@ -110,7 +110,7 @@ describe('nearly equal text', () => {
     expect(cardsOf(bothAdd(ana, bo))).toEqual([]);
   });
 
-  it('is no doubt if a side had it twice, or if it has two versions', () => {
+  it('is no doubt if a side had it twice, or if it has a conflict', () => {
     expect(cardsOf([`${bus}\n\n${sameBus}`, ['{nine>six}'], ['{ten>two}']])).toEqual([]);
     expect(cardsOf([bus, ['{nine>six}'], ['{nine>two}']])).toEqual([]);
   });

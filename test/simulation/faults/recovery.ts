@@ -6,7 +6,7 @@ import type { MemberId } from '../../../src/raft/types.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 
-/** A user decides that the majority is lost for good. The member continues alone, in a new epoch. */
+/** A user decides that the majority is permanently lost. The member continues alone, in a new epoch. */
 export function recoverFromLostMajority(cluster: SimulatedCluster, survivor: SimulatedMember): void {
   const { id, disk } = survivor;
   survivor.crashAnywhere();

@@ -16,7 +16,7 @@ export function writes(cluster: SimulatedCluster, members: readonly SimulatedMem
   return cluster.runUntil(isDone, withinMs);
 }
 
-/** True if a quorum exists without this member and without those that are lost for good. */
+/** True if a quorum exists without this member and without those that are permanently lost. */
 export function isQuorumWithout(cluster: SimulatedCluster, member: SimulatedMember | null): boolean {
   return isQuorumEverywhere(cluster, (other) => other !== member && !other.isGone);
 }

@@ -150,7 +150,7 @@ describe('a log that is closed and opened again', () => {
     expect(disk.operations.filter((name) => name.startsWith('write'))).toEqual([]);
   });
 
-  it('opens 300,000 small entries with less than two seconds of processor time', async () => {
+  it('opens 300,000 small entries with less than two seconds of CPU time', async () => {
     const store = await open(8e6);
     const writes: Promise<void>[] = [];
     for (let i = 0; i < 300_000; i += 1000) {

@@ -41,7 +41,7 @@ function measureEncoding(perFrame: number): void {
   const pad = padOf(1);
   const rounds = Math.ceil(count / perFrame);
   let check = 0;
-  const start = process.cpuUsage(); // processor time, independent of the load of the machine
+  const start = process.cpuUsage(); // CPU time, independent of the load of the machine
   for (let i = 0; i < rounds; i += 1) {
     check = finishFrame(encoder.encode(asLogIndex(i), writes, numbers), 0, { salt: 1, pad, previousCheck: check });
   }

@@ -20,7 +20,7 @@
     clusterName: string;
     /** False for notes that cannot be changed. They get an export here, because their screens have no other. */
     canImport: boolean;
-    /** The ID of kept notes from an earlier group. Without it, the notes of the present group are saved. */
+    /** The ID of archived notes from an earlier group. Without it, the notes of the present group are saved. */
     copy?: string;
   }
   let { clusterName, canImport, copy }: Props = $props();

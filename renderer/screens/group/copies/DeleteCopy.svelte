@@ -1,4 +1,4 @@
-<!-- Deletes kept notes after a question that says what is lost. -->
+<!-- Deletes archived notes after a confirmation that says what will be lost. -->
 <script lang="ts">
   import type { CopyLine, CopyState } from '../../../../src/api/notes/copies.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';

@@ -1,4 +1,4 @@
-<!-- Leads to a decision about missing laptops, a recovered group or found texts. Shows only the most serious one. -->
+<!-- Leads to a decision about missing laptops, a recovered group or recovered text. Shows only the most serious one. -->
 <script lang="ts">
   import { rejoinOffers } from '../../../../src/api/cluster/left-behind.ts';
   import ProposedRemoval from './ProposedRemoval.svelte';

@@ -1,4 +1,4 @@
-<!-- The card of two versions, which keeps one of them or both. -->
+<!-- The card for a conflict, which keeps either version or both. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { untrack } from 'svelte';

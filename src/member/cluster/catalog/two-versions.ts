@@ -1,4 +1,4 @@
-/** Lists the lines that the local texts have in two versions. See `doubts.versions`. */
+/** Lists the conflicts in the local texts. See `doubts.versions`. */
 import type { DoubtResults, TwoVersionsLine } from '../../../api/notes/doubts.ts';
 import { openVersionsIn } from '../../../notes/markdown/open-versions.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';

@@ -68,7 +68,7 @@ export class ImageRelease {
     this.#timer?.cancel();
   }
 
-  /** Runs `change`, which ends at the log entry `index`, and releases the files of the candidates that it removes for ever. */
+  /** Runs `change`, which ends at the log entry `index`, and releases the files of the candidates that it removes permanently. */
   during<Result>(candidates: readonly { readonly note: NoteId }[], index: number, change: () => Result): Result {
     const { clock, notes, documents, attachments } = this.#options;
     const before = candidates.map(({ note }) => ({ note, past: notes.past(note) }));

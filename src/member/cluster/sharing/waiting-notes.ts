@@ -142,7 +142,7 @@ export class WaitingNotes {
     try {
       return this.#options.versions.authors(note, place, place).ranges.flatMap(({ by }) => by?.member ?? []);
     } catch (error) {
-      if (error instanceof ApiError) return []; // the note has been deleted for ever meanwhile
+      if (error instanceof ApiError) return []; // the note has been permanently deleted meanwhile
       throw error;
     }
   }

@@ -7,7 +7,7 @@ export interface NotesSources {
   readonly keptCopies: KeptCopies;
 }
 
-/** Returns the notes of this laptop, or of a kept copy. Throws ApiError. */
+/** Returns the notes of this laptop, or of an archived copy. Throws ApiError. */
 export async function notesSource({ lifecycle, keptCopies }: NotesSources, copy?: string): Promise<BackupSource> {
   if (copy !== undefined) return (await keptCopies.notes(copy)).source();
   if (lifecycle.readOnly !== null) return lifecycle.readOnly.source();

@@ -8,7 +8,7 @@ import type { MemberRecord } from '../../shared/member-record.ts';
 import { keptCopyOfRejoin, maxKeptCopies } from '../repair/self-repair.ts';
 
 /**
- * Lists the cluster and the kept copies of each copied data directory as kept copies of this member. This runs at every startup, so
+ * Lists the cluster and the archived copies of each copied data directory as archived copies of this member. This runs at every startup, so
  * it also finds a directory that was archived just before a crash, or by an earlier release.
  */
 export async function listCopiedDirectories(directory: DataDirectory, record: MemberRecord): Promise<void> {

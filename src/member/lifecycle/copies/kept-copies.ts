@@ -36,7 +36,7 @@ export interface KeptCopiesOptions {
 /** The notes of a copy stay in memory for this long after the last call. */
 const cacheMs = 120_000;
 
-/** The kept copies of the clusters that this laptop has left. People can read and delete them, but not change them. */
+/** The archived copies of the clusters that this laptop has left. People can read and delete them, but not change them. */
 export class KeptCopies {
   readonly #options: KeptCopiesOptions;
   /** The copy that was read last, because people usually read several of its notes. */
@@ -171,7 +171,7 @@ export class KeptCopies {
   }
 }
 
-/** The notes of one kept copy, with the edits and drafts that no majority had. */
+/** The notes of one archived copy, with the edits and drafts that no majority had. */
 export class KeptCopyNotes {
   readonly #cluster: { readonly id: string; readonly name: string };
   readonly #readable: ReadableNotes;

@@ -9,7 +9,7 @@ type FoundParts = Pick<MemberParts, 'directory' | 'foundTextStore' | 'events'>;
 /**
  * Saves the unsent texts of the archived files in `keptIn`, so that the person can decide about them.
  *
- * @param appliedIndex the last entry that the kept notes contained, if known
+ * @param appliedIndex the last entry that the archived notes contained, if known
  */
 export async function saveFoundTexts(
   parts: FoundParts,

@@ -220,7 +220,7 @@ function requireRepair({ cluster, repair }: MemberFile): {
   return { cluster, repair };
 }
 
-/** Returns the list of kept copies with the files from before a finished rejoin. Empty: there was no rejoin. */
+/** Returns the list of archived copies with the files from before a finished rejoin. Empty: there was no rejoin. */
 export function keptCopyOfRejoin({ repair, kept }: MemberFile): Pick<MemberFile, 'kept'> {
   // Damaged files are in `damaged/` and not in the archive.
   if (repair?.over === undefined || !repair.letIn || repair.damage !== null) return {};

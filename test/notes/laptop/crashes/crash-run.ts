@@ -5,7 +5,7 @@ import { Office } from '../support/office.ts';
 
 export interface CrashOutcome {
   readonly text: string;
-  /** Acknowledged words that are neither in the note nor in a found text. */
+  /** Acknowledged words that are neither in the note nor in recovered text. */
   readonly lost: string[];
   readonly doubled: string[];
   readonly found: string[];

@@ -104,7 +104,7 @@ describe('After the log has got an edit that its author forgot', () => {
   });
 });
 
-it('Crashes at any step lose no acknowledged word, and move none to the found texts', () => {
+it('Crashes at any step lose no acknowledged word, and move none to the recovered texts', () => {
   const outcomes = seeds(300).map((seed) => ({ seed, ...playCrashes(seed) }));
   expect(outcomes.filter(({ lost, found }) => lost.length + found.length > 0)).toEqual([]);
 });
