@@ -179,7 +179,7 @@ export type PeerFrame =
       readonly members: readonly KnownMember[];
       /** The `members` that never vote. Absent: none. */
       readonly observers?: readonly MemberId[];
-      /** Later members, as other members named them to the sender. Absent: the sender runs release 38f6b2b or an earlier one. */
+      /** Later members, as other members named them to the sender. Absent: the sender runs release 0.3 or an earlier one. */
       readonly newcomers?: readonly Pick<KnownMember, 'member' | 'name'>[];
     }
   /**

@@ -58,7 +58,7 @@ export interface LevelRules {
   readonly revisionPlaces: number;
 }
 
-/** Released with f61add3. */
+/** Released in 0.2. */
 const level1: LevelRules = {
   snapshotFormat: 1,
   hasStamps: false,
@@ -85,7 +85,7 @@ const level1: LevelRules = {
   revisionPlaces: Infinity,
 };
 
-/** Released with 38f6b2b. */
+/** Released in 0.3. */
 const level2: LevelRules = {
   snapshotFormat: 2,
   hasStamps: true,
@@ -114,10 +114,10 @@ const level2: LevelRules = {
   revisionPlaces: 30_000,
 };
 
-/** Released with 1aaf3fc. */
+/** Released in 0.4. */
 const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true, returnsEditsOfDeletedText: true };
 
-/** Released with bb58c43. */
+/** Released in 0.5. */
 const level4: LevelRules = {
   ...level3,
   snapshotFormat: 4,
@@ -132,7 +132,7 @@ const level4: LevelRules = {
   keepsFormerNames: true,
 };
 
-/** Released with e4f8245. */
+/** Released in 0.6. */
 const level5: LevelRules = { ...level4, snapshotFormat: 5, knowsTypists: true };
 
 const level6: LevelRules = {

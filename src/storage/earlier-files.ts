@@ -1,4 +1,4 @@
-/** Finds the files of release 3ccad12 in a data directory. `src/member/disk/conversion/` converts them. */
+/** Finds the files of release 0.1 in a data directory. `src/member/disk/conversion/` converts them. */
 import { join } from 'node:path';
 import { exists, leftFolders } from './archive.ts';
 import type { DataDirectory } from './data-directory.ts';
@@ -9,7 +9,7 @@ import { isEarlierLog } from './log/earlier-segments.ts';
 export const originalsName = 'before-update';
 /** The folder with complete converted files that are not in their places yet. */
 export const convertedName = 'converted';
-/** Only 3ccad12 wrote this file, at each start. The conversion removes it last. */
+/** Only 0.1 wrote this file, on every startup. The conversion removes it last. */
 export const placeFileName = 'place.json';
 
 /** Returns true if a conversion is needed, or was interrupted. */

@@ -29,7 +29,7 @@ import { copyOf, expectedOf, fixturePath, groupNames, releases } from './support
 const laptops = new Laptops();
 afterAll(() => laptops.close());
 
-// The files of 3ccad12 are converted, so today's version never writes its formats.
+// The files of 0.1 are converted, so today's version never writes its formats.
 const currentFormats = releases.filter((release) => release !== '3ccad12');
 const directories = currentFormats.flatMap((release) =>
   (['alone', ...groupNames] as const).map((name) => ({ release, name })),
@@ -112,7 +112,7 @@ describe('A file with the next number of its format is called newer, and not dam
   }
 
   it.each([
-    // 2 is also the number of 3ccad12, whose header has another layout.
+    // 0.1 also used format 2, with a different header layout.
     { file: 'log/00000001.log', checksumAt: 24, open: openLog },
     { file: 'log/seal', checksumAt: 64, open: openLog },
     { file: 'outbox/journal', checksumAt: 20, open: (folder: string) => openOutbox(join(folder, 'outbox')) },

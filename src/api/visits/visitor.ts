@@ -67,7 +67,7 @@ export interface VisitorWelcome {
   readonly expiresInMs: number;
   /**
    * 32 bytes in base64, the same for all links of a member. With this key, the page keeps unsent text for the page of the next link. A host
-   * of release 1aaf3fc sends none.
+   * of release 0.4 sends none.
    */
   readonly hostKey?: string;
 }

@@ -123,7 +123,7 @@ export interface VisitContents {
   readonly held?: readonly string[];
 }
 
-/** A link as the whole group knows it. A host of release 1aaf3fc tells only its tags: `access` and `expiresAtMs` are then null. */
+/** A link as the whole group knows it. A host running 0.4 tells only its tags: `access` and `expiresAtMs` are then null. */
 export interface GroupVisitLine extends VisitContents {
   readonly visit: string;
   readonly host: { readonly member: string; readonly name: string; readonly connected: boolean };
@@ -141,7 +141,7 @@ export interface VisitLine extends VisitContents {
   readonly scope: SharedScope;
   readonly access: VisitAccess;
   readonly createdAtMs: number;
-  /** The link was made with release 1aaf3fc. A note whose tag that release did not find waits for `visits.shareNow` on this laptop. */
+  /** The link was made with release 0.4. A note whose tag that release did not find waits for `visits.shareNow` on this laptop. */
   readonly isEarlier?: true;
   readonly expiresAtMs: number;
   /** Present in the last five minutes of the link. */

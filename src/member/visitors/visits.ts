@@ -212,7 +212,7 @@ export class Visits {
     await sharing?.exchange.save();
   }
 
-  /** Takes over the links of release 1aaf3fc, with the notes that they have shared. */
+  /** Takes over the links of release 0.4, with the notes that they have shared. */
   async #adopt(links: readonly VisitLink[]): Promise<void> {
     this.#options.lifecycle.cluster?.parts.sharing.earlier.add(links.map(({ keys }) => keys.id));
     for (const link of links) await this.#add(link);

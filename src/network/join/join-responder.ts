@@ -25,7 +25,7 @@ interface Asker {
 }
 
 const busy: JoinAnswer = { type: 'unavailable', reason: 'busy' };
-/** Release f61add3 reads only a public frame, and is in no cluster with more members. */
+/** Release 0.2 reads only a public frame, and is in no cluster with more members. */
 const membersInPublicFrame = 9;
 
 /**

@@ -16,7 +16,7 @@
  *     name     = position in the list of the names so far, from 1; after the end of the list, the new name follows
  *     relative = 2 * distance, + 1 unless the value is lower; or 0, value
  *
- * The format is 1 unless a stamp needs feature level 3, so a laptop of release 38f6b2b reads all that its group shares. It is 3 only
+ * The format is 1 unless a stamp needs feature level 3, so a laptop running 0.3 reads all that its group shares. It is 3 only
  * if there is a doubt or the name of a visitor, which exist from level 4 on.
  *
  * With relative numbers, a line that one edit wrote takes half the bytes (`bench snapshot`).

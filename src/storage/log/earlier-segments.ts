@@ -1,5 +1,5 @@
 /**
- * Recognises the log of release 3ccad12. Its frames and records are those of today, but its commands are not, so only
+ * Recognises the log of release 0.1. Its frames and records are those of today, but its commands are not, so only
  * the conversion may read it.
  *
  *     header = magic (8 bytes) · 2 u32 · number u32 · salt u32 · CRC-32C of the 20 bytes before u32

@@ -18,7 +18,7 @@
 import { byteKernel, minKernelBytes } from '../files/byte-kernel.ts';
 import { crc32c } from '../files/crc32c.ts';
 
-/** The next number is 3, because release 3ccad12 used 2 (earlier-segments.ts). */
+/** The next number is 3, because release 0.1 used 2 (earlier-segments.ts). */
 export const logFormatVersion = 1;
 export const segmentHeaderBytes = 32;
 export const frameHeaderBytes = 16;

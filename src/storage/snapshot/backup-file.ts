@@ -7,7 +7,7 @@
  * All numbers are little-endian. The snapshot file (snapshot-format.ts) has checks for every byte. Its index is the
  * last included log entry, and its term is 0, because backups are not used in elections.
  *
- * A backup of release 3ccad12 has the same header, but no attachments: the snapshot file follows directly.
+ * A 0.1 backup has the same header, but no attachments: the snapshot file follows directly.
  */
 import { dirname } from 'node:path';
 import type { LogIndex } from '../../raft/types.ts';
@@ -52,7 +52,7 @@ export interface BackupFile {
   readonly imageCount: number;
   /** The number of other attachments. */
   readonly fileCount: number;
-  /** True if release 3ccad12 wrote the file. Its data needs a conversion. */
+  /** True if release 0.1 wrote the file. Its data needs a conversion. */
   readonly isEarlier: boolean;
   /** Yields each attachment and verifies it again. Throws BackupError. */
   attachments(): AsyncIterable<BackupAttachment>;

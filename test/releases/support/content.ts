@@ -24,7 +24,7 @@ export async function contentOf(member: MemberProcess) {
     images: images?.images.map(({ name, width, height, here }) => ({ name, width, height, here })).sort(by('name')),
     files: files?.files.map(({ name, here }) => ({ name, here })).sort(by('name')),
     lineAuthors: await lineAuthorsOf(member),
-    // 3ccad12 forgot ended invites by its clock, so only those of later releases are compared.
+    // 0.1 forgot ended invites by its clock, so only those of later releases are compared.
     invites: bin && invites.map(({ invite, inviter, state, by }) => ({ invite, inviter, state, by })),
     // Epoch and version end with the process.
     doubts: doubts && {

@@ -1,4 +1,4 @@
-/** A laptop of release 1aaf3fc holds its group at feature level 3, which has no doubts. */
+/** A laptop running 0.4 holds its group at feature level 3, which has no doubts. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { Laptops } from '../../member/support/harness.ts';

@@ -1,4 +1,4 @@
-/** Bo has release 1aaf3fc, which neither knows the links of others nor reports its cursor at their tags. */
+/** Bo runs 0.4, which neither knows the links of others nor reports its cursor at their tags. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { step } from '../../story.ts';
 import { Laptops } from '../../member/support/harness.ts';

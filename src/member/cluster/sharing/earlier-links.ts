@@ -17,7 +17,7 @@ interface NoteWithText {
 }
 
 /**
- * The links that this laptop made with release 1aaf3fc. Today, more notes have their tags, for example in broken properties. Nobody
+ * The links that this laptop made with release 0.4. Today, more notes have their tags, for example in broken properties. Nobody
  * chose to share those, so each of them waits until it is shared on this laptop.
  */
 export class EarlierLinks {

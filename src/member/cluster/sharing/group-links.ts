@@ -35,7 +35,7 @@ export interface SavedReports {
   readonly savedAt?: SavedTime | undefined;
 }
 
-/** A host of release 1aaf3fc names only its tags, so `access` and `lifetime` are null. */
+/** A host running 0.4 names only its tags, so `access` and `lifetime` are null. */
 export interface GroupLink extends Omit<LinkTerms, 'access'> {
   readonly host: MemberId;
   readonly access: KeptLink['access'] | null;
@@ -46,7 +46,7 @@ export interface TagLink {
   readonly visit: string;
   readonly host: MemberId;
   readonly tag: string;
-  /** False for a host of release 1aaf3fc, which shares each note as soon as it has the tag. */
+  /** False for a host running 0.4, which shares each note as soon as it has the tag. */
   readonly waits: boolean;
 }
 

@@ -14,7 +14,7 @@ import { readEarlierCluster, type EarlierCluster } from './earlier-cluster.ts';
 import { convertEdits } from './earlier-outbox.ts';
 
 export interface ClusterConversion {
-  /** The folder with the log, snapshots and outbox of 3ccad12. */
+  /** The folder with the log, snapshots and outbox of 0.1. */
   readonly from: string;
   /** An empty folder for today's. */
   readonly to: string;

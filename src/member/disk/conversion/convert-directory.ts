@@ -1,5 +1,5 @@
 /**
- * Converts a data directory of release 3ccad12 (docs/development/storage.md, "The upgrade from 0.1"). Each step can be repeated,
+ * Converts a data directory of release 0.1 (docs/development/storage.md, "The upgrade from 0.1"). Each step can be repeated,
  * so the next start continues after a crash. The original files are kept.
  */
 import { basename, join } from 'node:path';
@@ -55,7 +55,7 @@ function earlierMemberFile(text: string): MemberFile | null {
 
 /**
  * Brings the log, snapshots and outbox of each cluster into one folder. A repair or rejoin cannot continue, because the
- * other laptops convert their logs too, so its files come back. That includes the repair that f61add3 began because it
+ * other laptops convert their logs too, so its files come back. That includes the repair that 0.2 began because it
  * took the log for damaged.
  */
 async function gatherFiles(directory: DataDirectory, file: MemberFile): Promise<void> {

@@ -18,7 +18,7 @@ import { decodeEarlierCommand } from './earlier-commands.ts';
 import { readEarlierState } from './earlier-snapshot.ts';
 import { EarlierState } from './earlier-state.ts';
 
-/** Everything that one laptop had of a cluster of 3ccad12. */
+/** Everything that one laptop stored for a 0.1 cluster. */
 export interface EarlierCluster {
   /** The state after the last entry. The stored commit index may be behind, so this includes uncommitted entries. */
   readonly state: EarlierState;

@@ -1,4 +1,4 @@
-/** The protobuf messages of 3ccad12. Most commands have the same fields today, so today's schema decodes them. */
+/** The protobuf messages of 0.1. Most commands have the same fields today, so today's schema decodes them. */
 import { inviteIdOf } from '../../../network/invite/invite-proof.ts';
 import { ByteReader } from '../../../notes/encoding/byte-reader.ts';
 import type { Invite } from '../../../notes/state/invite-table.ts';

@@ -5,7 +5,7 @@ import { keepsPairs } from '../../../notes/text/unicode.ts';
 import type { ApplyContext } from '../../../notes/types.ts';
 import type { EarlierEditCommand } from './earlier-commands.ts';
 
-/** The limits of 3ccad12. They decided which commands of its log had an effect, so they never change. */
+/** The limits of 0.1. They decided which commands of its log had an effect, so they never change. */
 export const earlierLimits = {
   notes: 10_000,
   deletedNotes: 10_000,
@@ -28,7 +28,7 @@ export interface EarlierEdit {
 export type LastChange = Pick<ApplyContext, 'index' | 'member'>;
 
 /**
- * A note with the rules of 3ccad12. Today's rules merge concurrent edits differently, and would lead to another text
+ * A note with the rules of 0.1. Today's rules merge concurrent edits differently, and would lead to another text
  * than the one that people saw.
  */
 export class EarlierNote {

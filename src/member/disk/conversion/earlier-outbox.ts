@@ -1,4 +1,4 @@
-/** The waiting edits of 3ccad12. Its journal has today's format, but other values. */
+/** The waiting edits of 0.1. Its journal has today's format, but other values. */
 import { join } from 'node:path';
 import type { ChangeSet } from '@codemirror/state';
 import { z } from 'zod';

@@ -1,5 +1,5 @@
 /**
- * The state in the snapshots and backups of 3ccad12. It has today's magic word and the number 1, so only the file or
+ * The state in the snapshots and backups of 0.1. It has today's magic word and the number 1, so only the file or
  * folder around it tells the formats apart. Numbers, texts and blocks are encoded as in `state-format.ts`.
  *
  *     sizes    = notes, deleted, registers, members, cluster name

@@ -13,7 +13,7 @@ import { EarlierNote, earlierLimits, type LastChange } from './earlier-note.ts';
 
 const invitesRegister = 'raftpad/invites';
 
-/** The state machine of 3ccad12. */
+/** The state machine of 0.1. */
 export class EarlierState {
   readonly notes = new Map<NoteId, EarlierNote>();
   /** Deleted notes, oldest first. Their texts are gone, because there was no bin. */
@@ -39,7 +39,7 @@ export class EarlierState {
 
   /**
    * Returns today's state, at feature level 1. Notes keep their version numbers. They have no earlier versions and no
-   * times, because 3ccad12 stored neither.
+   * times, because 0.1 stored neither.
    *
    * @param lastIndex later changes count as changes of this log entry
    * @throws SnapshotError

@@ -1,5 +1,5 @@
 /**
- * Recognises the notes that the releases up to 1aaf3fc made of a file. Their IDs tell nothing, so only titles and texts can.
+ * Recognises the notes that the releases up to 0.4 made of a file. Their IDs tell nothing, so only titles and texts can.
  * Most differences are references that a release left as they were. These vanish when its text is converted again. This file has
  * the remaining ones, and `test/releases/imports.test.ts` tries each.
  */
@@ -31,7 +31,7 @@ export class EarlierImports {
     this.#mark = mark;
   }
 
-  /** f61add3 knew neither Bear nor Logseq: `Plan.textbundle/text.md` became `text` or `text (Plan.textbundle)`. */
+  /** 0.2 supported neither Bear nor Logseq: `Plan.textbundle/text.md` became `text` or `text (Plan.textbundle)`. */
   titles(): string[] {
     return this.#note.earlierPaths.flatMap((path) => {
       const { dir, name } = posix.parse(withoutNotionIds(path.replace(/\.\w+$/, '')) + '.md');
@@ -62,7 +62,7 @@ export class EarlierImports {
   async #comparable(text: string): Promise<string> {
     const { file, tag, earlierPaths } = this.#note;
     const once = withUnmarkedLinks(await this.#folder.convertAgain(file, text), this.#mark);
-    // `[x](../Plan.md)` is `[[Plan|x]]` now, which a second pass takes for the nearest namesake. f61add3 knew no formulas.
+    // `[x](../Plan.md)` is `[[Plan|x]]` now, which a second pass takes for the nearest namesake. 0.2 had no formulas.
     const converted = withoutNumberMarks(await this.#folder.convertAgain(file, once.replaceAll('$', '＄')));
     const folderTags = [tag, ...earlierPaths.map((path) => tagNameOf(posix.dirname(path)))].map((name) => `#${name}`);
     // A folder tag and a removed definition change the empty lines around them.
@@ -75,13 +75,13 @@ export class EarlierImports {
   }
 }
 
-/** f61add3 guessed among three encodings, and read `\r\r\n` as two line ends. */
+/** 0.2 guessed among three encodings, and read `\r\r\n` as two line ends. */
 function earlierReadings(bytes: Uint8Array): string[] {
   const encodings = isUtf8(bytes) ? ['utf-8'] : ['windows-1252', 'gb18030', 'shift_jis'];
   return encodings.map((encoding) => new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n'));
 }
 
-/** 38f6b2b wrote `[[Plan|**the** plan]]` for `[[Plan|the plan]]`. f61add3 wrote `![map]` or `![map 300]` for `![map|300]`. */
+/** 0.3 wrote `[[Plan|**the** plan]]` for `[[Plan|the plan]]`. 0.2 wrote `![map]` or `![map 300]` for `![map|300]`. */
 function withoutLinkStyles(text: string): string {
   return text.replace(imageSize, '').replace(noteLink, (_link, target: string, label: string | undefined) => {
     const words = titleKey(plainWords(label?.normalize('NFKC') ?? ''));
@@ -90,17 +90,17 @@ function withoutLinkStyles(text: string): string {
   });
 }
 
-/** f61add3 wrote `#2024` for the tag `#_2024` of Notion. */
+/** 0.2 wrote `#2024` for the tag `#_2024` of Notion. */
 function withoutNumberMarks(text: string): string {
   return text.replace(/^(?:Tags|标签): .+/im, (tags) => tags.replace(/_(?=\d)/g, ''));
 }
 
-/** 1aaf3fc wrote `#col-legi` for the folder `col·legi`. */
+/** 0.4 wrote `#col-legi` for the folder `col·legi`. */
 function withoutSignsInTags(text: string): string {
   return text.replace(/#\S+/g, (tag) => tag.replace(signOrHyphen, ''));
 }
 
-/** 38f6b2b did not divide a large database into several tables. */
+/** 0.3 did not divide a large database into several tables. */
 function asOneTable(text: string): string {
   const head = text.split('\n', 2).join('\n');
   return text.replaceAll(`\n\n${head}`, '');

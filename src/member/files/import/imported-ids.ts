@@ -33,7 +33,7 @@ export function anotherId(note: NoteId): NoteId {
   return note.slice(0, -digits.laptop) + randomBytes(digits.laptop / 2).toString('hex');
 }
 
-/** True if an import gave the note exactly this content. False for the random IDs of releases up to 1aaf3fc. */
+/** True if an import gave the note exactly this content. False for the random IDs of releases up to 0.4. */
 export function isAsImported(note: NoteId, content: TitledText): boolean {
   return note.startsWith(contentDigits(content), digits.origin);
 }

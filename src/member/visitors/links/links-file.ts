@@ -20,7 +20,7 @@ const savedLink = z.object({
   access: visitAccess,
   createdAtMs: z.number(),
   expiresAtMs: z.number(),
-  /** The link was made with release 1aaf3fc: see `EarlierLinks`. */
+  /** The link was made with release 0.4: see `EarlierLinks`. */
   isEarlier: z.literal(true).optional(),
   /** The photos that visitors have added. They count for the budget, and visitors may write their addresses. */
   photos: z.array(z.object({ name: z.string(), bytes: z.number() })).default(() => []),
@@ -32,7 +32,7 @@ const savedVisits = z.object({
   /** The port in the links that people have. */
   port: z.number().int().min(1).max(65_535).nullable(),
   links: z.array(savedLink),
-  /** Absent in a file of release 1aaf3fc, whose links share all notes with their tags. */
+  /** Absent in a file of release 0.4, whose links share all notes with their tags. */
   hasDecisions: z.literal(true).optional(),
   /** Absent up to release 0.5. */
   savedAt: savedTime.optional(),

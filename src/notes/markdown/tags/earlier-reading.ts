@@ -1,4 +1,4 @@
-/** Release 1aaf3fc found fewer tags in properties. Its links for visitors keep that reading. */
+/** Release 0.4 found fewer tags in properties. Its links for visitors keep that reading. */
 import { beginsWithEmptyLine, frontMatterOf } from '../grammar/front-matter.ts';
 import { isTagProperty, type Property } from '../grammar/properties.ts';
 import { isTagName, signInWord } from '../grammar/tag-spelling.ts';

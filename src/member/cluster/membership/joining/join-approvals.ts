@@ -38,7 +38,7 @@ interface Roles {
   readonly former: readonly string[];
 }
 
-/** Also the answer of a full cluster, because release f61add3 knows no better one. The asker then counts the members. */
+/** Also the answer of a full cluster, because release 0.2 knows no better one. The asker then counts the members. */
 const busy: JoinAnswer = { type: 'unavailable', reason: 'busy' };
 
 /** Lets people at any member decide about the laptops that ask to join. */

@@ -1,6 +1,6 @@
 import { limits } from '../../../../raft/limits.ts';
 
-/** A leader of release f61add3 refuses every change that leaves more members, even a removal. */
+/** A leader running 0.2 refuses every change that leaves more members, even a removal. */
 const maxAtFirstLevel = 9;
 
 /** The largest number of members of a cluster at this feature level. */

@@ -76,7 +76,7 @@ export class Newcomers {
     return colors.of(member);
   }
 
-  /** False if a neighbour does not know `member` and runs release 38f6b2b, which takes no draft messages about newcomers. */
+  /** False if a neighbour does not know `member` and runs release 0.3, which takes no draft messages about newcomers. */
   isAcceptedByAll(member: string): boolean {
     return [...this.#lists.values()].every(
       ({ members, newcomers }) => newcomers !== undefined || members.some((each) => each.member === member),

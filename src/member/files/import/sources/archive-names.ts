@@ -31,7 +31,7 @@ export async function nameReader(entries: readonly Entry[], read: EntryReader): 
   };
 }
 
-/** Returns each name that release 38f6b2b may have read. Undefined: the name has only one reading. */
+/** Returns each name that release 0.3 may have read. Undefined: the name has only one reading. */
 export function earlierNamesOf(entry: Entry): string[] | undefined {
   if (!hasUnclearName(entry)) return undefined;
   const inCodePage437 = yauzl.getFileNameLowLevel(0, entry.fileNameRaw, [], false);

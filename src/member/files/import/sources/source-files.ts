@@ -7,7 +7,7 @@ export interface SourceFile {
   /** Returns null for a larger file. Throws if the file is unreadable. */
   read(maxBytes: number): Promise<Buffer | null>;
   modifiedAtMs(): Promise<number>;
-  /** Present if the encoding of the path is a guess: the guesses of release 38f6b2b. */
+  /** Present if the encoding of the path is a guess: the guesses of release 0.3. */
   readonly earlierPaths?: readonly string[] | undefined;
 }
 
