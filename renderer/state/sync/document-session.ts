@@ -286,7 +286,7 @@ export class DocumentSession {
       this.#synced.received(edits, isOwn, transaction.state);
     }
     if (transactions.length > 0) editor.update(transactions);
-    this.#goOn(event.pending);
+    this.#afterUpdate(event.pending);
   }
 
   /** Call this before `#synced` moves on. */
@@ -319,7 +319,7 @@ export class DocumentSession {
       // If the event is lost, opening the note again shows which edits are persisted.
       phase.batch.answered(sent, () => void this.open());
       if (phase.state.unkept !== null || phase.state.refused !== refused) this.#report(phase, null, refused);
-      this.#tellIfSettled();
+      this.#notifyIfSettled();
     } catch (error) {
       if (this.#phase === phase) this.#pushFailed(phase, failureCode(error));
     }
@@ -371,7 +371,7 @@ export class DocumentSession {
     const state = { type: 'open', unkept: null, refused: null } as const;
     this.#enter({ type: 'open', incoming, batch: new BatchInFlight(), state });
     this.#slot.reveal();
-    this.#goOn(pending);
+    this.#afterUpdate(pending);
   }
 
   /** `count` and `end`: see `DocumentState.received`. */
@@ -396,10 +396,10 @@ export class DocumentSession {
   }
 
   /** Called after the editor receives a new version of the member's text. */
-  #goOn(pending: readonly Range[]): void {
+  #afterUpdate(pending: readonly Range[]): void {
     this.#showPending(pending);
     this.send();
-    this.#tellIfSettled();
+    this.#notifyIfSettled();
   }
 
   /** `ranges` refer to the member's text. */
@@ -431,7 +431,7 @@ export class DocumentSession {
     this.#slot.view.onState(phase.state);
   }
 
-  #tellIfSettled(): void {
+  #notifyIfSettled(): void {
     if (this.isSettled) this.#options.onSettled();
   }
 }

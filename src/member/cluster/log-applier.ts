@@ -64,14 +64,14 @@ export class LogApplier implements Replica {
         this.configured(entry.configuration);
         noteRecovery(this.#parts.notes, entry);
         absences.configured(entry);
-        admissions.committed(entry, !this.#isNews(entry.index), invitesBefore);
+        admissions.committed(entry, !this.#isFresh(entry.index), invitesBefore);
         if (this.#isOwnAdmission(entry.index)) this.#parts.mentionWatch.takeTextsAsKnown();
         events.updateStatus();
       } else if (entry.kind === 'command' && disposition === 'apply') {
         this.#applyCommand(entry);
       }
     }
-    if (bringsWaitsForward(entries, this.#parts.self)) this.#parts.commitProgress.advanced();
+    if (countsAsProgress(entries, this.#parts.self)) this.#parts.commitProgress.advanced();
     if (!this.#isReplaying) snapshots.takeIfDue();
     divergence.markIfDue();
     if (!this.#isReplaying) this.#parts.directory.completeIntroduction();
@@ -91,7 +91,7 @@ export class LogApplier implements Replica {
    * False for an entry that is being replayed at startup, or that predates this laptop's admission. A laptop that
    * returns with an empty log receives its own earlier commands again, and must not react to them twice.
    */
-  #isNews(index: number): boolean {
+  #isFresh(index: number): boolean {
     return !this.#isReplaying && index >= (this.#parts.identity.introduction?.configurationIndex ?? 0);
   }
 
@@ -117,9 +117,9 @@ export class LogApplier implements Replica {
       else if (command.mark < index) divergence.reported(member, command.mark, command.digest);
       return { type: 'applied' };
     }
-    const isNews = this.#isNews(index);
+    const isFresh = this.#isFresh(index);
     if (command.type === 'withhold-lines') {
-      if (isNews) this.#parts.withheld.announced(command);
+      if (isFresh) this.#parts.withheld.announced(command);
       return { type: 'applied' };
     }
     divergence.commandApplied();
@@ -129,20 +129,20 @@ export class LogApplier implements Replica {
     const context = { index, member };
     if (command.type === 'empty-bin') documents.beforeEmptyingBin();
     const applied =
-      command.type === 'empty-bin' && isNews
+      command.type === 'empty-bin' && isFresh
         ? this.#parts.images.release.during(notes.deletedNotes(), index, () => notes.apply(command, context))
         : notes.apply(command, context);
     // Open notes and drafts do not depend on registers.
     if (command.type !== 'set-register')
-      documents.applied(command, context, isNews ? applied : { ...applied, findings: [] });
-    if (member === self && isNews) noteLinks.applied(command, applied);
+      documents.applied(command, context, isFresh ? applied : { ...applied, findings: [] });
+    if (member === self && isFresh) noteLinks.applied(command, applied);
     for (const note of renamed) noteListChanges.changed(note);
-    for (const event of applied.events) this.#report(event, member, isNews);
+    for (const event of applied.events) this.#report(event, member, isFresh);
     if (!this.#isReplaying && applied.events.some(({ type }) => type === 'note-purged')) this.#parts.purge.startIfDue();
     return applied.outcome;
   }
 
-  #report(event: NotesEvent, by: MemberId, isNews: boolean): void {
+  #report(event: NotesEvent, by: MemberId, isFresh: boolean): void {
     const { notes, presence, streams, network, admissions, invitations, noteListChanges, events } = this.#parts;
     if ('note' in event) noteListChanges.changed(event.note);
     else if (event.type !== 'register-changed') events.updateStatus();
@@ -151,16 +151,16 @@ export class LogApplier implements Replica {
         if (by !== this.#parts.self) this.#parts.withheld.edited(event.note);
         return presence.edited(event.note);
       case 'note-deleted':
-        if (isNews) this.#parts.guestDeletions.deleted(event.note, by);
+        if (isFresh) this.#parts.guestDeletions.deleted(event.note, by);
         return noteListChanges.binChanged();
       case 'note-restored':
-        if (isNews) this.#parts.sharing.held.restored(event.note);
+        if (isFresh) this.#parts.sharing.held.restored(event.note);
         return noteListChanges.binChanged();
       case 'note-purged':
         return noteListChanges.binChanged();
       case 'note-returned':
         noteListChanges.binChanged();
-        if (isNews) this.#reportReturned(event);
+        if (isFresh) this.#reportReturned(event);
         return;
       case 'roster-changed':
         this.#parts.images.release.reconsider();
@@ -311,7 +311,7 @@ const bulkBytes = 16 * 1024;
  * A pending command queues behind this member's earlier commands and behind bulk data, so only those count as progress.
  * Other people's typing doesn't.
  */
-function bringsWaitsForward(entries: readonly CommittedEntry[], self: MemberId): boolean {
+function countsAsProgress(entries: readonly CommittedEntry[], self: MemberId): boolean {
   let bytes = 0;
   for (const { entry } of entries) {
     if (entry.kind !== 'command') continue;

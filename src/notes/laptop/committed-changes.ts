@@ -82,8 +82,8 @@ export class CommittedChanges {
     if (this.#inUse.behind.has(note)) return this.#inUse.retry(note);
     const open = this.#inUse.open.get(note);
     if (open === undefined || open.session.needsLineMerge || open.session.hasDraft) return;
-    const isCarriedDraft = edit.editor === this.#parts.self && edit.sequence === 0 && !edit.continues;
-    if (isCarriedDraft) this.#keepIfDeletedUnseen(note);
+    const isProposedDraft = edit.editor === this.#parts.self && edit.sequence === 0 && !edit.continues;
+    if (isProposedDraft) this.#keepIfDeletedUnseen(note);
     const wasWaiting = open.session.isWaiting;
     this.#inUse.emit(open, open.session.log.applied(edit, this.#inUse.document(note)), edit.editor);
     if (wasWaiting) this.#settledByEdit(open, index);

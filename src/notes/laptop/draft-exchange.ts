@@ -81,10 +81,10 @@ export class DraftExchange {
   /** Turns a note's waiting edits and title changes into local steps, and shares the result. */
   writeAlone(open: NoteInUse): void {
     const before = open.session.draftId ?? (open.committed === null ? null : versionId(open.committed.clock));
-    const each = this.#drafts.begin(open);
-    if (each === null) return;
-    if (!each.draft.waiting.isEmpty) this.#drafts.takeWaiting(each);
-    this.#publish(each, before);
+    const openDraft = this.#drafts.begin(open);
+    if (openDraft === null) return;
+    if (!openDraft.draft.waiting.isEmpty) this.#drafts.takeWaiting(openDraft);
+    this.#publish(openDraft, before);
   }
 
   /** Adopts and shares a version that only adds merge warnings to the draft. */
@@ -216,9 +216,9 @@ export class DraftExchange {
   #merge(note: NoteId, version: StampedNote): void {
     const own = this.#drafts.newest(note);
     if (own !== null && covers(own.clock, version.clock)) return this.#sendVersionDown(note, own, {});
-    const each = this.#drafts.beginFor(note, version);
-    if (each === null) return;
-    const { draft } = each;
+    const openDraft = this.#drafts.beginFor(note, version);
+    if (openDraft === null) return;
+    const { draft } = openDraft;
     const before = own === null ? null : draft.id;
     const { note: merged, findings } = this.#drafts.merge(note, version, draft.version, () =>
       this.#drafts.writer.nextStamp(),
@@ -231,8 +231,8 @@ export class DraftExchange {
       findings.filter(({ editors }) => editors.includes(this.#parts.self) || !editors.some(isNeighbour)),
     );
     this.#keepForAbsent(draft, findings);
-    this.#drafts.adopt(each, merged);
-    this.#publish(each, before, findings);
+    this.#drafts.adopt(openDraft, merged);
+    this.#publish(openDraft, before, findings);
   }
 
   /** Adopts the parent's version, or offers ours if it has steps that the parent lacks. */
@@ -256,17 +256,17 @@ export class DraftExchange {
 
   /** Handles a parent's version that is strictly newer than ours. */
   #followLater(note: NoteId, version: StampedNote, { follows = null, findings = [] }: VersionOptions): void {
-    const each = this.#drafts.beginFor(note, version);
-    if (each === null) return;
-    const { draft } = each;
+    const openDraft = this.#drafts.beginFor(note, version);
+    if (openDraft === null) return;
+    const { draft } = openDraft;
     // Any version other than the direct successor may already contain the edit in flight.
     if (follows !== draft.id && draft.waiting.sentEdit !== null) return this.#offer(note);
-    each.open.session.drafting.watch(this.#parts.host.now());
-    if (!this.#drafts.adopt(each, version)) return this.#offer(note);
+    openDraft.open.session.drafting.watch(this.#parts.host.now());
+    if (!this.#drafts.adopt(openDraft, version)) return this.#offer(note);
     this.#keepForAbsent(draft, findings);
     // The children have not seen this laptop's local steps.
     this.#sendVersionDown(note, version, { follows: draft.awaitsSequencer ? null : follows, findings });
-    this.#joinedParent(each);
+    this.#joinedParent(openDraft);
   }
 
   #joinedParent({ open, draft }: OpenDraft): void {
@@ -281,23 +281,23 @@ export class DraftExchange {
     if (edit.sequencer !== this.#neighbourhood.sequencer || this.#parts.host.nameOf(edit.editor) === null) return;
     if (edit.hops >= maxHops) return;
     if (parent !== null) return this.#neighbourhood.send(parent, { ...edit, hops: edit.hops + 1 });
-    const each = this.#draftAt(note, edit.base);
-    const step = each?.draft.order(edit, this.#drafts.writer, this.#parts.host.now()) ?? null;
+    const openDraft = this.#draftAt(note, edit.base);
+    const step = openDraft?.draft.order(edit, this.#drafts.writer, this.#parts.host.now()) ?? null;
     const own = this.#drafts.newest(note);
-    if (each !== null && step !== null) return void this.#apply(each, step);
+    if (openDraft !== null && step !== null) return void this.#apply(openDraft, step);
     if (own !== null) this.#neighbourhood.sendVersion(from, note, own);
     // If the rejected edit started a draft, don't leave that draft behind.
-    if (each?.draft.waiting.isEmpty === true) this.#drafts.endIfCommitted(each, 0);
+    if (openDraft?.draft.waiting.isEmpty === true) this.#drafts.endIfCommitted(openDraft, 0);
   }
 
   #takeStep(step: MessageOfType<'step'>): void {
     const { note, writer } = step;
     if (writer === this.#drafts.writer.name) return;
-    const each = this.#draftAt(note, step.base);
-    if (each !== null && this.#apply(each, step)) return this.advance(each.open);
+    const openDraft = this.#draftAt(note, step.base);
+    if (openDraft !== null && this.#apply(openDraft, step)) return this.advance(openDraft.open);
     const [{ parent }, own] = [this.#neighbourhood, this.#drafts.newest(note)];
     if (own !== null && hasSeen(own.clock, step)) return;
-    if (each?.draft.awaitsSequencer === true) this.#offer(note);
+    if (openDraft?.draft.awaitsSequencer === true) this.#offer(note);
     else if (parent !== null && this.#mayAsk(note, null))
       this.#neighbourhood.send(parent, { type: 'want', note, isWhole: false });
   }

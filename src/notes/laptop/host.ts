@@ -41,7 +41,7 @@ export interface LocalHost {
 }
 
 export type LocalEvent = { readonly note: NoteId } & (
-  | /** For the windows. `by`: the author of an edit that the log or a sequencer has ordered. */
+  | /** A text update for clients. `by` is the author of an edit that the log or a sequencer has ordered. */
     {
       readonly type: 'text';
       readonly epoch: string;

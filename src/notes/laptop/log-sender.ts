@@ -29,12 +29,13 @@ export class LogSender {
 
   /** Saves a session's change, and proposes it ahead of the fsync if its route and caller allow. */
   changed(open: NoteInUse, caller: EditCaller): void {
-    const isEarly = caller !== 'elsewhere' && routeOf(this.#contact.syncStateOf(open.session), 'key') === 'send-early';
+    const isEarly =
+      caller !== 'elsewhere' && routeOf(this.#contact.syncStateOf(open.session), 'keystroke') === 'send-early';
     const edit = isEarly ? open.session.log.takeSoleEdit() : null;
     if (edit === null) return this.#inUse.changed(open);
     open.proposal = edit;
     if (caller === 'awaits-commit') {
-      this.#inUse.changedWithoutPromise(open);
+      this.#inUse.changedWithDeferredSave(open);
       this.#propose(open, edit);
     } else {
       this.#inUse.changed(open);
@@ -51,7 +52,7 @@ export class LogSender {
     if (open?.session !== session) return;
     const syncState = this.#contact.syncStateOf(session);
     if (syncState === 'giving-way') this.#postpone(session);
-    if (routeOf(syncState, 'key') !== 'send') return;
+    if (routeOf(syncState, 'keystroke') !== 'send') return;
     const command = session.log.takeForSending();
     if (command === null) return;
     open.proposal = command;

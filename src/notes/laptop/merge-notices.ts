@@ -9,7 +9,7 @@ export class MergeNotices {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   /** Oldest first. */
-  readonly #toldAtMs = new Map<NoteId, number>();
+  readonly #notifiedAtMs = new Map<NoteId, number>();
 
   constructor(parts: LaptopParts, inUse: NotesInUse) {
     this.#parts = parts;
@@ -27,22 +27,22 @@ export class MergeNotices {
 
   /** `version` is the text that the note's waiting edits apply to. */
   tell(note: NoteId, version: StampedNote, findings: readonly MergeFinding[]): void {
-    if (findings.length === 0 || this.#wasJustTold(note)) return;
+    if (findings.length === 0 || this.#wasJustNotified(note)) return;
     const { host } = this.#parts;
     const open = this.#inUse.open.get(note);
     const { hasTwoVersions, doubtAt: at } = summarize(findings, version);
     if (!hasTwoVersions && at === null) return;
     const doubtAt = at === null ? null : (open?.session.localSelection({ anchor: at, head: at }).head ?? at);
-    this.#toldAtMs.set(note, host.now());
+    this.#notifiedAtMs.set(note, host.now());
     host.report({ type: 'merged', note, title: open?.title ?? version.title.text, hasTwoVersions, doubtAt });
   }
 
-  #wasJustTold(note: NoteId): boolean {
+  #wasJustNotified(note: NoteId): boolean {
     const nowMs = this.#parts.host.now();
-    for (const [each, atMs] of this.#toldAtMs) {
+    for (const [each, atMs] of this.#notifiedAtMs) {
       if (Math.abs(nowMs - atMs) < editTiming.sameReturnMs) break;
-      this.#toldAtMs.delete(each);
+      this.#notifiedAtMs.delete(each);
     }
-    return this.#toldAtMs.has(note);
+    return this.#notifiedAtMs.has(note);
   }
 }

@@ -37,7 +37,7 @@ export interface NoteInUse {
 }
 
 /** How many sessions with no clients or waiting commands are cached, for scripts that edit occasionally. */
-const idleSessions = 32;
+const maxIdleSessions = 32;
 
 /**
  * Manages the sessions of notes that have clients, waiting commands or a draft. Ending a session never loses
@@ -56,7 +56,7 @@ export class NotesInUse {
   /** Deleted notes whose changes in the outbox are all committed: see `checkBin`. */
   readonly #committedInBin = new Set<NoteId>();
   /** The session count above which idle sessions are evicted. */
-  #dropAt = idleSessions;
+  #dropAt = maxIdleSessions;
 
   constructor(parts: LaptopParts) {
     this.#parts = parts;
@@ -75,11 +75,11 @@ export class NotesInUse {
    * sent.
    */
   restore(entries: OutboxEntries, unsent: OutboxEntries): void {
-    for (const [note, kept] of savedSessions(entries)) {
+    for (const [note, saved] of savedSessions(entries)) {
       if (this.#committedInBin.has(note) && this.isPurged(note)) this.#parts.outbox.forget(note);
-      else this.#restoreNote(note, kept);
+      else this.#restoreNote(note, saved);
     }
-    for (const [note, kept] of savedSessions(unsent)) this.#reportUnsent(note, kept);
+    for (const [note, saved] of savedSessions(unsent)) this.#reportUnsent(note, saved);
   }
 
   /**
@@ -98,8 +98,8 @@ export class NotesInUse {
 
   /** Tries again to restore the commands of a note that was behind. */
   retry(note: NoteId): void {
-    const kept = this.#behind.get(note);
-    if (this.#behind.delete(note)) this.#restoreNote(note, kept);
+    const saved = this.#behind.get(note);
+    if (this.#behind.delete(note)) this.#restoreNote(note, saved);
   }
 
   /** Returns the next note that was read from the outbox or rescued. */
@@ -131,10 +131,10 @@ export class NotesInUse {
 
   /** Stops waiting for the log entries that the saved edits of a note need. Their text is offered as recovered text instead. */
   stopWaiting(note: NoteId): void {
-    const kept = this.#behind.get(note);
+    const saved = this.#behind.get(note);
     if (!this.#behind.delete(note)) return;
-    if (this.document(note) !== null) return this.#restoreNote(note, kept, { mustOpen: true });
-    this.#reportUnsent(note, kept);
+    if (this.document(note) !== null) return this.#restoreNote(note, saved, { mustOpen: true });
+    this.#reportUnsent(note, saved);
     this.#parts.outbox.forget(note);
   }
 
@@ -187,7 +187,7 @@ export class NotesInUse {
   }
 
   /** Like `changed`, but defers the write. See `OutboxWriter.saveLater`. */
-  changedWithoutPromise({ session }: NoteInUse): void {
+  changedWithDeferredSave({ session }: NoteInUse): void {
     this.#parts.outbox.saveLater(session);
     this.#parts.host.report({ type: 'changed', note: session.note });
   }
@@ -199,7 +199,7 @@ export class NotesInUse {
   confirmed(open: NoteInUse, index: number): void {
     const { note, settledCount: upTo } = open.session;
     this.#parts.host.report({ type: 'settled', note, upTo, result: index });
-    this.changedWithoutPromise(open);
+    this.changedWithDeferredSave(open);
   }
 
   emit({ session }: NoteInUse, change: DocumentChange, by?: EditorId): void {
@@ -243,10 +243,10 @@ export class NotesInUse {
    * @param isSettled true if those changes were committed, or are already in another note's draft
    */
   purged(note: NoteId, index: number, isSettled: boolean): void {
-    const kept = this.#behind.get(note);
+    const saved = this.#behind.get(note);
     this.#behind.delete(note);
     const open = this.#open.get(note);
-    if (open === undefined) return kept === undefined ? this.forgetIfSaved(note) : this.#rescueSaved(note, kept);
+    if (open === undefined) return saved === undefined ? this.forgetIfSaved(note) : this.#rescueSaved(note, saved);
     const { session, title } = open;
     if (session.hasOwnChanges && !isSettled) this.#rescue(note, title, session.text.toString());
     this.#end(session, session.isDeleted ? index : 'note-deleted');
@@ -280,12 +280,12 @@ export class NotesInUse {
   dropIdle(): void {
     if (this.#open.size <= this.#dropAt) return;
     for (const [note, open] of this.#open) {
-      if (this.#open.size <= idleSessions) break;
+      if (this.#open.size <= maxIdleSessions) break;
       if (open.clients === 0 && !open.session.isWaiting && !this.#parts.outbox.isDeferred(note))
         this.#open.delete(note);
     }
     // Raise the threshold, to avoid rescanning thousands of drafts for every new session.
-    this.#dropAt = Math.floor(this.#open.size / idleSessions) + Math.max(idleSessions, this.#open.size) - 1;
+    this.#dropAt = Math.floor(this.#open.size / maxIdleSessions) + Math.max(maxIdleSessions, this.#open.size) - 1;
   }
 
   newEpoch(): string {
@@ -305,26 +305,26 @@ export class NotesInUse {
     host.report({ type: 'changed', note });
   }
 
-  #restoreNote(note: NoteId, kept: unknown, options = { mustOpen: false }): void {
-    const open = this.#begin(note, kept, options);
+  #restoreNote(note: NoteId, saved: unknown, options = { mustOpen: false }): void {
+    const open = this.#begin(note, saved, options);
     if (open === null) {
       // If the log hasn't reached the note's creation or base version yet, the commands have to wait.
-      if (this.isPurged(note)) this.#rescueSaved(note, kept);
-      else this.#behind.set(note, kept);
+      if (this.isPurged(note)) this.#rescueSaved(note, saved);
+      else this.#behind.set(note, saved);
     } else if (open.session.isWaiting || open.session.log.late !== null) this.#arrived.push(open);
     else {
       // Clean up records that are already committed, or that a crash left behind.
-      if (unsentText(kept) !== null || this.#parts.outbox.hasRecords(note)) this.#parts.outbox.save(open.session);
+      if (unsentText(saved) !== null || this.#parts.outbox.hasRecords(note)) this.#parts.outbox.save(open.session);
       this.leaveIfDeleted(open);
       this.dropIdle();
     }
   }
 
   /** If no base text was saved, the waiting changes are all that remains of the note. */
-  #rescueSaved(note: NoteId, kept: unknown): void {
-    const text = savedText(kept) ?? unsentText(kept);
-    const wasCommitted = containedEdit(this.#parts.notes.tombstone(note), soleSentEdit(kept));
-    if (text !== null && !wasCommitted) this.#rescue(note, savedTitle(kept) ?? '', text);
+  #rescueSaved(note: NoteId, saved: unknown): void {
+    const text = savedText(saved) ?? unsentText(saved);
+    const wasCommitted = containedEdit(this.#parts.notes.tombstone(note), soleSentEdit(saved));
+    if (text !== null && !wasCommitted) this.#rescue(note, savedTitle(saved) ?? '', text);
     this.#parts.outbox.forget(note);
   }
 

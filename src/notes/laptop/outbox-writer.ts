@@ -45,7 +45,7 @@ export class OutboxWriter {
   #whenCached: (() => void)[] = [];
   #afterNext: (() => void)[] = [];
   /** Null when no write is in progress. */
-  #afterPresent: (() => void)[] | null = null;
+  #afterCurrent: (() => void)[] | null = null;
 
   constructor(host: Pick<LocalHost, 'now' | 'wantsWrite'>) {
     this.#host = host;
@@ -135,8 +135,8 @@ export class OutboxWriter {
   /** Runs `effect` once all changes so far are on disk. Effects run in order. */
   afterWrite(effect: () => void): void {
     if (this.#changed.size > 0) this.#afterNext.push(effect);
-    else if (this.#afterPresent === null) effect();
-    else this.#afterPresent.push(effect);
+    else if (this.#afterCurrent === null) effect();
+    else this.#afterCurrent.push(effect);
   }
 
   /** Runs `effect` once the next write reaches the OS page cache, before the fsync. */
@@ -159,7 +159,7 @@ export class OutboxWriter {
     const cached = (): void => early.splice(0).forEach((effect) => effect());
     const write = { found: this.#found, records, cached };
     this.#writing = this.#changed;
-    [this.#afterPresent, this.#afterNext, this.#found] = [this.#afterNext, [], []];
+    [this.#afterCurrent, this.#afterNext, this.#found] = [this.#afterNext, [], []];
     this.#changed = new Map(); // after `clear`, V8 would keep the entries until it collects the whole heap
     return write;
   }
@@ -167,8 +167,8 @@ export class OutboxWriter {
   written(): void {
     this.#writing = new Map();
     // An effect may append more effects during this loop.
-    for (const effect of this.#afterPresent ?? []) effect();
-    this.#afterPresent = null;
+    for (const effect of this.#afterCurrent ?? []) effect();
+    this.#afterCurrent = null;
   }
 
   #trackWaiting(note: NoteId, session: NoteSession | null): void {

@@ -5,7 +5,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
 import type { OutboxWriter } from './outbox-writer.ts';
 
-const rememberedNotes = 200;
+const maxRememberedNotes = 200;
 
 /**
  * Remembers, across restarts, which drafts the log has rejected. They have already been saved as recovered text, and
@@ -35,7 +35,7 @@ export class RejectedDrafts {
   add(note: NoteId, { clock }: StampedNote): void {
     this.#clocks.delete(note);
     this.#clocks.set(note, clock);
-    for (const oldest of [...this.#clocks.keys()].slice(0, -rememberedNotes)) this.#clocks.delete(oldest);
+    for (const oldest of [...this.#clocks.keys()].slice(0, -maxRememberedNotes)) this.#clocks.delete(oldest);
     this.#outbox.put(rejectedKey, encodeJson(Array.from(this.#clocks, ([id, steps]) => [id, [...steps]])));
   }
 }

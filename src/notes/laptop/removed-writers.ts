@@ -44,9 +44,9 @@ export class RemovedWriters {
   }
 
   /** Saves the withheld lines as recovered text, and returns the command that informs the other members. */
-  withhold(note: NoteId, brought: StampedNote, { version, editors, text }: CleanedDraft): WithheldLines {
+  withhold(note: NoteId, candidate: StampedNote, { version, editors, text }: CleanedDraft): WithheldLines {
     const { host, outbox } = this.#parts;
-    const title = version.title.text || brought.title.text;
+    const title = version.title.text || candidate.title.text;
     const names = editors.map((editor) => host.nameOf(editor) ?? '?');
     if (text !== '') outbox.keep({ note, title, text, removed: names });
     return { type: 'withhold-lines', note, title, names, text: text.length > maxWithheldLength ? '' : text };

@@ -4,7 +4,7 @@ import type { EditorId, NoteId } from '../types.ts';
 interface Race {
   /** How many races each laptop has lost since the note was last merged. */
   readonly losses: Map<EditorId, { readonly count: number; readonly atMs: number }>;
-  turn: { readonly bringer: EditorId; readonly sinceMs: number; readonly durationMs: number } | null;
+  turn: { readonly proposer: EditorId; readonly sinceMs: number; readonly durationMs: number } | null;
 }
 
 /** A laptop that has lost only once might not retry, because the winning merge may have included its draft. */
@@ -29,17 +29,17 @@ export class RightOfWay {
     return (this.#holderOf(note, nowMs) ?? this.#self) !== this.#self;
   }
 
-  lostRace(note: NoteId, bringer: EditorId, nowMs: number): void {
-    if ((this.#holderOf(note, nowMs) ?? bringer) !== bringer) return;
+  lostRace(note: NoteId, proposer: EditorId, nowMs: number): void {
+    if ((this.#holderOf(note, nowMs) ?? proposer) !== proposer) return;
     const race: Race = this.#races.get(note) ?? { losses: new Map(), turn: null };
     this.#races.set(note, race);
     const { shortest, longest } = editTiming.rightOfWayMs;
-    const last = race.losses.get(bringer);
+    const last = race.losses.get(proposer);
     const attemptMs = Math.abs(nowMs - (last?.atMs ?? -Infinity));
     const count = last !== undefined && attemptMs < longest ? last.count + 1 : 1;
-    race.losses.set(bringer, { count, atMs: nowMs });
+    race.losses.set(proposer, { count, atMs: nowMs });
     const durationMs = Math.min(longest, Math.max(shortest, 2 * attemptMs));
-    race.turn = count >= minLosses && count <= maxLosses ? { bringer, sinceMs: nowMs, durationMs } : null;
+    race.turn = count >= minLosses && count <= maxLosses ? { proposer, sinceMs: nowMs, durationMs } : null;
   }
 
   /** Called when the log accepts a merge or rejects it permanently. */
@@ -49,6 +49,6 @@ export class RightOfWay {
 
   #holderOf(note: NoteId, nowMs: number): EditorId | null {
     const turn = this.#races.get(note)?.turn ?? null;
-    return turn !== null && Math.abs(nowMs - turn.sinceMs) < turn.durationMs ? turn.bringer : null;
+    return turn !== null && Math.abs(nowMs - turn.sinceMs) < turn.durationMs ? turn.proposer : null;
   }
 }

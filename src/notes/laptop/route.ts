@@ -29,7 +29,7 @@ export type SyncState =
  */
 interface Routes {
   /** A user or script makes an edit. */
-  readonly key: 'send' | 'send-early' | 'hold' | 'draft' | 'send-to-stand-in';
+  readonly keystroke: 'send' | 'send-early' | 'hold' | 'draft' | 'send-to-stand-in';
   /** An edit has waited for `lateAnswerMs`. */
   readonly late: 'hold' | 'draft';
   /** Another laptop's edit is committed. The waiting edits are rebased unless they become a draft. */
@@ -61,51 +61,57 @@ export type EditCaller =
 
 export const routes: Readonly<Record<SyncState, Routes>> = {
   following: {
-    key: 'send',
+    keystroke: 'send',
     late: 'hold',
     news: 'draft-if-line-is-harmed',
     snapshot: 'draft-if-history-is-missing',
     restart: 'draft-if-late',
   },
   'at-rest': {
-    key: 'send-early',
+    keystroke: 'send-early',
     late: 'hold',
     news: 'draft-if-line-is-harmed',
     snapshot: 'draft-if-history-is-missing',
     restart: 'draft-if-late',
   },
   delayed: {
-    key: 'send',
+    keystroke: 'send',
     late: 'hold',
     news: 'draft-if-word-is-touched',
     snapshot: 'draft-if-note-changed',
     restart: 'draft-if-late',
   },
   'giving-way': {
-    key: 'hold',
+    keystroke: 'hold',
     late: 'hold',
     news: 'draft-if-word-is-touched',
     snapshot: 'draft-if-note-changed',
     restart: 'draft-if-late',
   },
   slow: {
-    key: 'hold',
+    keystroke: 'hold',
     late: 'hold',
     news: 'draft-if-word-is-touched',
     snapshot: 'draft-if-note-changed',
     restart: 'draft-if-late',
   },
   interrupted: {
-    key: 'hold',
+    keystroke: 'hold',
     late: 'draft',
     news: 'draft-if-word-is-touched',
     snapshot: 'draft-if-note-changed',
     restart: 'draft-if-late',
   },
-  outdated: { key: 'hold', late: 'draft', news: 'draft', snapshot: 'draft-if-note-changed', restart: 'draft-if-late' },
-  cut: { key: 'draft', late: 'draft', news: 'draft', snapshot: 'draft-if-note-changed', restart: 'draft' },
+  outdated: {
+    keystroke: 'hold',
+    late: 'draft',
+    news: 'draft',
+    snapshot: 'draft-if-note-changed',
+    restart: 'draft-if-late',
+  },
+  cut: { keystroke: 'draft', late: 'draft', news: 'draft', snapshot: 'draft-if-note-changed', restart: 'draft' },
   'among-neighbours': {
-    key: 'send-to-stand-in',
+    keystroke: 'send-to-stand-in',
     late: 'draft',
     news: 'hold',
     snapshot: 'draft-if-note-changed',

@@ -49,13 +49,13 @@ export class KeptPositions {
     const start = arrived.reduce((text, { changes }) => applyChanges(changes, text), base);
 
     let [theirs, length] = [ChangeSet.empty(start.length), base.length];
-    let underWay: readonly Edit[] = arrived;
+    let inFlight: readonly Edit[] = arrived;
     for (const edit of missed) {
       const changes = parseChanges(edit.changes, length);
       if (changes === null) return false;
       length = changes.newLength;
-      const rebased = isSent(edit) ? null : rebaseAll(underWay, { changes, continues: edit.continues });
-      underWay = rebased?.edits ?? [];
+      const rebased = isSent(edit) ? null : rebaseAll(inFlight, { changes, continues: edit.continues });
+      inFlight = rebased?.edits ?? [];
       if (rebased === null && length !== theirs.newLength) return false;
       if (rebased !== null) theirs = theirs.compose(rebased.accepted.changes);
     }

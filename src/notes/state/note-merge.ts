@@ -99,18 +99,18 @@ export function judgeDraft(
 
   const byLine = changeBetween(committed, merged);
   const changes = rules.followsSplitLines ? acrossLines(byLine, committed.text) : byLine;
-  const bringer: EditName = { editor: context.member, sequence: 0, atMs: validTime(command.atMs) };
+  const proposer: EditName = { editor: context.member, sequence: 0, atMs: validTime(command.atMs) };
   const authored = delta.versions.map((version) => {
     const edits = version.edits.filter(({ editor }) => isKnown(editor));
-    return { ...version, edits: edits.length > 0 ? edits : [bringer] };
+    return { ...version, edits: edits.length > 0 ? edits : [proposer] };
   });
   const indexes = draft.indexes.filter((index) => index > note.revisions.newestIndex);
-  const edits = authored.length > 0 ? authored.flatMap((version) => version.edits) : [bringer];
+  const edits = authored.length > 0 ? authored.flatMap((version) => version.edits) : [proposer];
   const versions = (isAhead ? separateVersions(authored, indexes, committed.text, merged.text) : null) ?? [
     { ...authorship(edits), index: context.index, before: committed.text, changes },
   ];
   const isRenamed = merged.title.text !== committed.title.text;
-  const renaming = merged.title.edit !== null && isKnown(merged.title.edit.editor) ? merged.title.edit : bringer;
+  const renaming = merged.title.edit !== null && isKnown(merged.title.edit.editor) ? merged.title.edit : proposer;
   const last = changes.empty ? (isRenamed || isNew ? renaming : undefined) : edits.at(-1);
   const usedUp = delta.repeated
     .filter(({ edit, wasProposed }) => wasProposed && isKnown(edit.editor))

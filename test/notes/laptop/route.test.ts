@@ -7,10 +7,10 @@ it('the table of routes in the docs is that of the code', () => {
   const table = page.split('\n\n').find((block) => block.startsWith('| Sync state'))!;
   const rows = table.split('\n').slice(2);
   const documented = rows.map((row) => {
-    const [, standing, , key, late, news, snapshot, restart] = row
+    const [, standing, , keystroke, late, news, snapshot, restart] = row
       .split('|')
       .map((cell) => cell.trim().replaceAll(' ', '-'));
-    return [standing, { key, late, news, snapshot, restart }];
+    return [standing, { keystroke, late, news, snapshot, restart }];
   });
   expect(Object.fromEntries(documented)).toEqual(routes);
 });

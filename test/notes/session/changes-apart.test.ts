@@ -5,7 +5,7 @@ import { note } from '../support/commands.ts';
 import { Random, seeds } from '../support/random.ts';
 
 const { historyLength } = limits;
-const apartMs = 4_000;
+const offlineMs = 4_000;
 beforeEach(
   () => void vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout'], now: new Date(2026, 2, 14, 9, 30) }),
 );
@@ -138,7 +138,7 @@ it.each([1, 2])('at feature level %i, a few seconds apart keep two changes of on
   ana.isConnected = false;
   ana.windows[0]!.dispatch({ changes: { from: 12, to: 16, insert: 'eight' } });
   bo.windows[0]!.dispatch({ changes: { from: 12, to: 16, insert: 'ten' } });
-  await laptops.wait(apartMs);
+  await laptops.wait(offlineMs);
   expect(await laptops.meet()).toMatch(
     /^Ana:\nShared:(ten\n> \*\*Ana · 2026-03-14 09:30\*\*\n> Shared:eight|eight\n.*Bo.*\n> Shared:ten)\n\nBo:$/,
   );
@@ -157,7 +157,7 @@ it.each(seeds(20))('two laptops that return together keep both versions whole (R
     if (random.chance(0.5)) laptops.type(member, member === ana ? 'Ana' : 'Bo');
     for (const letter of word) laptops.type(member, 'Shared', letter);
   }
-  await laptops.wait(apartMs);
+  await laptops.wait(offlineMs);
   expect((await laptops.meet()).match(/six|ten/g)?.sort()).toEqual(['six', 'ten']);
 });
 
@@ -176,7 +176,7 @@ it.each(seeds(4))('two people who type over the same word get two versions (RAFT
     await laptops.settle();
     laptops.type(member, 'Shared', rest);
   }
-  await laptops.wait(apartMs);
+  await laptops.wait(offlineMs);
   expect((await laptops.meet()).match(/Shared:.*/g)?.sort()).toEqual(['Shared:six', 'Shared:ten']);
 });
 
@@ -188,7 +188,7 @@ it('a person who types during a merge by line continues in the own version', asy
   ana.isConnected = false;
   window.dispatch({ changes: { from: 16, insert: ' eig' }, selection: { anchor: 20 } });
   laptops.type(bo, 'Bo', ' ten');
-  await laptops.wait(apartMs);
+  await laptops.wait(offlineMs);
   await laptops.meet();
   window.dispatch(window.state.replaceSelection('ht'));
   expect(await laptops.settle()).toMatch(/\nBo: ten\n.*\n> Bo: eight\n$/);

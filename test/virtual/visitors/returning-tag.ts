@@ -6,7 +6,7 @@ export const waysBack = ['doubt', 'two versions', 'history', 'bin'] as const;
 type WayBack = (typeof waysBack)[number];
 
 /** After a shorter break, edits merge by position. */
-const apartMs = 8_000;
+const offlineMs = 8_000;
 const offer = 'We offer 12,000 for the tents #work';
 
 /** A note has lost `#work` and has a secret. The tag then comes back, although nobody types it. No method moves the time. */
@@ -26,7 +26,7 @@ export class ReturningTag {
     await colleague.call('notes.read', { note, linearizable: true });
     if (way !== 'history') {
       office.arrange(colleague === bo ? 'AC' : 'AB');
-      await office.time.delay(apartMs);
+      await office.time.delay(offlineMs);
       await scene.#replace(colleague, '12,000', '13,000');
     }
     if (way === 'history') await owner.call('tags.remove', { tag: 'work', notes: [note] });
@@ -47,7 +47,7 @@ export class ReturningTag {
 
   /** Resolves when the owner has the change of the colleague. */
   async meet(): Promise<void> {
-    await this.#office.time.delay(apartMs);
+    await this.#office.time.delay(offlineMs);
     this.#office.arrange('ABC');
     await this.#until(async () => (await this.#textOn(this.#owner).catch(() => '')).includes('13,000'));
   }

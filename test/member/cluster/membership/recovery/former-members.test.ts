@@ -9,7 +9,7 @@ const realLaptops = new Laptops();
 afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 /** Ends the others, lets Ana go on alone, and starts the others again. */
-async function goOnWithout(
+async function recoverWithout(
   room: Laptops,
   ana: MemberProcess,
   others: readonly MemberProcess[],
@@ -49,7 +49,7 @@ it('after a recovery, a guest returns only with an approval or a new invite, and
   await Promise.all(guests.map((guest) => guest.call('joinByInvite', { link: old.link })));
   await everyoneVotes([ana, ...guests]);
   await Promise.all(guests.map(untilCommitsAreStored));
-  const [bo, chen] = (await goOnWithout(realLaptops, ana, guests)) as [MemberProcess, MemberProcess];
+  const [bo, chen] = (await recoverWithout(realLaptops, ana, guests)) as [MemberProcess, MemberProcess];
   expect((await ana.now()).cluster?.recovery?.former).toMatchObject([{ needsApproval: true }, { needsApproval: true }]);
 
   await rejoin(bo);
@@ -81,7 +81,7 @@ it('blocked laptops must ask like strangers, and keep their old notes after a re
   await writeNote(ana, 'Camp', 'tent');
   for (const other of others) await notesOf(other);
   await laptops.pass(3_000); // a member stores its commit index a moment after the commit
-  const [bo] = (await goOnWithout(laptops, ana, others.slice(0, 2))) as [MemberProcess];
+  const [bo] = (await recoverWithout(laptops, ana, others.slice(0, 2))) as [MemberProcess];
   await Promise.all(others.map((other) => ana.call('remove', { members: [idOf(other)] })));
   expect((await ana.now()).cluster?.recovery?.former).toEqual([]);
 
