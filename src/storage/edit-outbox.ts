@@ -21,15 +21,13 @@ export interface OutboxOptions {
 }
 
 /**
- * Opens the outbox in `outbox/` of a locked data directory, and creates it if necessary. An unfinished write at the end
- * of the journal is cut off.
- *
- * The file `journal` (journal-file.ts) contains these records:
+ * Opens or creates the outbox in the `outbox/` folder of a locked data directory, truncating any torn write at the end
+ * of the journal. The `journal` file (journal-file.ts) contains these records:
  *
  *     put    = 1 (u8) · length of key u32, little-endian · key, UTF-8 · value
  *     delete = 2 (u8) · length of key u32, little-endian · key, UTF-8
  *
- * @throws OutboxDamagedError, NewerFormatError; then nothing is changed
+ * @throws OutboxDamagedError, NewerFormatError, without modifying anything
  */
 export async function openOutbox(
   directory: string,

@@ -48,7 +48,7 @@ export interface SessionOptions {
 }
 
 /**
- * Each phase is a new object. The answer to a call counts only while the phase of the call lasts.
+ * Each phase is a new object. A response is ignored if the phase has changed since the call.
  *
  *     opening ──▶ open ◀──▶ reopening      Each of them can lead to `failed` or `deleted`, and `rest` leads back to `opening`.
  */

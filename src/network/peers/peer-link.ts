@@ -64,19 +64,19 @@ interface OpenStream {
 }
 
 /**
- * Keeps the raft stream with one other member open.
+ * Keeps the raft stream to one other member open.
  *
- * - **Opening.** The smaller PeerId opens the stream, so that there is never one in each direction. If the stream is
- *   missing, the other side says hello, and dials for this if necessary. The smaller PeerId then opens the stream over
- *   that connection. One side that knows the other's address is therefore enough.
- * - **Ready.** The acceptor sends an empty frame first. The stream counts as open only after this frame, because a dialer
- *   learns later that its connection was rejected.
- * - **Overdue.** A silent stream ends after 5 s (see `KeepAlive`), or as soon as a relay reaches the peer. If the Wi-Fi of
- *   either laptop only stalls, no relay does, and the stream stays.
- * - **Relayed.** While the stream runs through a relay, both sides keep dialing. A stream on a direct connection then
- *   replaces it.
- * - **Many links.** A laptop in a large cluster spreads its handshakes over some seconds, except with a peer that it has a
- *   frame for, such as a follower of this leader.
+ * - **Opening.** The side with the smaller PeerId opens the stream, so there is never one in each direction. If the
+ *   stream is missing, the other side sends a hello, dialling if necessary, and the smaller PeerId opens the stream
+ *   over that connection. Only one side therefore needs to know the other's address.
+ * - **Ready.** The acceptor sends an empty frame first. The stream only counts as open after that frame, because a
+ *   dialler doesn't learn straight away that its connection was rejected.
+ * - **Overdue.** A silent stream is closed after 5 s (see `KeepAlive`), or as soon as a relay reaches the peer. If
+ *   either laptop's Wi-Fi has merely stalled, no relay gets through either, and the stream stays open.
+ * - **Relayed.** While the stream runs through a relay, both sides keep dialling, and switch to a direct connection
+ *   once one succeeds.
+ * - **Many links.** In a large cluster, a laptop staggers its handshakes over several seconds, except with peers that
+ *   it has a frame for, such as a leader's followers.
  */
 export class PeerLink {
   readonly #opensStream: boolean;

@@ -1,11 +1,11 @@
 /**
- * Recognises the log of release 0.1. Its frames and records are those of today, but its commands are not, so only
- * the conversion may read it.
+ * Recognises a log written by 0.1. Its frames and records match the current format but its commands don't, so only the
+ * conversion may read it.
  *
  *     header = magic (8 bytes) · 2 u32 · number u32 · salt u32 · CRC-32C of the 20 bytes before u32
  *              · last check of the previous segment u32 · CRC-32C of the 28 bytes before u32
  *
- * The next release counted from 1 again, so the checksums identify this header, and not the number alone.
+ * The next release restarted format numbers at 1, so this header is identified by its checksums as well as its number.
  */
 import { nullIfMissing } from '../errors.ts';
 import { crc32c } from '../files/crc32c.ts';

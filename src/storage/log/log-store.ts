@@ -46,13 +46,13 @@ export interface OpenedLog {
 }
 
 /**
- * Opens the log in `log/` of a locked data directory, and creates it if necessary.
+ * Opens or creates the log in the `log/` folder of a locked data directory. The log consists of segments
+ * (segment-format.ts), whose frames contain records (record-format.ts).
  *
- * The log consists of segments (segment-format.ts), whose frames contain records (record-format.ts). Writes are atomic.
- * An interrupted write at the end is cut off, because it was never acknowledged. Any other error is damage. The seal
- * (log-seal.ts) detects a missing end.
+ * Writes are atomic. A torn write at the end is truncated, since it was never acknowledged, and any other error is
+ * corruption. The seal (log-seal.ts) detects a missing tail.
  *
- * @throws LogDamagedError, NewerFormatError; then nothing is changed
+ * @throws LogDamagedError, NewerFormatError, without modifying anything
  */
 export async function openLogStore(directory: string, options: LogStoreOptions = {}): Promise<OpenedLog> {
   const { files = nodeFiles } = options;

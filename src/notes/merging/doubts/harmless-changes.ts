@@ -24,7 +24,7 @@ const itemSeparator = /^\s*(?:[,，、&和]|and\b)|(?:[,，、&和]|\band)\s*$/;
 
 /**
  *     one side                           the other side
- *     mends a typing error               anything
+ *     fixes a typo                       anything
  *     ticks a task                       adds a detail at its end, but no further task
  *     adds or removes an item of a list  does the same
  *     replaces a word in several lines   adds words at the end

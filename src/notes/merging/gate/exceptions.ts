@@ -11,12 +11,12 @@ import type { TouchedLines } from './touched-lines.ts';
 import { countedWords, WordCounts } from './word-counts.ts';
 
 /**
- * Returns the words that only seem to be added by `side`, because the other side has had them, and so may have deleted them:
+ * Returns the words that `side` only appears to have added. The other side has seen them, and so may have deleted them:
  *
- * - `side` has moved a line that the other side has deleted.
- * - Two rooms have made the same merge, and a person in the other room has settled it.
- * - An unanswered edit has reached `side`, and its author has changed it since.
- * - An early merge of `side` has repeated the beginning of an entry, and is undone.
+ * - `side` moved a line that the other side deleted.
+ * - Two partitions performed the same merge, and someone in the other one resolved it.
+ * - An unacknowledged edit reached `side`, and its author has changed it since.
+ * - An early merge on `side` duplicated the start of an entry, and is being undone.
  */
 export function knownWords(places: readonly LinePlace[], side: Side, plain: PlainMerge): WordCounts {
   const { histories, notes } = plain;

@@ -1,10 +1,11 @@
 /**
- * Every merge of a laptop passes this gate. Whatever the rules propose, the result has these invariants:
+ * Every merge that a laptop performs passes through this gate, which enforces four invariants whatever the rules
+ * propose:
  *
- * 1. Each line that differs from the plain merge by stamps has the merge's stamp.
- * 2. Words that both sides have stay, and so do words that one side added. No word appears that neither side has.
+ * 1. Every line that differs from the plain, stamp-based merge carries this merge's stamp.
+ * 2. Words that both sides have, or that one side added, are kept. No word appears that neither side has.
  * 3. Lines that both sides have in the same order keep that order.
- * 4. The IDs of each side keep their order.
+ * 4. Each side's line IDs keep their order.
  */
 import { covers, isLogWriter, newestStamp, type VersionVector, type Stamp } from '../../stamps/version-vector.ts';
 import { joinEarlier } from '../../stamps/earlier-lines.ts';

@@ -5,7 +5,7 @@
  *     1       1         1         1      both sides have the word
  *     1       0         1         0      one has deleted it
  *     0       1         0         1      one has added it
- *     0       1         1         1      both have added it: equal lines and equal changes stand once
+ *     0       1         1         1      both have added it: identical lines and changes are deduplicated
  *     2       1         1         0      each has deleted another one, but see `two-copies.ts`
  */
 import type { StampedLine } from '../../stamps/lines.ts';

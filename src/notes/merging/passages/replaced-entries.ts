@@ -1,11 +1,11 @@
 /**
- * A tick belongs to its task, and a value to its row. If the other side has put another task or row into the line, merging would
- * state something that nobody wrote.
+ * A tick belongs to its task, and a value to its row. If the other side replaced that task or row with a different one,
+ * merging would state something that nobody wrote.
  *
  *     base                  side 0                  side 1                result
  *     - [ ] Buy milk        - [ ] Call the bank     - [x] Buy milk        both tasks, and a notice
  *     - [ ] Book the bus    - [ ] Cancel the bus    - [x] Book the bus    - [x] Cancel the bus, and a notice
- *     | Ana | 12 |          | Eva | 12 |            | Ana | 15 |          two versions of the whole row
+ *     | Ana | 12 |          | Eva | 12 |            | Ana | 15 |          a conflict on the whole row
  */
 import { wordsOf } from '../../text/tokens.ts';
 import { isReplaced } from '../words/likeness.ts';

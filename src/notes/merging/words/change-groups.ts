@@ -95,13 +95,14 @@ function combinedText(base: readonly string[], a: WordChange, b: WordChange): st
 const separator = /^\s*[,;，、；]/;
 
 /**
- * Two insertions at one place both stay. If the longer one begins with the shorter one, a whole entry or sentence counts once, and
- * a part of one is a choice (null), except in an enumeration. Two answers after a colon are a choice too.
+ * Two insertions at the same position are both kept. If one is a prefix of the other, a complete entry or sentence is
+ * deduplicated, while a partial one is a conflict (null), except in a comma-separated list. Two answers after a colon
+ * also conflict.
  *
  *     Coming: Ana    “, Chris” and “, Christina”    Coming: Ana, Chris, Christina
  *     Coming: Ana    “, Bo” and “, Bo, Chen”        Coming: Ana, Bo, Chen
- *     Parking?       “ no” and “ no problem”        a choice
- *     Price:         “ 10” and “ 25”                a choice
+ *     Parking?       “ no” and “ no problem”        a conflict
+ *     Price:         “ 10” and “ 25”                a conflict
  */
 function bothInsertions(previous: string, texts: Both<string>): string | null {
   const [short, long] = texts[0].length < texts[1].length ? texts : [texts[1], texts[0]];
