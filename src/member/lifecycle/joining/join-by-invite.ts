@@ -240,7 +240,7 @@ export function joiningError(reason: InviteFailure, clusterName: string, isForRo
         'This invite was revoked, or was created before this laptop was removed. Ask for a new one.',
       );
     case 'not-known':
-      return new ApiError('unrecognisen-invite', `The reachable laptops in ${clusterName} do not know this invite.`);
+      return new ApiError('unknown-invite', `The reachable laptops in ${clusterName} do not know this invite.`);
     case 'unreachable':
       return new ApiError(
         'unreachable',
