@@ -28,9 +28,13 @@ async function switchTo({ page }: DesktopApp, language: string): Promise<void> {
 }
 
 async function save(screenshot: Buffer, name: string): Promise<void> {
+  await savePng(palettePng(readPng(screenshot)), name);
+}
+
+export async function savePng(png: Buffer, name: string): Promise<void> {
   const file = join(projectDirectory, 'docs', 'pictures', `${name}.png`);
   await mkdir(dirname(file), { recursive: true });
-  await writeFile(file, palettePng(readPng(screenshot)));
+  await writeFile(file, png);
   console.log(file);
 }
 

@@ -6,6 +6,7 @@ import { everyoneVotes, joinAt, type MemberProcess } from '../../member/support/
 import { appendText, readText } from '../../member/support/notes.ts';
 import { Desktop, type DesktopApp } from '../support/desktop.ts';
 import { takeGuidePictures, takePicture } from './camera.ts';
+import { recordFailover } from './failover.ts';
 import { labels, lodging, meeting, pastWriting, report, trip } from './field-notes.ts';
 
 interface Team {
@@ -19,6 +20,7 @@ const dialog = 'dialog[open]';
 process.env['TZ'] = zoneOfTheAfternoon();
 const desktop = new Desktop();
 try {
+  await recordFailover(desktop);
   const team = await gather();
   await showNote(team);
   await showHistory(team);

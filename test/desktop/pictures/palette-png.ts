@@ -9,25 +9,61 @@ const maxColours = 256;
 /** A colour with this many pixels fills an area, so it stays exact. */
 const areaPixels = 2_000;
 
-export function palettePng({ width, height, pixels }: Picture): Buffer {
-  const bytes = Buffer.from(pixels);
-  const codes = Array.from({ length: width * height }, (_, pixel) => bytes.readUIntBE(4 * pixel, 3));
+export interface AnimationFrame {
+  readonly picture: Picture;
+  readonly durationMs: number;
+}
+
+export function palettePng(picture: Picture): Buffer {
+  const { header, compress } = encoderFor([picture]);
+  return Buffer.concat([header, chunk('IDAT', compress(picture)), chunk('IEND', Buffer.alloc(0))]);
+}
+
+/** Returns a looping APNG. All frames must have the same size. */
+export function animatedPng(frames: readonly AnimationFrame[]): Buffer {
+  const { header, compress } = encoderFor(frames.map(({ picture }) => picture));
+  const chunks = [header, chunk('acTL', Buffer.concat([uint32(frames.length), uint32(0)]))];
+  let sequence = 0;
+  const numbered = (type: string, ...data: Buffer[]): Buffer =>
+    chunk(type, Buffer.concat([uint32(sequence++), ...data]));
+  for (const [index, { picture, durationMs }] of frames.entries()) {
+    const region = [picture.width, picture.height, 0, 0].map(uint32);
+    const fractionOfSecond = uint32(durationMs * 2 ** 16 + 1000);
+    const replacePreviousFrame = Buffer.from([0, 0]);
+    chunks.push(numbered('fcTL', ...region, fractionOfSecond, replacePreviousFrame));
+    chunks.push(index === 0 ? chunk('IDAT', compress(picture)) : numbered('fdAT', compress(picture)));
+  }
+  return Buffer.concat([...chunks, chunk('IEND', Buffer.alloc(0))]);
+}
+
+/** Chooses one palette for all pictures. */
+function encoderFor(pictures: readonly Picture[]): { header: Buffer; compress: (picture: Picture) => Buffer } {
+  const { width, height } = pictures[0]!;
   const counts = new Map<number, number>();
-  for (const code of codes) counts.set(code, (counts.get(code) ?? 0) + 1);
+  for (const picture of pictures)
+    for (const code of codesOf(picture)) counts.set(code, (counts.get(code) ?? 0) + 1 / pictures.length);
   const palette = paletteFor(counts);
   const indexes = new Map([...counts.keys()].map((code) => [code, nearestIn(palette, colourOf(code))]));
-
-  // Each row begins with the number of its filter, and 0 is none.
-  const rows = Buffer.alloc(height * (width + 1));
-  for (const [pixel, code] of codes.entries()) rows[pixel + Math.floor(pixel / width) + 1] = indexes.get(code) ?? 0;
   const eightBitsWithPalette = Buffer.from([8, 3, 0, 0, 0]);
-  return Buffer.concat([
-    signature,
-    chunk('IHDR', Buffer.concat([uint32(width), uint32(height), eightBitsWithPalette])),
-    chunk('PLTE', Buffer.from(palette.flat())),
-    chunk('IDAT', deflateSync(rows, { level: 9 })),
-    chunk('IEND', Buffer.alloc(0)),
-  ]);
+  return {
+    header: Buffer.concat([
+      signature,
+      chunk('IHDR', Buffer.concat([uint32(width), uint32(height), eightBitsWithPalette])),
+      chunk('PLTE', Buffer.from(palette.flat())),
+    ]),
+    compress: (picture) => {
+      // Each row begins with the number of its filter, and 0 is none.
+      const rows = Buffer.alloc(height * (width + 1));
+      for (const [pixel, code] of codesOf(picture).entries())
+        rows[pixel + Math.floor(pixel / width) + 1] = indexes.get(code) ?? 0;
+      return deflateSync(rows, { level: 9 });
+    },
+  };
+}
+
+function codesOf({ width, height, pixels }: Picture): number[] {
+  const bytes = Buffer.from(pixels);
+  return Array.from({ length: width * height }, (_, pixel) => bytes.readUIntBE(4 * pixel, 3));
 }
 
 /** Takes the most frequent colours first, and skips those that are close to a taken one. The gap grows until all fit. */
