@@ -122,6 +122,8 @@ async function importAndExport(): Promise<void> {
   const exported = await shelf.output(`raftpad export ${files}/new --note Oars`);
   expect(await markdownIn(shelf.pathOf(exported))).toEqual({ 'Oars.md': 'Four oars\n' });
   expect(await shelf.output('raftpad export . --format docx --note Oars --comments')).toMatch(/\/Oars\.docx$/);
+  await shelf.output(`raftpad export ${files}/Oars.docx --format docx --note Oars`);
+  await shelf.output(`raftpad import ${files}/Oars.docx --review Oars`);
   expect(await shelf.output(`raftpad backup ${files}/`)).toMatch(/\/Field team \d{4}-\d\d-\d\d\.raftpad$/);
   await shelf.output(`raftpad backup ${files}/camp.raftpad`);
 }
