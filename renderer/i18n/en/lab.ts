@@ -12,7 +12,7 @@ export const labEn = {
   practice: 'Practice',
   practiceWithRaft: 'Explore Raft without a group',
   words: 'Vocabulary',
-  plainWords: 'Plain words',
+  plainWords: 'Plain language',
   raftTerms: 'Raft terms',
   names: ['Ana', 'Bo', 'Chen', 'Dee', 'Eli', 'Fay', 'Gus', 'Hana', 'Ivo'],
   /** The example words of the lab in this language. */

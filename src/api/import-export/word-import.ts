@@ -32,7 +32,7 @@ export interface ReviewReport extends ReviewSummary {
   readonly remarks: readonly ImportRemark[];
 }
 
-/** The `detail` of a `simplified` remark. docs/reference/import-export.md explains each. */
+/** The `detail` of a `simplified` remark. docs/reference/word-import.md explains each. */
 export type WordSimplification =
   | 'formulas'
   | 'tables'
