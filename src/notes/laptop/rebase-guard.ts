@@ -29,7 +29,7 @@ export class RebaseGuard {
     switch (route) {
       case 'send':
       case 'send-early':
-      case 'send-to-stand-in':
+      case 'send-to-sequencer':
       case 'hold':
         return false;
       case 'draft':

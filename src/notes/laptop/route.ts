@@ -29,7 +29,7 @@ export type SyncState =
  */
 interface Routes {
   /** A user or script makes an edit. */
-  readonly keystroke: 'send' | 'send-early' | 'hold' | 'draft' | 'send-to-stand-in';
+  readonly keystroke: 'send' | 'send-early' | 'hold' | 'draft' | 'send-to-sequencer';
   /** An edit has waited for `lateAnswerMs`. */
   readonly late: 'hold' | 'draft';
   /** Another laptop's edit is committed. The waiting edits are rebased unless they become a draft. */
@@ -111,7 +111,7 @@ export const routes: Readonly<Record<SyncState, Routes>> = {
   },
   cut: { keystroke: 'draft', late: 'draft', news: 'draft', snapshot: 'draft-if-note-changed', restart: 'draft' },
   'among-neighbours': {
-    keystroke: 'send-to-stand-in',
+    keystroke: 'send-to-sequencer',
     late: 'draft',
     news: 'hold',
     snapshot: 'draft-if-note-changed',
