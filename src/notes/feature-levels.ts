@@ -51,6 +51,8 @@ export interface LevelRules {
   readonly reopensInvites: boolean;
   /** A note keeps its closed comment threads (closed-threads.ts), and `record-threads` exists. */
   readonly keepsClosedThreads: boolean;
+  /** Comments have no effect on which line keeps which ID in an edit (stamps/steps.ts). */
+  readonly pairsWithoutComments: boolean;
   /** The size and the number of the revisions of one note. The oldest revisions leave first. */
   readonly noteRevisionBytes: number;
   readonly noteRevisions: number;
@@ -80,6 +82,7 @@ const level1: LevelRules = {
   keepsTombstones: false,
   reopensInvites: false,
   keepsClosedThreads: false,
+  pairsWithoutComments: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
   revisionPlaces: Infinity,
@@ -107,6 +110,7 @@ const level2: LevelRules = {
   keepsTombstones: false,
   reopensInvites: false,
   keepsClosedThreads: false,
+  pairsWithoutComments: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
   noteRevisionBytes: 8 * 1024 * 1024,
   // The bytes of level 1 allow almost these numbers, so a note has at most these when the level rises.
@@ -142,6 +146,7 @@ const level6: LevelRules = {
   keepsTombstones: true,
   reopensInvites: true,
   keepsClosedThreads: true,
+  pairsWithoutComments: true,
 };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

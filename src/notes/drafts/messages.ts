@@ -1,4 +1,5 @@
 /** The messages with which neighbours share drafts. docs/development/protocol.md describes the protocol. */
+import type { StepRules } from '../stamps/steps.ts';
 import type { WithAuthors } from '../text/edit-authors.ts';
 import type { ChangeJson, EditorId, NoteId } from '../types.ts';
 
@@ -26,7 +27,7 @@ export interface DraftEdit extends WithAuthors {
 }
 
 /** An edit that a writer has ordered, with its stamp. */
-export interface DraftStep extends DraftEdit {
+export interface DraftStep extends DraftEdit, StepRules {
   readonly writer: string;
   readonly step: number;
 }

@@ -1,5 +1,6 @@
 import type { VersionVector, Stamp, Writer } from '../stamps/version-vector.ts';
 import { derivedId } from '../stamps/lines.ts';
+import { stepRulesIn, type StepRules } from '../stamps/steps.ts';
 
 /** Edits of drafts have numbers above this one, so that their names differ from those of the log's edits. */
 const firstSequence = 2 ** 32;
@@ -18,17 +19,24 @@ const nameMarkLength = 5;
  */
 export class OwnWriter {
   readonly #random: () => number;
+  readonly #rules: () => StepRules;
   #secret: number;
   #name: Writer;
   /** Counts the steps in all notes, so a version vector that has forgotten this writer cannot cause a number to be reused. */
   #steps = 0;
   #lastSequence: number;
 
-  constructor(random: () => number) {
+  constructor(random: () => number, rules: () => StepRules) {
     this.#random = random;
+    this.#rules = rules;
     this.#secret = Math.floor(random() * 2 ** 48);
     this.#name = this.#newName();
     this.#lastSequence = this.newSequences();
+  }
+
+  /** The rules for the next step, which depend on the feature level. */
+  get rules(): StepRules {
+    return stepRulesIn(this.#rules());
   }
 
   get name(): Writer {

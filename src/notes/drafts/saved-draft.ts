@@ -18,8 +18,9 @@ export function deltaRecord(version: StampedNote, previous: StampedNote): Uint8A
 }
 
 export function stepsRecord(steps: readonly DraftStep[]): Uint8Array {
-  const rows = steps.map(({ writer, step, editor, sequence, atMs, changes, authors }) => {
+  const rows = steps.map(({ writer, step, editor, sequence, atMs, changes, authors, pairsWithoutComments }) => {
     const row = [writer, step, editor, sequence, atMs, changes];
+    if (pairsWithoutComments) return [...row, authors ?? null, true];
     return authors === undefined ? row : [...row, authors];
   });
   return record(kinds.steps, new TextEncoder().encode(JSON.stringify(rows)));
@@ -46,11 +47,12 @@ function afterRecord(version: StampedNote | null, kind: number | undefined, byte
 
 function afterRow(version: StampedNote | null, row: unknown): StampedNote | null {
   if (version === null || !Array.isArray(row)) return null;
-  const [writer, step, editor, sequence, atMs, json, authors] = row as unknown[];
+  const [writer, step, editor, sequence, atMs, json, authors, pairsWithoutComments] = row as unknown[];
   const changes = parseChanges(json, version.text.length);
   if (changes === null || typeof writer !== 'string' || typeof editor !== 'string') return null;
   if (typeof step !== 'number' || typeof sequence !== 'number' || typeof atMs !== 'number') return null;
-  return applyStep(version, changes, { writer, step }, { editor, sequence, atMs, ...validAuthors(authors) });
+  const rules = { pairsWithoutComments: pairsWithoutComments === true };
+  return applyStep(version, changes, { writer, step }, { editor, sequence, atMs, ...validAuthors(authors) }, rules);
 }
 
 function parseRows(bytes: Uint8Array): unknown[] | null {

@@ -10,7 +10,7 @@ import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/version-ve
 import { changeBetween } from '../stamps/difference.ts';
 import { mechanicalSequence, type EditName } from '../stamps/lines.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
-import { applyStep, repeatEdit, retitle } from '../stamps/steps.ts';
+import { applyStep, repeatEdit, retitle, stepRulesIn, type StepRules } from '../stamps/steps.ts';
 import { authorOf } from '../text/author-ids.ts';
 import { changesToJson, parseChanges } from '../text/change-json.ts';
 import { disturbs } from '../text/disturbance.ts';
@@ -240,7 +240,7 @@ export class SessionDraft {
     for (const command of this.#waiting.takeText().commands) {
       if (command.type !== 'edit-note') continue;
       const { atMs } = command;
-      this.#step(command, { editor, sequence: mechanicalSequence, atMs }, writer.nextStamp(), atMs);
+      this.#step(command, { editor, sequence: mechanicalSequence, atMs }, writer.nextStamp(), writer.rules, atMs);
       this.changedHere();
       this.#lastChange = { editor, atMs };
     }
@@ -263,11 +263,12 @@ export class SessionDraft {
         // Rule 3: the edit may have arrived.
         const name = { editor, sequence: sent.sequence, atMs: sent.atMs ?? 0, ...authors };
         this.#replace(
-          repeatEdit(this.#version, command.changes, writer.nextStamp(), name, wasProposed),
+          repeatEdit(this.#version, command.changes, writer.nextStamp(), name, wasProposed, writer.rules),
           command,
           editor,
         );
-      } else this.#step(command, { editor, sequence: writer.nextSequence(), atMs }, writer.nextStamp(), atMs);
+      } else
+        this.#step(command, { editor, sequence: writer.nextSequence(), atMs }, writer.nextStamp(), writer.rules, atMs);
       this.changedHere();
       this.#lastChange = { ...authorOf(editor, visitorAt(authors)), atMs };
     }
@@ -288,7 +289,7 @@ export class SessionDraft {
     const { changes } = rebased;
     if (changes.newLength > limits.noteLength) return null;
     const step = { base: this.id, editor, sequence, changes: changesToJson(changes), continues, atMs };
-    return { ...step, ...authorsIn(rebased), ...writer.nextStamp() };
+    return { ...step, ...authorsIn(rebased), ...writer.nextStamp(), ...writer.rules };
   }
 
   /** Applies a step from the sequencer. Returns its effect on the local text, or null if the step does not fit. */
@@ -303,6 +304,7 @@ export class SessionDraft {
       { changes, continues, ...authorsIn(step) },
       { editor, sequence, atMs },
       { writer, step: step.step },
+      stepRulesIn(step),
       nowMs,
     );
     this.#lastChange = { ...authorOf(editor, visitorAt(step)), atMs };
@@ -340,13 +342,13 @@ export class SessionDraft {
     this.offeredToSequencer();
   }
 
-  #step(edit: Edit, name: EditName, stamp: Stamp, appliedAtMs: number): void {
+  #step(edit: Edit, name: EditName, stamp: Stamp, rules: StepRules, appliedAtMs: number): void {
     const { changes, continues } = edit;
     const authored = { ...name, ...authorsIn(edit) };
-    const step = { base: this.id, ...authored, ...stamp, changes: changesToJson(changes), continues };
+    const step = { base: this.id, ...authored, ...stamp, ...rules, changes: changesToJson(changes), continues };
     this.#unsaved?.push(step);
     this.#uncommitted = this.#uncommitted?.composeDesc(changes.desc) ?? null;
-    this.#continueWith(applyStep(this.#version, changes, stamp, authored), {
+    this.#continueWith(applyStep(this.#version, changes, stamp, authored, rules), {
       changes,
       continues,
       step,

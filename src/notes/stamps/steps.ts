@@ -2,6 +2,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import { authorOf } from '../text/author-ids.ts';
+import { withoutCriticMarks } from '../text/critic-marks.ts';
 import { followDoubts } from '../text/doubts.ts';
 import { visitorAt, type WithAuthors } from '../text/edit-authors.ts';
 import { clockAfter, isLogWriter } from './version-vector.ts';
@@ -20,9 +21,27 @@ import type { StampedNote } from './stamped-note.ts';
 /** An edit with the people who have typed it. */
 type AuthoredName = EditName & WithAuthors;
 
+/** The `LevelRules` that affect a step. Everyone who applies a step must use the same rules as its writer. */
+export interface StepRules {
+  readonly pairsWithoutComments?: boolean;
+}
+
+const latestRules: StepRules = { pairsWithoutComments: true };
+
+/** Returns only the rules, in the form that a step carries. */
+export function stepRulesIn({ pairsWithoutComments }: StepRules): StepRules {
+  return pairsWithoutComments ? { pairsWithoutComments } : {};
+}
+
 /** Applies an edit. Its new lines get the same IDs wherever it is applied. */
-export function applyStep(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: AuthoredName): StampedNote {
-  return keystroke(note, changes, stamp, edit) ?? stepOf(note, changes, stamp, edit).after;
+export function applyStep(
+  note: StampedNote,
+  changes: ChangeSet,
+  stamp: Stamp,
+  edit: AuthoredName,
+  rules = latestRules,
+): StampedNote {
+  return keystroke(note, changes, stamp, edit) ?? stepOf(note, changes, stamp, edit, rules).after;
 }
 
 /** Repeats an edit that was sent but never acknowledged. `wasProposed`: it was sent to the log, not to a sequencer. */
@@ -32,8 +51,9 @@ export function repeatEdit(
   stamp: Stamp,
   edit: AuthoredName,
   wasProposed: boolean,
+  rules = latestRules,
 ): StampedNote {
-  const { after, written } = stepOf(note, changes, stamp, edit);
+  const { after, written } = stepOf(note, changes, stamp, edit, rules);
   return { ...after, repeated: joinRepeated(note.repeated, [repeatedEdit(nameAt(edit), wasProposed, written)]) };
 }
 
@@ -78,6 +98,7 @@ function stepOf(
   changes: ChangeSet,
   stamp: Stamp,
   name: AuthoredName,
+  rules: StepRules,
 ): { after: StampedNote; written: StampedLine[] } {
   const text = applyChanges(changes, note.text);
   const written: StampedLine[] = [];
@@ -93,8 +114,8 @@ function stepOf(
     const edit = nameAt(name, note.text.line(from + 1).from, note.text.line(to).to);
     const texts = [...text.iterLines(newFrom + 1, newTo + 1)];
     const pairs = pairTexts(
-      old.map((line) => line.text),
-      texts,
+      old.map((line) => comparedText(line.text, rules)),
+      texts.map((line) => comparedText(line, rules)),
     );
     const predecessors = new Map(pairs.map(([i, j]) => [j, old[i]]));
     const lines = texts.map((each, j) => {
@@ -118,6 +139,14 @@ function stepOf(
   const earlier = withEarlier(note.earlier, replaced);
   const doubts = followDoubts(note.doubts, changes, text);
   return { after: { title, text, runs, clock: clockAfter(note.clock, stamp), repeated, earlier, doubts }, written };
+}
+
+/**
+ * A thread that moves from a deleted line to its neighbour would make the two look alike. A line with nothing but comments keeps
+ * them, because an empty line has no successor.
+ */
+function comparedText(line: string, { pairsWithoutComments }: StepRules): string {
+  return pairsWithoutComments ? withoutCriticMarks(line) || line : line;
 }
 
 /** Returns the name that the lines in a range of the earlier text get. Absent: the name of the whole edit. */

@@ -298,7 +298,7 @@ export class Note {
     const step =
       stamped === null || writer === null
         ? null
-        : applyStep(stamped, changes, logStamp(stamped, writer, context), name);
+        : applyStep(stamped, changes, logStamp(stamped, writer, context), name, rules);
     const after = step?.text ?? applyChanges(changes, this.#text);
     this.#revisions = this.#revisions.withEdit({ ...by, changes, before: this.#text, after }, rules);
     this.#text = after;

@@ -247,6 +247,7 @@ export declare namespace raftpad {
             step?: number;
             hops?: number;
             authors: raftpad.EditAuthor[];
+            pairsWithoutComments?: boolean;
         }
         namespace Edit {
             const codec: () => Codec<Edit>;

@@ -1498,6 +1498,10 @@ export var raftpad;
                                 raftpad.EditAuthor.codec().encode(value, w);
                             }
                         }
+                        if (obj.pairsWithoutComments != null) {
+                            w.uint32(96);
+                            w.bool(obj.pairsWithoutComments);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -1562,6 +1566,10 @@ export var raftpad;
                                     obj.authors.push(raftpad.EditAuthor.codec().decode(reader, reader.uint32(), {
                                         limits: opts.limits?.authors$
                                     }));
+                                    break;
+                                }
+                                case 12: {
+                                    obj.pairsWithoutComments = reader.bool();
                                     break;
                                 }
                                 default: {

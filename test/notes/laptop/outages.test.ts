@@ -196,7 +196,13 @@ describe('a shared draft', () => {
 });
 
 it('the highest sequence numbers of a draft fit into a message', () => {
-  expect(new OwnWriter(() => 1 - Number.EPSILON).newSequences() + 2 ** 32).toBeLessThan(2 ** 48);
+  expect(
+    new OwnWriter(
+      () => 1 - Number.EPSILON,
+      () => ({}),
+    ).newSequences() +
+      2 ** 32,
+  ).toBeLessThan(2 ** 48);
 });
 
 describe('one author’s text at two ages is no conflict', () => {

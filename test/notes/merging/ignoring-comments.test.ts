@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { mergeNotes } from '../../../src/notes/merging/merge-notes.ts';
+import { aroundComments, separateSplices } from '../../../src/notes/review/around-comments.ts';
 import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
@@ -11,6 +12,7 @@ import { threadSplices } from '../../../src/notes/text/comment-threads.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
+import { headlessEditor } from '../../../src/notes/typing/headless-editor.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { seeds } from '../../seeded-random.ts';
 import { comment, randomEdit, randomReport, randomWord, withThreads, wordsIn } from '../review/support/reports.ts';
@@ -68,11 +70,14 @@ function withRandomThread(random: Random, { plain, reviewed }: Twins, writer: st
   return { plain, reviewed: commented(reviewed, from, to, writer, String(random.below(1e6)), text) };
 }
 
-/** Edits like the editor: comments outlast their words, and are deleted or moved with their line. */
-function withComments({ plain, reviewed }: Twins, splices: readonly Splice[]): Splice[] {
+/** Edits like the editor: comments outlast their words, and are deleted or moved with their line. An accepted deletion leaves them on a neighbour. */
+function withComments(random: Random, { plain, reviewed }: Twins, splices: readonly Splice[]): Splice[] {
   const lineAt = (position: number) => reviewed.text.line(plain.text.lineAt(position).number);
   const cut = splices.find(({ insert }) => insert === '');
-  if (cut === undefined) return splices.flatMap((splice) => new BareText(reviewed.text.toString()).splicesFor(splice));
+  const bare = new BareText(reviewed.text.toString());
+  if (cut === undefined) return splices.flatMap((splice) => bare.splicesFor(splice));
+  if (splices.length === 1 && random.chance(0.7))
+    return separateSplices(aroundComments(bare, headlessEditor(bare.text).update({ changes: cut })));
   return splices.map(({ from, to, insert }) => ({
     from: lineAt(from).to,
     to: lineAt(to).to,
@@ -88,7 +93,12 @@ function afterRandomWork(random: Random, twins: Twins, editor: string, writer: s
     const [stamp, name] = [nextStamp(reviewed.clock, writer), editBy(editor)];
     twins = {
       plain: applyStep(plain, ChangeSet.of(splices, text.length), stamp, name),
-      reviewed: applyStep(reviewed, ChangeSet.of(withComments(twins, splices), reviewed.text.length), stamp, name),
+      reviewed: applyStep(
+        reviewed,
+        ChangeSet.of(withComments(random, twins, splices), reviewed.text.length),
+        stamp,
+        name,
+      ),
     };
     while (random.chance(0.5)) twins = withRandomThread(random, twins, writer);
   }

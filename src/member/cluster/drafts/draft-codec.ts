@@ -1,6 +1,7 @@
 /** Encodes the messages about drafts, and checks their form. Their receiver in src/notes checks the meaning. */
 import { maxMembers, memberId } from '../../../network/codec/entry-codec.ts';
 import { groupCount, type DraftEdit, type DraftMessage, type NoteMessage } from '../../../notes/drafts/messages.ts';
+import { stepRulesIn } from '../../../notes/stamps/steps.ts';
 import { isWriter } from '../../../notes/stamps/version-vector.ts';
 import { limits } from '../../../notes/types.ts';
 import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
@@ -101,7 +102,8 @@ function noteMessageFromWire(note: string, wire: Wire): NoteMessage {
   if (wire.step) {
     const writer = required(wire.step.writer, 'writer');
     if (!isWriter(writer)) throw new DecodeError('writer is invalid');
-    return { type: 'step', note, writer, step: wholeNumber(wire.step.step, 'step'), ...editFromWire(wire.step) };
+    const step = wholeNumber(wire.step.step, 'step');
+    return { type: 'step', note, writer, step, ...editFromWire(wire.step), ...stepRulesIn(wire.step) };
   }
   if (wire.saved) {
     const members = wire.saved.members.map((member) => memberId(member, 'saved.members'));

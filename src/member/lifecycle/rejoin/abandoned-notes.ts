@@ -101,7 +101,10 @@ export class AbandonedNotes {
     // A second attempt after a crash must produce the same stamps, or it would insert the text twice.
     let draws = 0;
     const seed = [this.#surviving.self, basename(folder), session.note];
-    const writer = new OwnWriter(() => (derivedId(...seed, draws++) % 2 ** 32) / 2 ** 32);
+    const writer = new OwnWriter(
+      () => (derivedId(...seed, draws++) % 2 ** 32) / 2 ** 32,
+      () => this.#abandoned.notes.rules,
+    );
     const committed = this.#loggedVersion(session.note) ?? newNote(session.title ?? '', null);
     const draft = session.draft ?? session.drafting.begin(committed, writer, 0);
     draft.takeWaiting(writer);

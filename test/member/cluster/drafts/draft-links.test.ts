@@ -95,6 +95,7 @@ describe('A message about drafts', () => {
     { type: 'version', note, base: null, follows: id, hops: 3, bytes: Uint8Array.of(1) },
     { type: 'edit', sequencer: peer, hops: 2, ...edit },
     { type: 'step', writer: 'w', step: 3, ...edit },
+    { type: 'step', writer: 'w', step: 3, pairsWithoutComments: true, ...edit },
     { type: 'saved', note, id, members: [peer] },
   ])('of the kind $type survives its encoding', (message) => {
     expect(decodeDraftMessage(new Uint8Array(encodeDraftMessage(message)))).toEqual(message);
