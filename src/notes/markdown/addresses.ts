@@ -1,10 +1,14 @@
+/** Matches `plan.md#dates` and `docs/plan.md`, but not `example.com/plan.md`. */
+const markdownFile = /^(?!www\.)(?:[^/:?#]+|[^./:?#]+\/[^?#]+)\.md(?:[?#]|$)/i;
+
 /** Adds the protocol that people leave out: `example.com` is a web page and `ana@example.com` a mailbox. */
 export function completeAddress(text: string): string {
   const address = text.trim();
   if (/^(?:mailto:)?[^\s:/?#]+@[^\s:/?#]+$/i.test(address)) return address.replace(/^(?:mailto:)?/i, 'mailto:');
   // A port looks like a protocol: `localhost:3000`. Other addresses are places in the same text or folder.
   const isComplete = /^[a-z][a-z\d+.-]*:(?!\d)/i.test(address);
-  return address === '' || isComplete || /^(?:[./?#]|attachments\/)/.test(address) ? address : `https://${address}`;
+  const isRelative = /^(?:[./?#]|attachments\/)/.test(address) || markdownFile.test(address);
+  return address === '' || isComplete || isRelative ? address : `https://${address}`;
 }
 
 /** Other addresses, such as `javascript:` and `file:`, never open. */

@@ -329,6 +329,10 @@ describe('the address of a link', () => {
     ['ana@example.com', 'mailto:ana@example.com'],
     ['javascript:alert(1)', 'javascript:alert(1)'],
     ['#place', '#place'],
+    ['storage.md#x', 'storage.md#x'],
+    ['docs/storage.md', 'docs/storage.md'],
+    ['example.com/README.md', 'https://example.com/README.md'],
+    ['www.example.md', 'https://www.example.md'],
     ['', ''],
   ])('“%s” becomes “%s”', (typed, expected) => {
     expect(completeAddress(typed)).toBe(expected);
