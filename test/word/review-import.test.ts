@@ -3,7 +3,7 @@ import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
 import { finish } from '../../src/notes/text/finish.ts';
 import { planReview } from '../../src/word/review/plan-review.ts';
 import { rebaseReview, withSplices } from '../../src/word/review/review-edit.ts';
-import { comment } from './support/exported.ts';
+import { comment, exported } from './support/exported.ts';
 import { documentOf, reviewed, withoutFingerprints } from './support/reviewed.ts';
 import { afterAcceptingAll, threadsIn } from './support/threads.ts';
 import type { WordParts } from './support/word-parts.ts';
@@ -71,6 +71,16 @@ describe('a tracked change', () => {
   ])('keeps the markup around it whole: %j', async (marked, note, result) => {
     expect(afterAcceptingAll((await imported(marked, note)).text)).toBe(result);
   });
+
+  it.each(['\n- Maps', '\n\nDone.', ''])(
+    'is skipped if it is an exported deletion of an item before %j',
+    async (rest) => {
+      const note = `- Tents\n- {==Rope==}${comment('Bo', '"Rope" → ""')}${rest}`;
+      const { parts, body } = await exported(note, { hasComments: true });
+      expect(body).toContain('<w:del ');
+      for (const now of [note, withoutCriticMarks(note)]) expect((await imported(parts, now)).splices).toEqual([]);
+    },
+  );
 
   it('has its own author, even if someone else made the same change', async () => {
     const { threads } = await imported('At ⟪nine⟫⟦ten⟧ or ⌊nine⌋⌈ten⌉.', 'At nine or nine.');

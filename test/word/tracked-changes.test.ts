@@ -17,9 +17,12 @@ function withSuggestions(text: string): string {
 
 const reviewed = (text: string) => exported(withSuggestions(text), { hasComments: true });
 
+const deletedMark = /<w:del [^>]*\/>/g;
+
 /** Returns the paragraphs with `[-deleted-]` and `[+inserted+]` words. */
 function changesIn(xml: string): string {
   const marked = xml
+    .replace(deletedMark, '')
     .replace(/<w:del .*?>(.*?)<\/w:del>/g, '<w:t>[-</w:t>$1<w:t>-]</w:t>')
     .replace(/<w:ins .*?>(.*?)<\/w:ins>/g, '<w:t>[+</w:t>$1<w:t>+]</w:t>');
   return paragraphsIn(marked.replaceAll('w:delText', 'w:t'))
@@ -48,6 +51,18 @@ describe('a suggestion in a Word file', () => {
     expect([changesIn(paragraphs.join('')), lost]).toEqual([changes, {}]);
     expect(textIn(elementsIn(body, 'w:del').join('')).trim()).toBe('');
     expect(body).not.toContain('<w:comment');
+  });
+
+  it.each([
+    ['- a\n- ⟦b¦⟧\n- c', [false, true, false]],
+    ['1. ⟦a¦⟧\n2. b', [true, false]],
+    ['# ⟦a¦⟧\n\nb', [true, false]],
+    ['a\n\n⟦b¦⟧\n\nc', [false, true, false]],
+    ['- ⟦a¦b⟧\n- c⟦ d¦⟧', [false, false]],
+    ['- [ ] ⟦a¦⟧\n- [ ] b', [false, false]],
+  ])('deletes the paragraph mark only if nothing of the paragraph is left: %j', async (text, expected) => {
+    const { paragraphs } = await reviewed(text);
+    expect(paragraphs.map((xml) => xml.match(deletedMark) !== null)).toEqual(expected);
   });
 
   it('has its author, and the format and link of the accepted text', async () => {

@@ -230,7 +230,16 @@ class BlockWriter {
     const direction = this.#directionOf(node);
     const setting = { direction, format, roomTwips: textWidthTwips - this.#around.indent };
     const children = this.#contentOf(node, setting);
-    if (children.length > 0) this.#add(direction, children, options);
+    if (children.length > 0) this.#add(direction, children, { ...options, ...this.#trackedMarkOf(node) });
+  }
+
+  /** A checkbox or a footnote number is not tracked, so its paragraph must stay: it would otherwise join the next one. */
+  #trackedMarkOf(node: SyntaxNode): IParagraphOptions {
+    const { suggested, annotations } = this.#scope;
+    const removal = suggested?.removalOf(node);
+    if (removal === undefined || (this.#sign?.children.length ?? 0) > 0) return {};
+    const { id, author, time } = annotations.add(removal.thread.comments[0]?.signature ?? null, 'del', '');
+    return time === undefined ? {} : { run: { deletion: { id, author, date: time } } };
   }
 
   #contentOf(node: SyntaxNode, setting: TextSetting): ParagraphChild[] {

@@ -47,6 +47,14 @@ export class SuggestedNote {
     }
   }
 
+  /** Returns the suggestion that removes a whole block, including its bullet or number. */
+  removalOf({ from, prevSibling: mark }: SyntaxNode): Suggestion | undefined {
+    const block = this.blocks.get(from);
+    if (block?.node !== null) return undefined;
+    const keepsMark = mark?.name === 'ListMark' && this.changes.mapPos(mark.from) < this.changes.mapPos(mark.to);
+    return keepsMark ? undefined : block.suggestions.at(-1);
+  }
+
   /** A block is restructured if, for example, a suggested `#` makes it a heading. */
   #counterpartOf(block: SyntaxNode): SyntaxNode | null | 'restructured' {
     const from = this.changes.mapPos(block.from, -1);
