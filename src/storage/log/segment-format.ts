@@ -15,7 +15,6 @@
  * never all zeros, and an unwritten one always is. This distinguishes an interrupted write from damage
  * (segment-image.ts). Free space after the frames is reserved as zeros.
  */
-import { byteKernel, minKernelBytes } from '../files/byte-kernel.ts';
 import { crc32c } from '../files/crc32c.ts';
 
 /** The next number is 3, because release 0.1 used 2 (earlier-segments.ts). */
@@ -115,12 +114,6 @@ export function padOf(salt: number): Pad {
 
 /** Masks or unmasks bytes in place. `fileOffset` and the offset of the bytes in their buffer must be multiples of 4. */
 export function mask(bytes: Uint8Array, fileOffset: number, pad: Pad): void {
-  if (byteKernel !== null && bytes.length >= minKernelBytes) byteKernel.mask(bytes, fileOffset, pad);
-  else maskInScript(bytes, fileOffset, pad);
-}
-
-/** `mask` in JavaScript. */
-export function maskInScript(bytes: Uint8Array, fileOffset: number, pad: Pad): void {
   const words = new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length >>> 2);
   const shift = fileOffset >>> 2;
   const wrap = pad.length - 1; // a power of two

@@ -1,0 +1,16 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { mask, padByte, padOf } from '../../../src/storage/log/segment-format.ts';
+
+it('masking combines each byte with the pad at its file offset, and changes no byte around them', () => {
+  const contents = fc.uint8Array({ maxLength: 1_100, size: 'max' });
+  fc.assert(
+    fc.property(contents, fc.nat(1_000), fc.integer(), (content, offsetWords, salt) => {
+      const [offset, pad, margin] = [4 * offsetWords, padOf(salt), [1, 2, 3, 4]];
+      const buffer = Uint8Array.from([...margin, ...content, ...margin]);
+      mask(buffer.subarray(margin.length, -margin.length), offset, pad);
+      const expected = content.map((byte, at) => byte ^ padByte(pad, offset + at));
+      expect([...buffer]).toEqual([...margin, ...expected, ...margin]);
+    }),
+  );
+});
