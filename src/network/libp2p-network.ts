@@ -50,7 +50,8 @@ class LibP2PNetwork implements Network {
   readonly #trace: RequestProtocol;
   readonly #images: RequestProtocol;
   readonly #interfaces: InterfaceWatch;
-  #lastAddresses: string;
+  /** Cached until the interfaces change: every status includes them, and listing adapters blocks for milliseconds on Windows. */
+  #addresses: readonly string[];
   #stopped = false;
 
   constructor(host: Host, options: NetworkOptions) {
@@ -81,7 +82,7 @@ class LibP2PNetwork implements Network {
       reach: this.#reach,
       settings: options,
     });
-    this.#lastAddresses = host.addresses().join();
+    this.#addresses = host.addresses();
   }
 
   async start(): Promise<void> {
@@ -119,7 +120,7 @@ class LibP2PNetwork implements Network {
   }
 
   addresses(): readonly string[] {
-    return this.#host.addresses();
+    return this.#addresses;
   }
 
   knownAddresses(member: MemberId): readonly string[] {
@@ -234,8 +235,8 @@ class LibP2PNetwork implements Network {
 
   #reportAddresses(): void {
     const addresses = this.#host.addresses();
-    if (addresses.join() === this.#lastAddresses) return;
-    this.#lastAddresses = addresses.join();
+    if (addresses.join() === this.#addresses.join()) return;
+    this.#addresses = addresses;
     this.#options.observer.onAddresses(addresses);
     this.#discovery.announce();
   }

@@ -1,10 +1,12 @@
+import os from 'node:os';
 import { generateKeyPair } from '@libp2p/crypto/keys';
 import type { PeerId } from '@libp2p/interface';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { ListenError } from '../../../src/network/errors.ts';
 import { maxStoredPeers, startHost } from '../../../src/network/transport/host.ts';
 import { protocols } from '../../../src/network/types.ts';
+import { replaceBuiltIn } from '../../replace-built-in.ts';
 import { newKey, startApp, stopAllApps } from '../support/apps.ts';
 import { HostilePeer } from '../support/hostile-peer.ts';
 
@@ -17,6 +19,14 @@ test('a used port and a missing address are reported with readable messages', as
   await expect(taken).rejects.toThrow(ListenError);
   await expect(taken).rejects.toThrow(`TCP port ${port} at ${host} is in use: another program`);
   await expect(startApp({ listen: '192.0.2.77:47101' })).rejects.toThrow('No interface of this laptop has the address');
+});
+
+test('reading this laptop’s addresses does not list the network adapters', async () => {
+  const { network } = await startApp();
+  const listAdapters = vi.fn(os.networkInterfaces);
+  replaceBuiltIn(os, 'networkInterfaces', listAdapters);
+  expect(network.addresses()).toEqual([expect.stringContaining('/ip4/127.0.0.1/')]);
+  expect(listAdapters).not.toHaveBeenCalled();
 });
 
 test('of many made-up identities, libp2p stores only the latest and the connected ones', async () => {
