@@ -1,5 +1,5 @@
 /** Draws the cursors and selections of other people. They are beside the text, so they never change its layout. */
-import { EditorSelection, StateEffect } from '@codemirror/state';
+import { EditorSelection, StateEffect, Transaction } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { EditorView, layer, RectangleMarker, ViewPlugin } from '@codemirror/view';
 import type { LayerMarker, ViewUpdate } from '@codemirror/view';
@@ -13,6 +13,19 @@ const drawPeople = StateEffect.define();
 /** Measuring many cursors takes longer than drawing the text, so they are drawn less often. */
 const manyCursors = { from: 8, pauseMs: 400 };
 
+/** A later frame costs more CPU time than the cursors themselves, so they only wait where they would delay text. */
+function whenToDraw({
+  docChanged,
+  startState,
+  state,
+  transactions,
+}: ViewUpdate): 'never' | 'now' | 'after-text' | 'after-pause' {
+  const shown = peopleOf(state);
+  if (shown === peopleOf(startState) || shown.length + peopleOf(startState).length === 0) return 'never';
+  if (shown.length >= manyCursors.from) return 'after-pause';
+  return docChanged && transactions.some((each) => each.annotation(Transaction.remote)) ? 'after-text' : 'now';
+}
+
 /** Draws cursors at least one frame after the text, so that they do not delay the letters of other people. */
 const drawAfterText = ViewPlugin.define((view) => {
   let isPlanned = false;
@@ -23,11 +36,11 @@ const drawAfterText = ViewPlugin.define((view) => {
     view.dispatch({ effects: drawPeople.of(null) });
   };
   return {
-    update({ docChanged, startState, state }) {
-      const isChanged = peopleOf(startState) !== peopleOf(state) || (docChanged && peopleOf(state).length > 0);
-      if (!isChanged || isPlanned) return;
+    update(update) {
+      const when = whenToDraw(update);
+      if (when === 'never' || when === 'now' || isPlanned) return;
       isPlanned = true;
-      if (peopleOf(state).length >= manyCursors.from) pause = setTimeout(draw, manyCursors.pauseMs);
+      if (when === 'after-pause') pause = setTimeout(draw, manyCursors.pauseMs);
       else frame = requestAnimationFrame(() => (frame = requestAnimationFrame(draw)));
     },
     destroy() {
@@ -37,8 +50,9 @@ const drawAfterText = ViewPlugin.define((view) => {
   };
 });
 
-const mustDraw = ({ transactions }: ViewUpdate): boolean =>
-  transactions.some(({ effects }) => effects.some((effect) => effect.is(drawPeople)));
+const mustDraw = (update: ViewUpdate): boolean =>
+  whenToDraw(update) === 'now' ||
+  update.transactions.some(({ effects }) => effects.some((effect) => effect.is(drawPeople)));
 
 const selections = layer({
   above: false,
