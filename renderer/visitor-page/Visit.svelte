@@ -54,9 +54,9 @@
   </Obstacle>
 {:else if link.standing === 'ended' || link.standing === 'overdue'}
   <Obstacle kind={link.standing}><TextsToCopy texts={unsent.all} hint={t.unsent.copyIt} /></Obstacle>
-{:else if notes.notes === null && (link.standing === 'unreachable' || link.standing === 'full')}
+{:else if notes.order === null && (link.standing === 'unreachable' || link.standing === 'full')}
   <Obstacle kind={link.standing}><TextsToCopy texts={unsent.all} hint={t.unsent.kept} /></Obstacle>
-{:else if notes.notes === null}
+{:else if notes.order === null}
   <div class="waiting">
     <h1 class="visually-hidden">Raftpad</h1>
     {#if notes.failure === null || notes.failure === 'disconnected'}

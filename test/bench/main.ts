@@ -21,6 +21,7 @@ import { groups } from './groups/groups.ts';
 import { idle } from './idle.ts';
 import { install } from './install.ts';
 import { keystroke, keystrokeParts } from './keystroke.ts';
+import { notebook } from './notebook.ts';
 import { notes } from './notes.ts';
 import { environmentFor, onDisplay } from './on-display.ts';
 import { organize } from './organize.ts';
@@ -58,13 +59,25 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   command,
   notes,
   organize,
+  notebook,
   snapshot,
   trace,
 };
 
-const withApps = ['compare', 'keystroke', 'soak', 'organize', 'idle', 'groups', 'visitors', 'practice', 'recording'];
+const withApps = [
+  'compare',
+  'keystroke',
+  'soak',
+  'organize',
+  'notebook',
+  'idle',
+  'groups',
+  'visitors',
+  'practice',
+  'recording',
+];
 /** These benchmarks run both versions themselves, in turns. */
-const takingTurns = ['compare', 'commit', 'class', 'keystroke', 'soak', 'organize', 'snapshot'];
+const takingTurns = ['compare', 'commit', 'class', 'keystroke', 'soak', 'organize', 'notebook', 'snapshot'];
 
 const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|VERSION] [--rounds N] [--seconds S] [--sync-ms MS]
 
@@ -79,7 +92,7 @@ The benchmark groups also takes [--parts crowd] [--members 40].
 The benchmark keystroke also takes [--parts ${keystrokeParts.join(',')}].
 The benchmark soak also takes [--parts ${soakParts.join(',')}] [--edits 500000] [--keys 100000] [--changes 1000] [--notes 200].
 The benchmark visitors also takes [--members 30], the number of visitors.
-The benchmark organize also takes [--notes 5000].`;
+The benchmarks organize and notebook also take [--notes 5000].`;
 
 /** Set for the process that runs inside the namespace. */
 const insideKey = 'RAFTPAD_BENCH_INSIDE';

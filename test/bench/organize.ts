@@ -164,7 +164,7 @@ async function whileProbing(
 }
 
 /** Yields notes of about 2,000 characters with tags, links and tasks. Each third one has front matter. */
-function* teamNotes(count: number): Generator<Command> {
+export function* teamNotes(count: number): Generator<Command> {
   const paragraph = 'We check the **tents** and the boats in the harbour at nine, and bring food for everyone. '.repeat(
     3,
   );

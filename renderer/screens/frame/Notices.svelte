@@ -17,7 +17,7 @@
     const isInSight = hasLeft || app.screen === 'notes';
     if (!isInSight || app.projector.isOn || app.openedFiles.recording !== null) return [];
     const isDeleted = (note: string): boolean =>
-      notes.notes !== null && !notes.panes.shows(note) && notes.find(note) === null;
+      notes.order !== null && !notes.panes.shows(note) && notes.find(note) === null;
     return app.unsent.all.filter(({ note }) => note !== futureNote && (hasLeft || isDeleted(note)));
   });
 

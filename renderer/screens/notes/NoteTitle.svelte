@@ -4,6 +4,7 @@
   import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
+  import { titleKeyOf } from '../../state/notes/note-list.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
   interface Props {
@@ -28,12 +29,9 @@
   let input: HTMLTextAreaElement;
   const isFresh = $derived(app.notes.fresh === note);
   const key = $derived(titleKey(shown));
+  const otherKeys = $derived(new Set(app.notes.order?.filter((line) => line.note !== note).map(titleKeyOf)));
   /** New notes share the title “Untitled”, which is no reason for a warning. */
-  const hasNamesake = $derived(
-    key !== '' &&
-      key !== titleKey(t.notes.untitled) &&
-      app.notes.notes?.some((line) => line.note !== note && titleKey(line.title) === key) === true,
-  );
+  const hasNamesake = $derived(key !== '' && key !== titleKey(t.notes.untitled) && otherKeys.has(key));
   /** The note that links with this title open. Null: not known yet. */
   let owner = $state.raw<{ readonly key: string; readonly note: string | undefined } | null>(null);
   const isTaken = $derived(hasNamesake && owner?.key === key && owner.note !== note);

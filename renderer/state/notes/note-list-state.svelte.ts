@@ -1,14 +1,17 @@
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { Action } from '../../ui/action.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
-import { asWritten, isBulk, lastChangedFirst, linesByNote, updateNoteList, type ListChange } from './note-list.ts';
+import { asWritten, isBulk, lastChangedFirst, type ListChange } from './note-list.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
 import { Panes } from './panes.svelte.ts';
+import { SortedNotes } from './sorted-notes.ts';
 
 /** The list of notes and which of them are open. */
 export class NoteListState {
   readonly #connection: MemberConnection;
-  #notes = $state.raw<readonly NoteLine[] | null>(null);
+  #sorted = $state.raw<SortedNotes | null>(null);
+  readonly #notes = $derived(this.#sorted?.lines() ?? null);
+  readonly #order = $derived(this.#sorted?.order ?? null);
   #failure = $state.raw<FailureCode | null>(null);
   readonly panes = new Panes((note) => this.find(note) !== null);
   #fresh = $state<string | null>(null);
@@ -38,6 +41,15 @@ export class NoteListState {
   /** Newest change first. Null until they are read. */
   get notes(): readonly NoteLine[] | null {
     return this.#notes;
+  }
+
+  /** See `SortedNotes.order`. Unlike `notes`, this does not change during typing, so use it for anything shown next to the editor. */
+  get order(): readonly NoteLine[] | null {
+    return this.#order;
+  }
+
+  get sorted(): SortedNotes | null {
+    return this.#sorted;
   }
 
   get failure(): FailureCode | null {
@@ -91,16 +103,16 @@ export class NoteListState {
   }
 
   find(note: string): NoteLine | null {
-    return this.#notes?.find((each) => each.note === note) ?? null;
+    return this.#sorted?.find(note) ?? null;
   }
 
   async load(): Promise<void> {
     try {
       const { notes } = await this.#connection.call('notes.list', {});
-      this.#take(lastChangedFirst(notes.map(asWritten)));
+      this.#take(SortedNotes.of(lastChangedFirst(notes.map(asWritten))));
     } catch (error) {
       // A laptop without a cluster has no notes: the welcome screen speaks for that.
-      this.#notes = ['not-a-member', 'damaged'].includes(failureCode(error)) ? null : this.#notes;
+      if (['not-a-member', 'damaged'].includes(failureCode(error))) this.#sorted = null;
       this.#failure = failureCode(error);
     }
   }
@@ -127,12 +139,11 @@ export class NoteListState {
   }
 
   #changed(event: ListChange): void {
-    if (this.#notes === null) return;
+    if (this.#sorted === null) return;
     const change = { ...event, notes: event.notes.map(asWritten) };
-    const changed = linesByNote(change.notes);
-    for (const line of this.#notes) {
-      const next = changed.get(line.note);
-      if (next !== undefined) this.onReplace(line, next);
+    for (const after of change.notes) {
+      const before = this.find(after.note);
+      if (before !== null) this.onReplace(before, after);
     }
     this.#heldBack.push(change);
     const isUrgent = !isBulk(change) || change.notes.some(({ note }) => this.panes.shows(note));
@@ -147,16 +158,16 @@ export class NoteListState {
   }
 
   #showHeldBack(): void {
-    if (this.#notes !== null && this.#heldBack.length > 0) this.#take(updateNoteList(this.#notes, ...this.#heldBack));
+    if (this.#sorted !== null && this.#heldBack.length > 0) this.#take(this.#sorted.with(this.#heldBack));
   }
 
-  #take(notes: readonly NoteLine[]): void {
+  #take(sorted: SortedNotes): void {
     this.#heldBack = [];
-    this.#notes = notes;
+    this.#sorted = sorted;
     this.#failure = null;
     if (this.selected !== null) return;
     if (this.panes.restore()) this.#resumed = this.selected;
-    else if (notes[0] !== undefined) this.panes.show(notes[0].note);
+    else if (sorted.order[0] !== undefined) this.panes.show(sorted.order[0].note);
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Events, NoteLine } from '../../../src/api/contract.ts';
 import { inListOrder, withTimes } from '../../../src/api/notes/note-order.ts';
+import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 
 export type ListChange = Extract<Events['notes'], { type: 'changed' }>;
 
@@ -62,8 +63,8 @@ export function groupNotes(lines: readonly NoteLine[], nowMs: number, count: num
   rows.reverse().sort((a, b) => Number(b.line.pinned) - Number(a.line.pinned) || b.placeMs - a.placeMs);
   const todayMs = new Date(nowMs).setHours(0, 0, 0, 0);
   const groups: NoteGroup[] = [];
-  for (const row of rows.slice(0, count)) {
-    const heading = row.line.pinned ? 'pinned' : row.placeMs >= todayMs ? 'today' : 'earlier';
+  for (const { placeMs, ...row } of rows.slice(0, count)) {
+    const heading = row.line.pinned ? 'pinned' : placeMs >= todayMs ? 'today' : 'earlier';
     const last = groups.at(-1);
     if (last?.heading === heading) last.rows.push(row);
     else groups.push({ heading, rows: [row] });
@@ -79,4 +80,22 @@ export function groupSortedNotes(lines: readonly NoteLine[], kind: 'titles' | 'h
   const groupOf = (heading: NoteGroup['heading'], members: readonly NoteLine[]): NoteGroup[] =>
     members.length === 0 ? [] : [{ heading, rows: members.map((line) => ({ line, atMs: line.changedAtMs })) }];
   return [...groupOf('pinned', pinned), ...groupOf(kind, others)];
+}
+
+/** Replaces an earlier version of a line without moving its row. */
+export function withLine(groups: readonly NoteGroup[], line: NoteLine): NoteGroup[] {
+  const isOutdated = (shown: NoteLine): boolean => shown.note === line.note && shown !== line;
+  return groups.map(({ heading, rows }) => ({
+    heading,
+    rows: rows.map((row) => (isOutdated(row.line) ? { line, atMs: line.changedAtMs } : row)),
+  }));
+}
+
+const titleKeys = new WeakMap<NoteLine, string>();
+
+/** Cached, because normalising thousands of titles takes milliseconds. */
+export function titleKeyOf(line: NoteLine): string {
+  const key = titleKeys.get(line) ?? titleKey(line.title);
+  titleKeys.set(line, key);
+  return key;
 }

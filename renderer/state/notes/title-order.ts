@@ -1,6 +1,6 @@
 import type { NoteLine } from '../../../src/api/contract.ts';
 
-/** Sorts notes by title. The list changes with each keystroke but its titles rarely do, so they are compared only after a change. */
+/** Sorts notes by title. The list changes often but its titles rarely do, so they are compared only after a change. */
 export class TitleOrder {
   readonly #collator: Intl.Collator;
   #ranks = new Map<string, number>();

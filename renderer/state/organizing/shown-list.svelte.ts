@@ -3,7 +3,8 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 import type { ListFilter } from '../notes/list-filter.svelte.ts';
 import type { NoteListState } from '../notes/note-list-state.svelte.ts';
-import { groupNotes, groupSortedNotes, linesByNote, type NoteGroup } from '../notes/note-list.ts';
+import { groupNotes, groupSortedNotes, linesByNote, withLine, type NoteGroup } from '../notes/note-list.ts';
+import type { SortedNotes } from '../notes/sorted-notes.ts';
 import { TitleOrder } from '../notes/title-order.ts';
 import { ChosenNotes } from './chosen-notes.svelte.ts';
 
@@ -12,16 +13,19 @@ export type ListOrder = 'changed' | 'title';
 /** The list in the sidebar: the notes that pass the filter, their order, and the selection. */
 export class ShownList {
   readonly chosen = new ChosenNotes();
-  readonly #notes: Pick<NoteListState, 'notes'>;
+  readonly #notes: Pick<NoteListState, 'sorted'>;
   readonly #filter: Pick<ListFilter, 'active'>;
   #order = $state<ListOrder>(remembered(groupKey('order')) === 'title' ? 'title' : 'changed');
   /** The notes as they were when the person began to aim at a row. */
-  #held = $state.raw<readonly NoteLine[] | null>(null);
+  #held = $state.raw<SortedNotes | null>(null);
+  readonly #source = $derived.by(() => this.#held ?? this.#notes.sorted);
+  /** Stays the same array during typing, which spares all filtering and grouping. */
+  readonly #unfiltered = $derived(this.#source?.order ?? null);
   readonly #titleOrder = $derived(new TitleOrder(i18n.collator));
   readonly #lines = $derived.by(() => this.#filtered());
   readonly #chosenNotes = $derived(this.chosen.among(() => this.listed()));
 
-  constructor(notes: Pick<NoteListState, 'notes'>, filter: Pick<ListFilter, 'active'>) {
+  constructor(notes: Pick<NoteListState, 'sorted'>, filter: Pick<ListFilter, 'active'>) {
     this.#notes = notes;
     this.#filter = filter;
   }
@@ -35,7 +39,7 @@ export class ShownList {
     remember(groupKey('order'), order);
   }
 
-  /** The last changed note or the best hit comes first. Null until they are read. */
+  /** The last changed note or the best hit comes first. Null until they are read. See `SortedNotes.order`. */
   get lines(): readonly NoteLine[] | null {
     return this.#lines;
   }
@@ -45,12 +49,18 @@ export class ShownList {
     return this.#chosenNotes;
   }
 
-  /** While the list is held, it shows no changes of the notes. */
-  hold(isHeld: boolean): void {
-    this.#held = isHeld ? (this.#held ?? this.#notes.notes) : null;
+  /** Returns the current line of a note that passes the filter. */
+  find(note: string): NoteLine | undefined {
+    const { active } = this.#filter;
+    return active === null || active.query.answer?.has(note) === true ? this.#source?.find(note) : undefined;
   }
 
-  /** Returns the first `count` notes under their headings. */
+  /** While the list is held, it shows no changes of the notes. */
+  hold(isHeld: boolean): void {
+    this.#held = isHeld ? this.#source : null;
+  }
+
+  /** Returns the first `count` notes under their headings. Pass the result through `upToDate` before drawing it. */
   groups(count: number): readonly NoteGroup[] {
     const lines = this.#lines ?? [];
     if (this.#filter.active?.scope.type === 'search') return groupSortedNotes(lines, 'hits', count);
@@ -60,13 +70,19 @@ export class ShownList {
     return groupNotes(lines, Date.now(), count);
   }
 
+  /** Applies the edits that have moved no note. */
+  upToDate(groups: readonly NoteGroup[]): readonly NoteGroup[] {
+    const newest = this.#source?.newest;
+    return newest === undefined ? groups : withLine(groups, newest);
+  }
+
   /** Returns the IDs of all notes from top to bottom. */
   listed(): readonly string[] {
     return this.groups(Infinity).flatMap(({ rows }) => rows.map(({ line }) => line.note));
   }
 
   #filtered(): readonly NoteLine[] | null {
-    const notes = this.#held ?? this.#notes.notes;
+    const notes = this.#unfiltered;
     const { active } = this.#filter;
     if (active === null || notes === null) return notes;
     const scoped = active.query.answer;

@@ -43,19 +43,21 @@
     return [focused, app.notes.selected].find((note) => note !== null && drawn.includes(note)) ?? drawn[0];
   });
 
+  const openLine = $derived(shown.find(app.notes.selected ?? ''));
   /** Changes when the person opens a note, or moves it by editing or pinning it. The edits of others never scroll the list. */
-  const openRow = $derived.by((): string | null => {
-    const line = notes?.find(({ note }) => note === app.notes.selected);
-    return line === undefined
+  const openRow = $derived(
+    openLine === undefined
       ? null
-      : JSON.stringify([line.note, line.pinned, filter?.scope, shown.order, app.sidebar.isWide]);
-  });
+      : JSON.stringify([openLine.note, openLine.pinned, filter?.scope, shown.order, app.sidebar.isWide]),
+  );
   /** In a list by title, a note moves when the person names it. */
   const ownTitle = $derived.by((): string | null => {
     const line = shown.order === 'title' ? app.notes.find(app.notes.selected ?? '') : null;
     return line !== null && isOwnChange(line, app.member.self) ? line.title : null;
   });
-  const isNewest = $derived(notes?.[0]?.note === app.notes.selected && isOwnChange(notes[0], app.member.self));
+  const isNewest = $derived(
+    openLine !== undefined && openLine.note === notes?.[0]?.note && isOwnChange(openLine, app.member.self),
+  );
 
   $effect(() => {
     void filter;
@@ -174,7 +176,7 @@
     {:else if notes === null}
       <div class="message"><Spinner label={t.app.loadingShort} /></div>
     {:else}
-      {#each groups as { heading, rows } (heading)}
+      {#each shown.upToDate(groups) as { heading, rows } (heading)}
         <h2>{textOf(heading)}</h2>
         <ul>
           {#each rows as { line, atMs } (line.note)}

@@ -46,7 +46,7 @@
   let dragged: TagBranch | null = null;
   let menu = $state.raw<{ place: MenuPlace; branch: TagBranch } | null>(null);
 
-  const noteCount = $derived(app.notes.notes?.length ?? 0);
+  const noteCount = $derived(app.notes.order?.length ?? 0);
   /** The rows stand still while something is held over one of them, or the drop would meet another tag. */
   const shownTree = $derived(dropTarget === null ? tags.tree : untrack(() => tags.tree));
   const children = $derived.by((): TreeRow[] => {

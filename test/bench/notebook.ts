@@ -1,0 +1,40 @@
+import { resolve } from 'node:path';
+import { Desktop } from '../desktop/support/desktop.ts';
+import { compared, median, quantile, type Figures } from './figures.ts';
+import { inTurns } from './in-turns.ts';
+import { measureOtherWindow, startPair, type Pair } from './keystroke.ts';
+import { noteCount } from './notes.ts';
+import { environmentFor } from './on-display.ts';
+import { teamNotes } from './organize.ts';
+import type { BenchOptions, Report } from './types.ts';
+
+/** Compares keystroke latency in a large notebook with that in a notebook of one note. */
+export async function notebook({ against, rounds, notes }: BenchOptions): Promise<Report> {
+  const measure = (environment: NodeJS.ProcessEnv): Promise<Figures> =>
+    measureVersion(environment, notes ?? noteCount, rounds ?? 10);
+  const ours = await measure(process.env);
+  return { figures: compared(ours, against === null ? {} : await measure(await environmentFor(resolve(against)))) };
+}
+
+async function measureVersion(environment: NodeJS.ProcessEnv, notes: number, rounds: number): Promise<Figures> {
+  const desktops = [new Desktop(environment), new Desktop(environment)] as const;
+  const pairs: Pair[] = [];
+  try {
+    const large = await startPair(desktops[0], teamNotes(notes));
+    pairs.push(large);
+    pairs.push(await startPair(desktops[1]));
+    // Each member reads all notes once, for the tag tree.
+    for (const { page } of [large.ana, large.bo])
+      await page.locator('[data-testid=tag-tree][aria-busy=false]').waitFor();
+    const [largeMs = [], smallMs = []] = await inTurns(pairs, rounds, measureOtherWindow);
+    return {
+      'notebook.p50Ms': median(largeMs),
+      'notebook.p95Ms': quantile(largeMs, 0.95),
+      'notebook.p50.timesOneNote': median(largeMs) / median(smallMs),
+      'notebook.p95.timesOneNote': quantile(largeMs, 0.95) / quantile(smallMs, 0.95),
+    };
+  } finally {
+    for (const { bosMember } of pairs) bosMember.close();
+    for (const desktop of desktops) await desktop.close();
+  }
+}
