@@ -84,6 +84,7 @@ export class AppState {
   #screens = $state.raw<readonly Screen[]>([]);
   #onArrival: { readonly note: string; readonly run: (edited: EditedNote, view: EditorView) => void } | null = null;
   #putOff = $state.raw<readonly number[]>([]);
+  #startedBeforeMember = $state(false);
 
   constructor(shell: Shell) {
     this.shell = shell;
@@ -347,6 +348,12 @@ export class AppState {
     await Promise.all([this.settings.load(), this.groups.load(), this.projector.load()]);
     for (const note of rememberedNotes()) this.openNotes.prepare(note);
     await this.member.start();
+    this.#startedBeforeMember = this.member.process.type === 'starting';
+  }
+
+  /** True while the window waits for a starting member in order to reopen its notes. */
+  get isResuming(): boolean {
+    return this.#startedBeforeMember && this.member.status === null && rememberedNotes().length > 0;
   }
 }
 

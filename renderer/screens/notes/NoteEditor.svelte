@@ -25,6 +25,7 @@
   import Comments from './comments/Comments.svelte';
   import DoubtSides from './doubts/DoubtSides.svelte';
   import { OpenDoubts } from './doubts/open-doubts.ts';
+  import { editorWords } from './editor-words.ts';
   import { lastSeenText } from './history/last-seen.svelte.ts';
   import SinceSeenLink from './history/SinceSeenLink.svelte';
   import { diagramHost } from './images/enlarge.ts';
@@ -110,13 +111,7 @@
     const visit: EditorVisit = {
       note,
       parent,
-      words: {
-        label: t.notes.text,
-        placeholder: t.notes.placeholder,
-        failures: t.failures,
-        formatting: t.formatting,
-        ...t.editor,
-      },
+      words: editorWords(),
       targets: linkTargets(app, note),
       review: { comment: reviewButton(app, 'comment'), suggest: reviewButton(app, 'suggest') },
       drafts: app.unsent.commentsOf(note),

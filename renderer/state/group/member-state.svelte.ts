@@ -39,6 +39,11 @@ export class MemberState {
     return this.#process;
   }
 
+  /** True if the process is neither running nor starting. */
+  get isDown(): boolean {
+    return this.#process.type !== 'starting' && this.#process.type !== 'running';
+  }
+
   /** True while the member answers. Otherwise, the window shows the last known state. */
   get connected(): boolean {
     return this.#connected;
@@ -157,7 +162,7 @@ export class MemberState {
   #takeProcess(state: MemberProcessState): void {
     this.#process = state;
     // A port whose other end has died says nothing by itself: the shell's word is what ends it.
-    if (state.type !== 'starting' && state.type !== 'running') this.#connection.disconnect();
+    if (this.isDown) this.#connection.disconnect();
   }
 }
 

@@ -17,7 +17,8 @@
   import RunningShares from './RunningShares.svelte';
   import TagTree from './TagTree.svelte';
 
-  let { cluster }: { cluster: ClusterStatus } = $props();
+  /** Null: the member is still starting, and the sidebar is built out of sight. */
+  let { cluster }: { cluster: ClusterStatus | null } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const search = $derived(command(app, 'search'));
@@ -38,6 +39,7 @@
 <nav
   id="sidebar"
   class:hidden={!app.sidebar.isShown}
+  class:waiting={cluster === null}
   class:covering={app.sidebar.isNarrow}
   class:columns={hasColumns}
   style:width={app.sidebar.isNarrow ? undefined : `${app.sidebar.width}px`}
@@ -57,11 +59,11 @@
       {#if app.groups.isPrivate}
         <strong>{t.groups.private}</strong>
       {:else}
-        <strong>{cluster.name}</strong>
+        <strong>{cluster?.name}</strong>
         <Faces people={app.member.people} />
       {/if}
     </button>
-    <GroupMenu />
+    {#if cluster !== null}<GroupMenu />{/if}
   </div>
   <div class="find">
     <button type="button" class="search" data-testid="open-search" onclick={search.run}>
@@ -87,11 +89,13 @@
     >
     <CommandButton id="sidebar" data-testid="hide-sidebar" />
   </div>
-  <div class="tags"><TagTree /></div>
+  <div class="tags">
+    {#if cluster !== null}<TagTree />{/if}
+  </div>
   <div class="notes"><NoteList /></div>
   <footer>
     <RunningShares />
-    <GroupState {cluster} />
+    {#if cluster !== null}<GroupState {cluster} />{/if}
     <div>
       <CommandButton id="bin" aria-current={current('bin')} data-testid="nav-bin" />
       <CommandButton id="scheme" data-testid="scheme-button" />
@@ -249,5 +253,11 @@
   footer > div {
     display: flex;
     margin-inline-start: auto;
+  }
+  /* Laid out, so that its styles and fonts are ready. */
+  nav.waiting {
+    position: absolute;
+    height: 100%;
+    visibility: hidden;
   }
 </style>
