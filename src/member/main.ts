@@ -1,7 +1,7 @@
 import '../network/transport/polyfills.ts';
 import { invite, status } from '../command/group/status.ts';
 import { listenNowhere } from '../network/transport/addresses.ts';
-import { allocateAllObjectsYoung, collectGarbageAtRest, limitHeapGrowth } from '../system/heap-growth.ts';
+import { allocateAllObjectsYoung } from '../system/young-objects.ts';
 import { parseMemberCommand, usage, type MemberCommand } from './command-line.ts';
 import { ApiError, messageOf } from './errors.ts';
 import { applyGroupOption, GroupOptionError, rejectInviteOfLaterEpoch } from './group-option.ts';
@@ -46,8 +46,6 @@ function readCommand(): MemberCommand {
 
 async function runMember({ options, metricsPort, group }: Extract<MemberCommand, { type: 'run' }>): Promise<void> {
   allocateAllObjectsYoung();
-  limitHeapGrowth();
-  collectGarbageAtRest();
   const parent = parentPort();
   const chosen = new ChosenFiles();
   let member: Member | undefined;

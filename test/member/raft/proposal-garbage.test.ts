@@ -9,7 +9,7 @@ it('answered commands do not fill the old generation of the heap', async () => {
     import { getHeapSpaceStatistics } from 'node:v8';
     import { Proposals } from '${source('member/raft/proposals.ts')}';
     import { systemClock } from '${source('system/clock.ts')}';
-    import { allocateAllObjectsYoung } from '${source('system/heap-growth.ts')}';
+    import { allocateAllObjectsYoung } from '${source('system/young-objects.ts')}';
     allocateAllObjectsYoung();
     const oldBytes = () => getHeapSpaceStatistics().find(({ space_name }) => space_name === 'old_space').space_used_size;
     let sequence = 0;
