@@ -1,7 +1,8 @@
 /**
- * Runs a bundle with V8's code cache, which halves the CPU time of a member's start (`bench keystroke --parts start`).
+ * Runs a bundle with V8's code cache, which saves 17 % of the CPU time of a member's startup on Electron 41.
  *
  * A cache is code. It therefore lies next to its bundle, and never in the profile: in a packaged app, the fuses protect both alike.
+ * Node's own compile cache is no slower, but needs a writable folder outside the app's archive.
  */
 import { createHash } from 'node:crypto';
 import { accessSync, constants, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
