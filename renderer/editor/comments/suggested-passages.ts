@@ -6,6 +6,7 @@ import { inlineTexts } from '../../../src/notes/typing/inline-text.ts';
 import { contains, nodeAround, within } from '../../../src/notes/typing/nodes.ts';
 import { pairsAt, textOf, type Pair } from '../../../src/notes/typing/pairs.ts';
 import { passageIn } from '../../../src/notes/typing/passages.ts';
+import { tableOf } from '../../../src/notes/typing/table-cells.ts';
 
 export const wordsAt = (state: EditorState, { from, to }: SourceRange): string =>
   withoutCriticMarks(state.sliceDoc(from, to));
@@ -47,8 +48,32 @@ export function fittedWords(state: EditorState, passage: SourceRange, typed: str
   const isAtEdge = texts.some(({ from, to }) => from === passage.from || to === passage.to);
   const words = isAtEdge ? typed.trim() : typed;
   const cell = nodeAround(state, passage.from, 1, ['TableCell']);
-  return cell !== null && contains(cell, passage) ? words.replace(/\\?\|/g, '\\|').replaceAll('\n', '<br>') : words;
+  if (cell !== null && contains(cell, passage)) return words.replace(/\\?\|/g, '\\|').replaceAll('\n', '<br>');
+  return addsRows(state, passage, words) ? fittedRows(words, countBars(state.doc.lineAt(passage.from).text)) : words;
 }
+
+/** True if the passage consists of whole rows of one table, and the new wording has more lines. */
+function addsRows(state: EditorState, { from, to }: SourceRange, words: string): boolean {
+  const [first, last] = [state.doc.lineAt(from), state.doc.lineAt(to)];
+  const table = tableOf(state, first);
+  if (table === null || to > table.to) return false;
+  const edges = [wordsAt(state, { from: first.from, to: from }), wordsAt(state, { from: to, to: last.to })];
+  return edges.every((edge) => edge.trim() === '|') && words.split('\n').length > last.number - first.number + 1;
+}
+
+/** People type rows with or without outer bars. Completes each row, then drops the two bars that lie outside the passage. */
+function fittedRows(words: string, barsPerRow: number): string {
+  const lines = words.split('\n').filter((line) => line.trim() !== '');
+  const rows = lines.map((line, index) => {
+    // The first line already follows a bar, so another one there means an empty cell unless the row is complete.
+    const isOpened = /^\s*\|/.test(line) && (index > 0 || countBars(line) >= barsPerRow);
+    const row = isOpened ? line.trimEnd() : `| ${line.trim()}`;
+    return row + ' |'.repeat(Math.max(0, barsPerRow - countBars(row)));
+  });
+  return rows.join('\n').replace(/^\s*\| *| *(?<!\\)\|$/g, '');
+}
+
+const countBars = (row: string): number => withoutCriticMarks(row).match(/(?<!\\)\|/g)?.length ?? 0;
 
 /** Returns the outer pairs first. */
 function pairsWithText(state: EditorState, passage: SourceRange): Pair[] {

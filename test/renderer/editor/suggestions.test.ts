@@ -56,6 +56,21 @@ it.each([
   expect(textOf(keys)).toBe(before);
 });
 
+it.each([
+  ['one | 1\n| two | 2 |', '| one | 1 |\n| two | 2 |'],
+  ['one | 1\ntwo | 2', '| one | 1 |\n| two | 2 |'],
+  ['one | 1 |\n| two | 2', '| one | 1 |\n| two | 2 |'],
+  ['| zero | 0 |\none | 1', '| zero | 0 |\n| one | 1 |'],
+  ['one | 1\ntwo\n', '| one | 1 |\n| two | |'],
+  ['| 1\nx\\|y | 2', '| | 1 |\n| x\\|y | 2 |'],
+])('suggesting %j for a table row gives the rows %j', (typed, rows) => {
+  const head = '| a | b |\n| - | - |\n';
+  const keys = Keyboard.at(`${head}| ‸one | 1‸ |\n\nEnd`);
+  say(keys, begin(keys), typed);
+  acceptAll(keys.view);
+  expect(textOf(keys)).toBe(`${head}${rows}\n\nEnd`);
+});
+
 function reworded(before: string, after: string): Keyboard {
   const keys = new Keyboard(before, 0, before.length);
   say(keys, begin(keys), after);
