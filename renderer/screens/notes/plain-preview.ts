@@ -4,7 +4,7 @@ import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 
-const omitted: NodeNames = ['FrontMatter', 'Comment', 'CodeInfo', 'ListMark', 'BlockId'];
+const omitted: NodeNames = ['FrontMatter', 'Comment', 'CodeInfo', 'ListMark', 'BlockId', 'FootnoteReference'];
 
 /** Returns the shown text of a part of a note in one line. The items of a list are separated by commas. */
 export function plainPreview(preview: string): string {

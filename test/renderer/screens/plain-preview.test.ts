@@ -18,6 +18,7 @@ it.each([
   [`${'a'.repeat(110)} <!-- private`, 'a'.repeat(110)],
   ['[Offer\u202efdp.exe](attachments/0f3', 'Offerfdp.exe'],
   ['| Ana | tents |', 'Ana tents'],
+  ['It costs 4000[^1] euros.', 'It costs 4000 euros.'],
   ['1. milk\n2. bread', 'milk, bread'],
   ['| Who | What |\n| --- | ---: |\n| Ana | tents |', 'Who What Ana tents'],
   ['2 * 3 = 6, C# and issue #4, a - b', '2 * 3 = 6, C# and issue #4, a - b'],
