@@ -31,7 +31,7 @@ export const filesEn = {
     exporting: (done: number, total: number): string => `Writing text files: ${number(done)} of ${number(total)}`,
     importTitle: (group: string): string => `Import notes from ${group}?`,
     importText: (group: string): string =>
-      `They’ll be added as new notes for everyone in ${group}. Notes that are already here will be skipped.`,
+      `Everyone in ${group} will see what you import. Notes that are already here will be skipped.`,
     importAction: 'Import',
     /** Follows the title of an imported note if another text with this title exists. */
     mark: ' (imported)',
