@@ -14,7 +14,7 @@ export const editTiming = {
   sleepMs: 3_000,
   /** After this long, the edits made during an outage become a separate version, with their own time in the history. */
   longOutageMs: 10 * 60_000,
-  /** How often a catch-up request is retried. */
+  /** The retry interval for catch-up requests. */
   catchUpAgainMs: 3_000,
 
   // The outbox
@@ -26,7 +26,7 @@ export const editTiming = {
 
   // Neighbours
 
-  /** How often a leaderless laptop announces itself to its neighbours. */
+  /** The interval at which a leaderless laptop announces itself to its neighbours. */
   announceMs: 1_000,
   /** A longer gap between two announcements counts as an interruption. */
   longestGapMs: 2_000,

@@ -28,7 +28,7 @@ export const join = subcommand({
   options: { ...mergeOption, ...yesOption, ...memberOptions },
   async run({ operands: [link = ''], options, terminal }) {
     const { member } = await findMember(options);
-    const merge = options.merge === true;
+    const { merge } = options;
     const { standing, clusterName, rejoins = false } = await member.call('readInvite', { link });
     if (standing === 'other') {
       const advice = 'Run “raftpad call leave” first, or start another member with its own --data-dir.';
@@ -52,7 +52,7 @@ export const rejoin = subcommand({
   options: { ...mergeOption, ...yesOption, ...memberOptions },
   async run({ operands: [chosen], options, terminal }) {
     const { member, status } = await findMember(options);
-    const merge = options.merge === true;
+    const { merge } = options;
     const { epoch, by } = chooseEpoch(status, chosen);
     await terminal.confirm(`The group continued with ${by}. ${rejoinConsequence(merge)}`, options.yes);
     await member.call('rejoin', { epoch, ...(merge && { merge }) });

@@ -13,7 +13,7 @@ import { spreadOfDialsMs } from './peer-link.ts';
 
 /** The head start that direct dials get before a relay is tried. On a fully connected network, none ever is. */
 const usualHeadStartMs = 1_250;
-/** How long neighbours get to report which peers they can reach. */
+/** The time allowed for neighbours to report which peers they can reach. */
 const askMs = 250;
 
 /**

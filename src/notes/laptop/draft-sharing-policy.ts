@@ -33,7 +33,7 @@ export class DraftSharingPolicy {
     return hearsLeader || !isInShortOutage || isTooEarly ? 'none' : 'search';
   }
 
-  /** How long a neighbour must have had a leader before it is used to forward this laptop's drafts. */
+  /** The minimum time a neighbour must have had a leader before it is used to forward this laptop's drafts. */
   get forwardAfterMs(): number {
     return this.#contact.isInShortOutage ? editTiming.shareAfterMs : editTiming.forwardAfterMs;
   }

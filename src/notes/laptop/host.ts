@@ -4,7 +4,7 @@ import type { DocumentChange } from '../session/document-change.ts';
 import type { LostEdits } from '../session/saved-session.ts';
 import type { Command, EditorId, NoEffectReason, NoteId } from '../types.ts';
 
-/** How much of the group a laptop is connected to. A leader counts only while it has a majority. */
+/** Describes how much of the group a laptop is connected to. A leader counts only while it has a majority. */
 export type GroupReach = 'leader' | 'majority' | 'minority';
 
 /** Methods must not re-enter `LocalNotes` to change its state. */

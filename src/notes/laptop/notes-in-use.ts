@@ -36,7 +36,7 @@ export interface NoteInUse {
   proposal: NoteCommand | null;
 }
 
-/** How many sessions with no clients or waiting commands are cached, for scripts that edit occasionally. */
+/** The number of sessions with no clients or waiting commands to cache, for scripts that edit occasionally. */
 const maxIdleSessions = 32;
 
 /**

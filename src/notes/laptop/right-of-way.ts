@@ -2,7 +2,7 @@ import { editTiming } from '../timing.ts';
 import type { EditorId, NoteId } from '../types.ts';
 
 interface Race {
-  /** How many races each laptop has lost since the note was last merged. */
+  /** The number of races each laptop has lost since the note was last merged. */
   readonly losses: Map<EditorId, { readonly count: number; readonly atMs: number }>;
   turn: { readonly proposer: EditorId; readonly sinceMs: number; readonly durationMs: number } | null;
 }

@@ -1,6 +1,6 @@
 /** The routing table for edits. A test checks it against the copy in `docs/development/merging.md`. */
 
-/** How closely a laptop is in sync with the log, for one note. Computed by `LogContact`. */
+/** Describes how closely a laptop is in sync with the log, for one note. Computed by `LogContact`. */
 export type SyncState =
   /** The laptop has a leader, and has caught up. */
   | 'following'
@@ -22,7 +22,7 @@ export type SyncState =
   | 'among-neighbours';
 
 /**
- * What to do with waiting edits on each event:
+ * The action that each event triggers for waiting edits:
  * - hold: keep them saved and waiting, with their exact positions.
  * - draft: turn them into steps of a draft, which is merged word by word.
  * - send early: propose the edit before its fsync (see `EditCaller`).

@@ -7,7 +7,7 @@ export class UnansweredChanges {
   readonly #host: Pick<LocalHost, 'now' | 'report'>;
   readonly #sinceMs = new Map<NoteSession, number>();
   readonly #held = new Set<NoteSession>();
-  /** As long as the log keeps acknowledging this laptop's commands, the rest are merely queued, not overdue. */
+  /** Pending commands count as queued, not overdue, as long as the log keeps acknowledging earlier ones. */
   #logAnsweredAtMs = -Infinity;
 
   constructor(host: Pick<LocalHost, 'now' | 'report'>) {

@@ -1,4 +1,4 @@
-/** Matches `plan.md#dates` and `docs/plan.md`, but not `example.com/plan.md`. */
+/** Matches `plan.md#dates` and `trips/plan.md`, but not `example.com/plan.md`. */
 const markdownFile = /^(?!www\.)(?:[^/:?#]+|[^./:?#]+\/[^?#]+)\.md(?:[?#]|$)/i;
 
 /** Adds the protocol that people leave out: `example.com` is a web page and `ana@example.com` a mailbox. */

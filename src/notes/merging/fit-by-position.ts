@@ -17,7 +17,7 @@ import { mergeFinely } from './merge-finely.ts';
 import { isRow } from './words/line-syntax.ts';
 
 /**
- * How closely the authors were collaborating before they lost contact, which determines where both may add plain words:
+ * Describes how closely the authors were collaborating before they lost contact, which determines where both may add plain words:
  *
  * - `apart`: only in different sentences.
  * - `same-note`: in the same sentence, because they were taking turns in this note.

@@ -23,7 +23,7 @@ import type { LogContents, LogPosition, LogStore, LogWrite, SpaceState } from '.
 export interface LogStoreOptions {
   /** The size at which a new segment is started. */
   readonly segmentBytes?: number;
-  /** How much disk space to preallocate at a time. At least half of it is still available when the disk fills up. */
+  /** The amount of disk space to preallocate at a time. At least half of it is still available when the disk fills up. */
   readonly spareBytes?: number;
   readonly files?: FileLayer;
   readonly clock?: LaptopClock;

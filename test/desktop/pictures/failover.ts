@@ -90,7 +90,7 @@ async function captioned({ page }: DesktopApp, name: string, state: keyof typeof
 function sideBySide(pictures: readonly Picture[]): Picture {
   const { width: each, height } = pictures[0]!;
   const width = pictures.length * (each + size.gap) - size.gap;
-  const pixels = Buffer.alloc(4 * width * height, 0xc0);
+  const pixels = new Uint8ClampedArray(4 * width * height).fill(0xc0);
   for (const [column, picture] of pictures.entries()) {
     for (let y = 0; y < height; y += 1) {
       const row = picture.pixels.subarray(4 * each * y, 4 * each * (y + 1));

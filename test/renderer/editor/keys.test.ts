@@ -330,7 +330,7 @@ describe('the address of a link', () => {
     ['javascript:alert(1)', 'javascript:alert(1)'],
     ['#place', '#place'],
     ['storage.md#x', 'storage.md#x'],
-    ['docs/storage.md', 'docs/storage.md'],
+    ['notes/storage.md', 'notes/storage.md'],
     ['example.com/README.md', 'https://example.com/README.md'],
     ['www.example.md', 'https://www.example.md'],
     ['', ''],
