@@ -60,8 +60,8 @@ export class Log {
     if (snapshot === null) {
       this.restore(restored);
     } else if (first !== undefined && isAt(snapshot, restored, first.index)) {
-      // The log contains the last entry of the snapshot. The term before the first entry is unknown, so `base` is that
-      // entry.
+      // The log contains the last entry of the snapshot. The term before the first entry is unknown, so the first
+      // entry becomes `base`.
       if (first.index > 1) {
         this.base = first.index;
         this.baseTerm = first.term;

@@ -128,8 +128,8 @@ function changesToShrink(core: Core, role: Leader): ConfigurationChange[] {
 
 /**
  * Checks that the remaining voters are online before demoting another. Any that fail to respond within an election timeout are
- * demoted in the same change. Later on, there might be too few voters to commit that, or one more failure might cost the
- * majority.
+ * demoted in the same change. If their demotion were left until later, there might be too few voters online to commit it,
+ * or one more failure might cost the majority.
  *
  * @returns the unresponsive voters, or null if they are not known yet
  */

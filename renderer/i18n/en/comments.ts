@@ -30,7 +30,7 @@ export const commentsEn = {
       resolved: (name: string) => `Resolved by ${name}`,
       accepted: (name: string) => `Accepted by ${name}`,
       rejected: (name: string) => `Rejected by ${name}`,
-      removed: (name: string) => `Deleted with its text by ${name}`,
+      removed: (name: string) => `Removed when ${name} deleted the text`,
     },
     inHistory: {
       resolved: (author: string | null, threads: number) => `Resolved ${whose(author, threads, 'comment')}.`,

@@ -60,7 +60,7 @@ export const labEn = {
   /** The core differs from figure 2 in these ways even without extensions. */
   differences: {
     title: 'Differences from figure 2',
-    start: 'The members start in term 1, and entry 1 lists them.',
+    start: 'Members start in term 1, with the membership list as entry 1.',
     noOp: 'A new leader appends a no-op (§8). A follower forwards commands to the leader.',
     commitIndex: 'Unlike in figure 2, commitIndex is saved to disk now and then, so a restart does not set it to 0.',
     nextIndex: 'Unlike in figure 2, nextIndex advances when entries are sent, without waiting for the reply.',

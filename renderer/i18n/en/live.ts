@@ -10,7 +10,8 @@ interface StandingWords {
 const standing: StandingWords = {
   leads: (name) => `${name} leads.`,
   noLeader: () => 'There is no known leader.',
-  lostLeader: (name, leader) => `${name} has lost the leader, ${leader}, and asks if the others would vote for it.`,
+  lostLeader: (name, leader) =>
+    `${name} has lost contact with the leader, ${leader}, and asks if the others would vote for it.`,
   knowsNoLeader: (name) => `${name} has no leader and asks if the others would vote for it.`,
 };
 

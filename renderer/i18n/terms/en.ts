@@ -33,7 +33,7 @@ export const termsEn: Terms<Messages> = {
     upToDate: 'All members have the committed entries.',
     noLeader: (term) => `Term ${term} has no known leader.`,
     lostLeader: (name, leader, term) =>
-      `${name} has lost the leader, ${leader}, and asks for pre-votes for term ${term}.`,
+      `${name} has lost contact with the leader, ${leader}, and asks for pre-votes for term ${term}.`,
     knowsNoLeader: (name, term) => `${name} has no leader and asks for pre-votes for term ${term}.`,
     alone: 'The cluster has no other members.',
     outOfReach: 'unreachable',

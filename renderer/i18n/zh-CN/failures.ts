@@ -67,7 +67,7 @@ export const failuresZhCN: typeof failuresEn = {
   'not-a-backup': '这个文件不是 Raftpad 的备份。请另选一个。',
   'backup-damaged': '这个备份已损坏，没有导入任何内容。如有其他备份，请改用那一个。',
   'backup-newer': '这个备份来自较新的 Raftpad。请更新本机的 Raftpad，然后再试。',
-  'backup-in-the-way': '那个文件已损坏，或者本小组正是从它恢复的。',
+  'backup-in-the-way': '该文件已损坏，或是恢复本小组时所用的备份。',
   'other-backup': '该文件是另一份备份（可能属于其他小组），因此未被覆盖。请换一个文件名。',
   'file-unreadable': '这个文件无法读取。请重新选择。',
   'word-protected': '这个 Word 文件有密码保护。请另存一份不带密码的副本再导入。',

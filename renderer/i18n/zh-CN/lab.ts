@@ -61,7 +61,7 @@ export const labZhCN: typeof labEn = {
     start: '成员从任期 1 开始，条目 1 记录有哪些成员。',
     noOp: '新领导者会追加一个空操作条目（§8）。跟随者把命令转发给领导者。',
     commitIndex: '与图 2 不同，commitIndex 会不时存入磁盘，所以重启后不会归零。',
-    nextIndex: '与图 2 不同，nextIndex 在发出条目时就提高，不等响应。',
+    nextIndex: '与图 2 不同，nextIndex 在发出条目时就会推进，无需等待响应。',
     replies: '图 2 里 AppendEntries 的响应只有 term 和 success。其余字段告诉领导者从哪里继续。',
     votes: '候选者自己的一票存入磁盘后才计入。已经知道某个任期领导者的成员，不再在该任期投票。',
   },

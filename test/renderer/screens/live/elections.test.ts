@@ -27,7 +27,7 @@ it('the live view gives the lost leader as the reason for an election, and claim
   const names = laptops(5).map(([, name]) => name);
   const asks = story.events.filter(({ type }) => type === 'pre-vote');
   expect(asks.map((event) => liveEventSentence(event, names, withTerms(en, raftTerms.en)))).toEqual([
-    'Ana has lost the leader, Eli, and asks for pre-votes for term 2.',
+    'Ana has lost contact with the leader, Eli, and asks for pre-votes for term 2.',
     'Ana has no leader and asks for pre-votes for term 2.',
   ]);
 });
