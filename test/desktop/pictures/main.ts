@@ -216,7 +216,6 @@ async function showMerge({ ana, chen }: Team): Promise<void> {
   await replace(chen, lodging.note, '80', '95');
   await ana.openNote(lodging.title);
   await ana.get('editor').getByText('Saturday').waitFor();
-  await ana.get('two-versions').waitFor();
   await takeGuidePictures(ana, 'apart', 700);
 }
 
