@@ -3,12 +3,12 @@
  * commented line that has moved, or keep one that was deleted. The versions are therefore also merged without their comments. That merge
  * decides the lines and the doubts, and the merge with comments decides which of them stay.
  */
-import { ChangeSet, type Text } from '@codemirror/state';
+import { ChangeSet, type Line, type Text } from '@codemirror/state';
 import { aroundComments } from '../review/around-comments.ts';
 import { sameStamp, type Stamp } from '../stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { BareText } from '../text/bare-text.ts';
-import { threadsOf } from '../text/comment-threads.ts';
+import { marksOfPlace, threadsOf } from '../text/comment-threads.ts';
 import { criticMarkAt, criticMarksIn, mayHaveCriticMarks, type CriticMark } from '../text/critic-marks.ts';
 import { reasonOf } from '../text/doubt-reasons.ts';
 import { followDoubts } from '../text/doubts.ts';
@@ -79,16 +79,32 @@ function changeAroundComments(source: Text, wanted: string): ChangeSet {
   const bare = bareByLine(source);
   if (bare.text === wanted) return ChangeSet.empty(source.length);
   const edit = headlessEditor(bare.text).update({ changes: wordSplices(bare.text, wanted) });
-  const targets = new Map<CriticMark, number>();
-  for (const { start, tail, ...passage } of threadsOf(bare.marks).threads.flatMap(({ places }) => places)) {
-    const [from, to] = [bare.positionOf(passage.from), bare.positionOf(passage.to)];
-    if (start === null || edit.changes.touchesRange(from, to) === false) continue;
-    const shift = shiftOfPassage(bare.text, from, to, wanted);
-    if (shift === null) continue;
-    targets.set(start, from + shift);
-    for (const mark of tail) targets.set(mark, to + shift);
+  const targets = new Map<CriticMark, number | null>();
+  for (const { places } of threadsOf(bare.marks).threads) {
+    const copies = new Set<string>();
+    for (const place of places) {
+      const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
+      const line = edit.startState.doc.lineAt(from);
+      let shift = places.length > 1 && to <= line.to ? shiftOfVersion(line, wanted) : null;
+      if (place.start !== null && edit.changes.touchesRange(from, to) !== false)
+        shift ??= shiftOfPassage(bare.text, from, to, wanted);
+      // Each version of a conflict has a copy of the thread. If two copies land on one line, one is enough.
+      const { number } = edit.newDoc.lineAt(shift === null ? edit.changes.mapPos(to) : to + shift);
+      const copy = `${number} ${place.tail.map((mark) => mark.source).join('')}`;
+      for (const mark of marksOfPlace(place)) {
+        if (copies.has(copy)) targets.set(mark, null);
+        else if (shift !== null) targets.set(mark, (mark === place.start ? from : to) + shift);
+      }
+      copies.add(copy);
+    }
   }
   return aroundComments(bare, edit, targets);
+}
+
+/** The two merges may order the versions of a conflict differently. Returns how far a line has moved, into or out of the quote. */
+function shiftOfVersion({ text, to }: Line, after: string): number | null {
+  const words = `${text.replace(/^[> ]+/, '')}\n`;
+  return shiftOfUnique(words, to + 1 - words.length, `${after}\n`);
 }
 
 /** The number of characters on each side of a passage that identify it elsewhere. */
@@ -102,7 +118,10 @@ function shiftOfPassage(before: string, from: number, to: number, after: string)
       .split('\n')
       .at(-1) ?? '';
   const [right = ''] = before.slice(to, to + contextLength).split('\n');
-  const words = left + before.slice(from, to) + right;
+  return shiftOfUnique(left + before.slice(from, to) + right, from - left.length, after);
+}
+
+function shiftOfUnique(words: string, from: number, after: string): number | null {
   const found = after.indexOf(words);
-  return found === -1 || after.includes(words, found + 1) ? null : found + left.length - from;
+  return found === -1 || after.includes(words, found + 1) ? null : found - from;
 }

@@ -2,6 +2,7 @@ import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { mergeIgnoringComments } from '../../../src/notes/merging/ignoring-comments.ts';
 import { mergeNotes } from '../../../src/notes/merging/merge-notes.ts';
 import { aroundComments, separateSplices } from '../../../src/notes/review/around-comments.ts';
 import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
@@ -58,6 +59,26 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     const { note } = merge(ana, edited(base, 'Bo', ['{\n- rope>}']));
     expect(note.text.toString()).toBe(withThreads('- tents\n- long «rope»'));
   });
+});
+
+it('each version of a conflict has a thread once, even if the comment changes their order', () => {
+  const base = committed('Bring rope and tea');
+  const ana = edited(base, 'Ana', ['{rope>long ladders}']);
+  const dee = edited(base, 'Dee', ['{rope>tents}']);
+  const { note } = merge(commentedOn(ana, 'Bring long ladders', 'Ana'), dee);
+  const versions = note.text.toJSON().filter((line) => line.includes('tea'));
+  expect(versions.map((line) => line.match(/Why\?/g)?.length)).toEqual([1, 1]);
+});
+
+it('a thread appears once if only the merge with comments has a conflict', () => {
+  const base = committed(withThreads('Bring «rope» on Friday'));
+  const [ana, bo] = [edited(base, 'Ana', ['{Friday>Monday}']), edited(base, 'Bo', ['{Friday>Sunday}'])];
+  const stamp = nextStamp(ana.clock, 'merger');
+  const context = { nextStamp: () => stamp, sign, wasDeleted: () => false, arrived: [] };
+  const { note } = mergeIgnoringComments(ana, bo, context.nextStamp, (a, b) =>
+    mergeNotes(a, a === ana ? b : a, context),
+  );
+  expect(note.text.toString()).toBe(withThreads('Bring «rope» on Monday'));
 });
 
 /** The same history twice: without any comments, and with them. */
