@@ -1,12 +1,12 @@
 /** Fits a suggestion to its place, so that accepting it breaks no bold text and no table. */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { addedRows } from '../../../src/notes/review/added-rows.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { inlineTexts } from '../../../src/notes/typing/inline-text.ts';
 import { contains, nodeAround, within } from '../../../src/notes/typing/nodes.ts';
 import { pairsAt, textOf, type Pair } from '../../../src/notes/typing/pairs.ts';
 import { passageIn } from '../../../src/notes/typing/passages.ts';
-import { tableOf } from '../../../src/notes/typing/table-cells.ts';
 
 export const wordsAt = (state: EditorState, { from, to }: SourceRange): string =>
   withoutCriticMarks(state.sliceDoc(from, to));
@@ -48,32 +48,19 @@ export function fittedWords(state: EditorState, passage: SourceRange, typed: str
   const isAtEdge = texts.some(({ from, to }) => from === passage.from || to === passage.to);
   const words = isAtEdge ? typed.trim() : typed;
   const cell = nodeAround(state, passage.from, 1, ['TableCell']);
-  if (cell !== null && contains(cell, passage)) return words.replace(/\\?\|/g, '\\|').replaceAll('\n', '<br>');
-  return addsRows(state, passage, words) ? fittedRows(words, countBars(state.doc.lineAt(passage.from).text)) : words;
+  const hasRow = words.includes('\n') && /^ *\|/m.test(words);
+  if (cell === null || !contains(cell, passage) || hasRow) return fittedRows(state, passage, words);
+  return words.replace(/\\?\|/g, '\\|').replaceAll('\n', '<br>');
 }
 
-/** True if the passage consists of whole rows of one table, and the new wording has more lines. */
-function addsRows(state: EditorState, { from, to }: SourceRange, words: string): boolean {
-  const [first, last] = [state.doc.lineAt(from), state.doc.lineAt(to)];
-  const table = tableOf(state, first);
-  if (table === null || to > table.to) return false;
-  const edges = [wordsAt(state, { from: first.from, to: from }), wordsAt(state, { from: to, to: last.to })];
-  return edges.every((edge) => edge.trim() === '|') && words.split('\n').length > last.number - first.number + 1;
+/** Release 0.6 accepts a suggestion as written, so this spells out the bars of new rows where the passage allows it. */
+function fittedRows(state: EditorState, { from, to }: SourceRange, words: string): string {
+  const added = addedRows(state, { from, to, insert: words });
+  if (added === null) return words;
+  const text = added.above + added.rows + added.below;
+  const [left, right] = [wordsAt(state, { from: added.from, to: from }), wordsAt(state, { from: to, to: added.to })];
+  return text.startsWith(left) && text.endsWith(right) ? text.slice(left.length, text.length - right.length) : words;
 }
-
-/** People type rows with or without outer bars. Completes each row, then drops the two bars that lie outside the passage. */
-function fittedRows(words: string, barsPerRow: number): string {
-  const lines = words.split('\n').filter((line) => line.trim() !== '');
-  const rows = lines.map((line, index) => {
-    // The first line already follows a bar, so another one there means an empty cell unless the row is complete.
-    const isOpened = /^\s*\|/.test(line) && (index > 0 || countBars(line) >= barsPerRow);
-    const row = isOpened ? line.trimEnd() : `| ${line.trim()}`;
-    return row + ' |'.repeat(Math.max(0, barsPerRow - countBars(row)));
-  });
-  return rows.join('\n').replace(/^\s*\| *| *(?<!\\)\|$/g, '');
-}
-
-const countBars = (row: string): number => withoutCriticMarks(row).match(/(?<!\\)\|/g)?.length ?? 0;
 
 /** Returns the outer pairs first. */
 function pairsWithText(state: EditorState, passage: SourceRange): Pair[] {

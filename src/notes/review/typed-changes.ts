@@ -6,12 +6,13 @@
 import type { ChangeDesc, ChangeSet, EditorState, Line, Transaction } from '@codemirror/state';
 import type { SourceRange } from '../markdown/parsed-note.ts';
 import type { Splice } from '../text/splices.ts';
-import type { SuggestedChange } from '../text/suggestions.ts';
+import { replacedWords, type SuggestedChange } from '../text/suggestions.ts';
 import { wordSplices } from '../text/word-diff.ts';
 import { isBlank, itemAround, lineMarksAt, linesBetween } from '../typing/line-marks.ts';
 import { clamp, contains, isInCode, within } from '../typing/nodes.ts';
 import { marksOf, pairsAt } from '../typing/pairs.ts';
 import { cellsOf, tableOf } from '../typing/table-cells.ts';
+import { addedRows, type AddedRows } from './added-rows.ts';
 import type { BareEdit } from './around-comments.ts';
 
 /** `state` is a headless editor without comments. Yields after each change. */
@@ -42,12 +43,28 @@ class Typist {
     const start = this.#start;
     const verbatim = start.update({ changes: change });
     if (replacesPlainWords(start, change)) return this.#apply(verbatim);
-    if (!spellsOutMarks(start, change)) this.#type(withWholeRow(start, withWholePairs(start, change)));
+    const rows = addedRows(start, widened(start, change, change.passage));
+    if (rows !== null) this.#addRows(rows);
+    else if (!spellsOutMarks(start, change)) this.#type(withWholeRow(start, withWholePairs(start, change)));
     else if (keepsColumns(verbatim, change)) this.#apply(verbatim);
     else for (const part of partsOf(start, change)) this.#type(withWholePairs(this.state, mapped(part, this.changes)));
     this.#deleteEmptiedLines(change);
     // Two people who accept at once must make the same edit, also if one of them runs 0.6.
     if (this.state.doc.eq(verbatim.newDoc)) this.changes = verbatim.changes;
+  }
+
+  /** Makes separate edits, so that other threads in the rows keep their places. */
+  #addRows({ from, to, above, rows, below }: AddedRows): void {
+    const replace = (at: number, before: string, after: string): void => {
+      if (before === after) return;
+      const words = replacedWords({ before, after });
+      this.#apply(this.state.update({ changes: { ...words, from: at + words.from, to: at + words.to } }));
+    };
+    replace(from, this.state.sliceDoc(from, to), rows);
+    // New rows replace an outer bar, because two equal insertions would both count if two people accept at once.
+    const [opening, closing] = [rows.startsWith('|') ? '|' : '', rows.endsWith('|') ? '|' : ''];
+    replace(from + rows.length - closing.length, closing, closing + below);
+    replace(from, opening, above + opening);
   }
 
   #deleteEmptiedLines({ from, to }: SourceRange): void {

@@ -134,7 +134,7 @@ export function differingWords({ before, after }: SuggestedWording): Splice {
 }
 
 /** Like `differingWords`, but an insertion replaces its neighbour, because two equal insertions would both count. */
-function replacedWords(rewording: SuggestedWording): Splice {
+export function replacedWords(rewording: SuggestedWording): Splice {
   const { from, to, insert } = differingWords(rewording);
   if (from < to) return { from, to, insert };
   const previous = wordsAndSigns(rewording.before.slice(0, from)).at(-1);

@@ -39,6 +39,32 @@ it.each([
 });
 
 it.each([
+  ['| ⟦a | b | c¦a | b | c\n| d | e | f |⟧ |', '| a | b | c |\n| d | e | f |'],
+  ['| ⟦a | b | c¦a | b | c\nd | e | f⟧ |', '| a | b | c |\n| d | e | f |'],
+  ['| ⟦a | b¦a | b\n| d | e | f |⟧ | «c» |', '| a | b | «c» |\n| d | e | f |'],
+  ['| ⟦a | b¦a | b\nd | e⟧ | c |', '| a | b | c |\n| d | e | |'],
+  ['| ⟦a | b¦a | b\n| d | e | f |⟧ |   |', '| a | b |   |\n| d | e | f |'],
+  ['| ⟦a | b¦a | b | c\n| d | e | |⟧ | |', '| a | b | c |\n| d | e | |'],
+  ['| a | b | ⟦c¦c\n| d | e | f | g |⟧ |', '| a | b | c |\n| d | e | f \\| g |'],
+  ['| «a» | ⟦b¦| d | e | f |\nB⟧ | c |', '| d | e | f |\n| «a» | B | c |'],
+  ['| a | ⟦b¦| a | b | c |\n| d | e | f |⟧ | c |', '| a | b | c |\n| d | e | f |'],
+  ['| ⟦a¦A\n| d | e | f |⟧ | b | ⟦c¦C⟧ |', '| A | b | C |\n| d | e | f |'],
+  ['| a | b | ⟦c |\n| d¦c |\n| d\ng | h⟧ | e | f |', '| a | b | c |\n| d | e | f |\n| g | h | |'],
+  ['| a | b | ⟦c |\n| d¦c |\ng | h\n| d⟧ | e | f |', '| a | b | c |\n| g | h | |\n| d | e | f |'],
+  ['⟦a¦a\nd | e | f⟧ | b | c', 'a | b | c\n| d | e | f |'],
+])('a new row leaves its neighbours whole: %j gives %j', (marked, expected) => {
+  expect(accepted(withThreads(head + marked))).toBe(withThreads(head + expected));
+});
+
+it.each([
+  ['| ⟦x | y¦x | y\na | b⟧ |\n| - | - |', '| x | y |\n| - | - |\n| a | b |'],
+  ['| ⟦x |\n| - |\n| a¦x | y |\n| - | - |\n| a | b\nc | d |⟧ |', '| x | y |\n| - | - |\n| a | b |\n| c | d |'],
+  ['> | x |\n> | - |\n> | ⟦a¦a\n| b |⟧ |', '> | x |\n> | - |\n> | a |\n> | b |'],
+])('a new row lands in the body of its table: %j gives %j', (marked, expected) => {
+  expect(accepted(withThreads(marked))).toBe(expected);
+});
+
+it.each([
   ['- a\n- ⟦b¦⟧\n- c', '- a\n- c'],
   ['- a\n- [ ] ⟦b¦⟧', '- a'],
   ['- a\n- ⟦b\n- c¦⟧\n- d', '- a\n- d'],
@@ -81,15 +107,19 @@ it('a plain replacement is the edit that release 0.6 makes, so it applies once i
   ]);
 });
 
-it.each([`${head}| ⟦140 | 170¦310⟧ | 990 |`, '- a\n- ⟦b¦⟧\n- c', '**a ⟦b** c¦d⟧', '**⟦a b¦a\n\nb⟧**'])(
-  '%j applies once if two people accept at once',
-  (marked) => {
-    const text = withThreads(marked);
-    const edit = { changes: ChangeSet.of(acceptance(text), text.length), continues: false };
-    const once = edit.changes.apply(Text.of(text.split('\n')));
-    expect(rebaseOver(edit, edit).changes.apply(once).toString()).toBe(once.toString());
-  },
-);
+it.each([
+  `${head}| ⟦140 | 170¦310⟧ | 990 |`,
+  `${head}| ⟦a¦A\n| d | e | f |⟧ | b | c |`,
+  `${head}| a | ⟦b¦| d | e | f |\nb⟧ | c |`,
+  '- a\n- ⟦b¦⟧\n- c',
+  '**a ⟦b** c¦d⟧',
+  '**⟦a b¦a\n\nb⟧**',
+])('%j applies once if two people accept at once', (marked) => {
+  const text = withThreads(marked);
+  const edit = { changes: ChangeSet.of(acceptance(text), text.length), continues: false };
+  const once = edit.changes.apply(Text.of(text.split('\n')));
+  expect(rebaseOver(edit, edit).changes.apply(once).toString()).toBe(once.toString());
+});
 
 const emptyBlock = /^(?:- (?:\[ \] )?|1\. |#+ ) *$/;
 const emptyRow = /^\|[ |]+$/;

@@ -71,6 +71,18 @@ it.each([
   expect(textOf(keys)).toBe(`${head}${rows}\n\nEnd`);
 });
 
+it.each([
+  ['| ‸one | 1‸ | x |', 'one | 1'],
+  ['| ‸one | 1‸ | |', 'one | 1'],
+  ['| one | 1 | ‸x‸ |', 'x'],
+])('a row that is suggested from %j goes below that row', (row, selected) => {
+  const table = `| a | b | c |\n| - | - | - |\n${row}`;
+  const keys = Keyboard.at(table);
+  say(keys, begin(keys), `${selected}\n| two | 2 | y |`);
+  acceptAll(keys.view);
+  expect(textOf(keys)).toBe(`${table.replaceAll('‸', '')}\n| two | 2 | y |`);
+});
+
 function reworded(before: string, after: string): Keyboard {
   const keys = new Keyboard(before, 0, before.length);
   say(keys, begin(keys), after);
