@@ -51,7 +51,7 @@ export function commentHost(app: AppState, note: string): CommentHost {
       return nearest?.sides[0].name ?? null;
     },
     openLink: (address) => void app.shell.openLink(address),
-    announce: (removal) => app.toast.show(i18n.messages.comments[removal](shortcutName(editorKeys.undo))),
+    announce: (removal) => app.toast.showStep(i18n.messages.comments[removal](shortcutName(editorKeys.undo))),
     announceStep: (done) => app.toast.showStep(i18n.messages.comments.undoes(done, shortcutName(editorKeys.undo))),
   };
 }
