@@ -53,6 +53,7 @@ export const visitorPageEn = {
   },
   away: (host: string) => `No answer from ${laptop(host)}.`,
   mayHaveEnded: 'It may be offline, or the link may have expired.',
+  sentences: (first: string, second: string): string => `${first} ${second}`.trim(),
   endsAt: (time: string) => `This link expires at ${time}.`,
   hostCanExtend: 'Your host can extend it.',
   heldDownload: 'If Chrome warns that the download is insecure, choose Keep.',

@@ -3,7 +3,7 @@ import type { SceneWords } from '../en/scene-lessons.ts';
 
 export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
   'two candidates of one term': {
-    situation: 'Chen 和 Ana 都在任期 1 参选，Ana 凭 Bo 的选票当选。Chen 的请求即将到达 Bo。',
+    situation: 'Chen 和 Ana 都在任期 1 参选，Ana 凭 Bo 的选票当选。Bo 即将收到 Chen 的请求。',
     question: 'Bo 可以再投给 Chen 吗？',
     why: '任何两个多数派都有共同的服务器。只要每个服务器在一个任期只投一票并且记住它，这个任期就最多有一个领导者（§5.2）。',
   },
@@ -33,7 +33,7 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: 'Ana 已经把 Bo 的副本算进去了。只有冲突时才删除条目，而一个响应只确认它自己的请求里的条目（§5.3）。',
   },
   'an entry on half of the servers': {
-    situation: 'Ana 领导四个服务器，她的新条目只到达了 Bo。',
+    situation: 'Ana 领导四个服务器，只有 Bo 收到了她的新条目。',
     question: '她可以提交它吗？',
     why: 'Raft 要超过一半的服务器才提交。这样，今后任何多数投票者中都有服务器拥有这个条目（§5.3、§5.4）。',
   },
@@ -53,7 +53,7 @@ export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
     why: 'leaderCommit 是领导者日志里的索引。对没通过一致性检查的日志，它什么也说明不了（§5.3）。',
   },
   'a stale entry behind a long prefix, with a repeated refusal': {
-    situation: 'Ana 的一次拒绝多次到达 Chen，所以他的下一个请求可能止于她的过期条目之前。',
+    situation: 'Chen 多次收到 Ana 的同一条拒绝响应，所以他的下一个请求可能止于她的过期条目之前。',
     question: 'Ana 可以提交到请求的末尾之后吗？',
     why: '成功只说明两份日志到请求的最后一个条目为止是一致的。之后的条目都可能已过期（图 2）。',
   },

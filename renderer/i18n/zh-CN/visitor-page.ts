@@ -43,6 +43,7 @@ export const visitorPageZhCN: typeof visitorPageEn = {
   },
   away: (host) => `${laptop(host)}没有响应。`,
   mayHaveEnded: '可能暂时连不上，也可能链接已失效。',
+  sentences: (first, second) => first + second,
   endsAt: (time) => `此链接将于 ${time} 到期。`,
   hostCanExtend: '分享者可以延长有效期。',
   heldDownload: '如果 Chrome 提示下载不安全，请选择“保留”。',

@@ -64,7 +64,7 @@
     {@const isFull = link.standing === 'full'}
     <Banner
       title={isFull ? t.obstacles.full.title : t.away(link.welcome?.hostName ?? '')}
-      text="{isFull ? '' : t.mayHaveEnded} {hasUnsent ? whereabouts : ''}"
+      text={t.sentences(isFull ? '' : t.mayHaveEnded, hasUnsent ? whereabouts : '')}
       testId="away"
     >
       {#if hasUnsent}{@render show('waiting')}{/if}
