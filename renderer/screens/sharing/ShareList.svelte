@@ -39,6 +39,7 @@
             type="button"
             class="button danger"
             aria-label={t.sharing.endNamed(subject)}
+            aria-disabled={ending.busy}
             data-testid="end-share"
             onclick={() => void ending.run(() => shares.end(link))}>{t.sharing.end}</button
           >
