@@ -28,8 +28,8 @@ describe('a laptop that reaches another one only through Shelf', { tags: 'linux'
     await everyoneVotes([shelf, bo], 3);
 
     await (await ana.memberCard('Bo')).getByTestId('member-through').waitFor();
-    expect(await ana.get('member-through').allInnerTexts()).toEqual(['through Shelf']);
-    await ana.get('lab-member').filter({ hasText: 'Bo' }).filter({ hasText: 'through Shelf' }).waitFor();
+    expect(await ana.get('member-through').allInnerTexts()).toEqual(['via Shelf']);
+    await ana.get('lab-member').filter({ hasText: 'Bo' }).filter({ hasText: 'via Shelf' }).waitFor();
     await checkScreen(ana, 'carried');
     await ana.get('member-through').scrollIntoViewIfNeeded();
     await captureScreen(ana, 'carried-card');

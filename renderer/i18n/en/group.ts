@@ -91,7 +91,7 @@ export const groupEn = {
       `${name} is the only voter. New changes may be saved only there until another laptop reconnects.`,
     waitsFor: (name: string): string =>
       `${name} was the last to close Raftpad and is the only voter. You can keep writing, and your text will be safe once that laptop is back.`,
-    through: (carrier: string): string => `relayed through ${carrier}`,
+    through: (carrier: string): string => `via ${carrier}`,
     closed: 'closed',
     closing: 'about to close',
     unheard: 'no vote: not responding',

@@ -73,7 +73,6 @@
         <CommandItem id="authors" data-testid="show-authors" />
         <hr />
         <CommandItem id="beside" data-testid="choose-beside" />
-        <CommandItem id="duplicate" />
         <CommandItem id="export" data-testid="export-note" />
         <CommandItem id="import-review" data-testid="import-review" />
         <CommandItem id="print" data-testid="print-note" />
