@@ -122,7 +122,7 @@ describe('an invite', () => {
         await app.get('invitation').filter({ hasText: 'Your other notes stay where they are' }).waitFor();
         await check('other-cluster');
         await open(link);
-        await app.get('confirm-dialog').filter({ hasText: 'in 网络实验室 already' }).waitFor();
+        await app.get('confirm-dialog').filter({ hasText: 'already in 网络实验室' }).waitFor();
         await capture('same-cluster');
         await open('raftpad://join/whatever');
         await app.get('confirm-dialog').filter({ hasText: 'does not work' }).waitFor();

@@ -133,7 +133,8 @@ describe('two people who organize their notes', () => {
     member.close();
     await ana.type('six');
     await ana.untilPersisted('six');
-    await ana.kill();
+    // After a kill, the app may forget the open note and start on Hotel, which would dismiss that note's notice.
+    await ana.close();
     await bo.type('ten');
     await bo.untilCommitted('We meet at ten');
     await chen.call('notes.edit', { note: hotel, splices: [{ from: 30, to: 32, insert: '95' }], committed: true });

@@ -35,8 +35,8 @@ export async function recordFailover(desktop: Desktop): Promise<void> {
   latest.set(leader!, await captioned(leader!, apps.get(leader!)!, 'killed'));
   await leader!.kill();
   await capture(pauseMs);
-  await write(second!, '\nI have booked the boat.');
-  await write(third!, '\nI will bring lunch.');
+  await write(second!, '\n\nI have booked the boat.');
+  await write(third!, '\n\nI will bring lunch.');
   await capture(pauseMs);
   await leader!.start();
   await leader!.resize(size.width, size.height);

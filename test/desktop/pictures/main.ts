@@ -216,6 +216,9 @@ async function showMerge({ ana, chen }: Team): Promise<void> {
   await replace(chen, lodging.note, '80', '95');
   await ana.openNote(lodging.title);
   await ana.get('editor').getByText('Saturday').waitFor();
+  // The text makes room for cards only if the conflict is already there when the note opens.
+  await ana.reload();
+  await ana.get('two-versions').waitFor();
   await takeGuidePictures(ana, 'apart', 700);
 }
 
