@@ -11,14 +11,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { generate } from 'protons';
 import ts from 'typescript';
+import { MessageWriter } from '../src/wire/message-writer.ts';
 
 const schema = fileURLToPath(new URL('../src/wire/raftpad.proto', import.meta.url));
 const outputDirectory = fileURLToPath(new URL('../src/wire/generated/', import.meta.url));
 const banner = '// Generated from src/wire/raftpad.proto by build/generate-wire.ts. Do not edit.\n';
 
-const source = await generateSource();
+const source = withoutStreaming(withShortOneOfs(await generateSource()));
 const outputs = new Map([
-  ['raftpad.js', toJavaScript(source)],
+  ['raftpad.js', withOwnWriter(toJavaScript(source))],
   ['raftpad.d.ts', toDeclarations(source)],
 ]);
 
@@ -44,6 +45,41 @@ async function generateSource(): Promise<string> {
   } finally {
     await rm(directory, { recursive: true });
   }
+}
+
+/**
+ * For each field of a `oneof`, protons writes code that clears all other fields. That code is a quarter of the codec, and its
+ * time grows with each new command and frame. The shorter code has the same results: of several fields, the decoder keeps
+ * the last one of the schema. Encoders get only one field, so they need no such code.
+ */
+function withShortOneOfs(source: string): string {
+  const clearingEncoder = /obj = \{ \.\.\.obj \}(\s*if \(obj\.\w+ != null\) \{(\s*obj\.\w+ = undefined)+\s*\})+/g;
+  const clearingDecoder = /(if \(obj\.\w+ != null\) \{(\s*delete obj\.\w+)+\s*\}\s*)+/g;
+  return source.replace(clearingEncoder, '').replace(clearingDecoder, (code) => {
+    const fields = code.match(/(?<=if \()obj\.\w+/g) ?? [];
+    const checks = fields.map((field) => `if (${field} != null && found++ > 0) delete ${field}\n`);
+    return `let found = 0\n${checks.join('')}`;
+  });
+}
+
+/** Removes the streaming decoders. Raftpad does not use them, but each member would compile them at its start. */
+function withoutStreaming(source: string): string {
+  const isStreaming = (node: ts.Node): boolean =>
+    (ts.isFunctionDeclaration(node) && node.name?.text === 'stream') ||
+    (ts.isFunctionExpression(node) && node.asteriskToken !== undefined) ||
+    (ts.isInterfaceDeclaration(node) && node.members[0]?.name?.getText() === 'field');
+  const visit = (node: ts.Node): ts.Node | undefined =>
+    isStreaming(node) ? undefined : ts.visitEachChild(node, visit, undefined);
+  const file = ts.createSourceFile('raftpad.ts', source, ts.ScriptTarget.ES2022, true);
+  return ts.createPrinter().printFile(ts.visitEachChild(file, visit, undefined));
+}
+
+function withOwnWriter(code: string): string {
+  for (const [, method = ''] of code.matchAll(/\bw\.(\w+)\(/g)) {
+    if (!(method in MessageWriter.prototype)) throw new Error(`src/wire/message-writer.ts needs a method ${method}.`);
+  }
+  const ownImport = "import { encodeMessage } from '../message-writer.ts';\n";
+  return code.replace(' encodeMessage,', '').replace(banner, banner + ownImport);
 }
 
 function toJavaScript(source: string): string {

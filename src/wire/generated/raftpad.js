@@ -1,5 +1,6 @@
 // Generated from src/wire/raftpad.proto by build/generate-wire.ts. Do not edit.
-import { decodeMessage, encodeMessage, enumeration, MaxLengthError, message, streamMessage } from 'protons-runtime';
+import { encodeMessage } from '../message-writer.ts';
+import { decodeMessage, enumeration, MaxLengthError, message } from 'protons-runtime';
 export var raftpad;
 (function (raftpad) {
     let Entry;
@@ -10,19 +11,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.configuration != null) {
-                        obj.command = undefined;
-                        obj.noOp = undefined;
-                    }
-                    if (obj.command != null) {
-                        obj.configuration = undefined;
-                        obj.noOp = undefined;
-                    }
-                    if (obj.noOp != null) {
-                        obj.configuration = undefined;
-                        obj.command = undefined;
                     }
                     if (obj.index != null) {
                         w.uint32(8);
@@ -85,62 +73,14 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.configuration != null) {
-                        delete obj.command;
-                        delete obj.noOp;
-                    }
-                    if (obj.command != null) {
+                    let found = 0;
+                    if (obj.configuration != null && found++ > 0)
                         delete obj.configuration;
-                        delete obj.noOp;
-                    }
-                    if (obj.noOp != null) {
-                        delete obj.configuration;
+                    if (obj.command != null && found++ > 0)
                         delete obj.command;
-                    }
+                    if (obj.noOp != null && found++ > 0)
+                        delete obj.noOp;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.term`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.NoOp.codec().stream(reader, reader.uint32(), `${prefix}.noOp`, {
-                                    limits: opts.limits?.noOp
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.CommandBody.codec().stream(reader, reader.uint32(), `${prefix}.command`, {
-                                    limits: opts.limits?.command
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.ConfigurationBody.codec().stream(reader, reader.uint32(), `${prefix}.configuration`, {
-                                    limits: opts.limits?.configuration
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -153,10 +93,6 @@ export var raftpad;
             return decodeMessage(buf, Entry.codec(), opts);
         }
         Entry.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Entry.codec(), opts);
-        }
-        Entry.stream = stream;
     })(Entry = raftpad.Entry || (raftpad.Entry = {}));
     let Entries;
     (function (Entries) {
@@ -214,48 +150,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        proposers: 0,
-                        entries: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.proposers != null && obj.proposers === opts.limits.proposers) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "proposers" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.proposers[]`,
-                                    index: obj.proposers,
-                                    value: reader.string()
-                                };
-                                obj.proposers++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.entries != null && obj.entries === opts.limits.entries) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "entries" had too many elements');
-                                }
-                                for (const evt of raftpad.Entry.codec().stream(reader, reader.uint32(), `${prefix}.entries[]`, {
-                                    limits: opts.limits?.entries$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.entries
-                                    };
-                                }
-                                obj.entries++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -268,10 +162,6 @@ export var raftpad;
             return decodeMessage(buf, Entries.codec(), opts);
         }
         Entries.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Entries.codec(), opts);
-        }
-        Entries.stream = stream;
     })(Entries = raftpad.Entries || (raftpad.Entries = {}));
     let NoOp;
     (function (NoOp) {
@@ -298,17 +188,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -321,10 +200,6 @@ export var raftpad;
             return decodeMessage(buf, NoOp.codec(), opts);
         }
         NoOp.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, NoOp.codec(), opts);
-        }
-        NoOp.stream = stream;
     })(NoOp = raftpad.NoOp || (raftpad.NoOp = {}));
     let CommandBody;
     (function (CommandBody) {
@@ -375,38 +250,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.proposer`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.payload`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -419,10 +262,6 @@ export var raftpad;
             return decodeMessage(buf, CommandBody.codec(), opts);
         }
         CommandBody.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CommandBody.codec(), opts);
-        }
-        CommandBody.stream = stream;
     })(CommandBody = raftpad.CommandBody || (raftpad.CommandBody = {}));
     let ConfigurationBody;
     (function (ConfigurationBody) {
@@ -552,114 +391,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        voters: 0,
-                        learners: 0,
-                        changes: 0,
-                        votersOutgoing: 0,
-                        demoted: 0,
-                        observers: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.voters != null && obj.voters === opts.limits.voters) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "voters" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.voters[]`,
-                                    index: obj.voters,
-                                    value: reader.string()
-                                };
-                                obj.voters++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.learners != null && obj.learners === opts.limits.learners) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "learners" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.learners[]`,
-                                    index: obj.learners,
-                                    value: reader.string()
-                                };
-                                obj.learners++;
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.changes != null && obj.changes === opts.limits.changes) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "changes" had too many elements');
-                                }
-                                for (const evt of raftpad.ConfigurationChange.codec().stream(reader, reader.uint32(), `${prefix}.changes[]`, {
-                                    limits: opts.limits?.changes$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.changes
-                                    };
-                                }
-                                obj.changes++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.requestedBy`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.votersOutgoing != null && obj.votersOutgoing === opts.limits.votersOutgoing) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "votersOutgoing" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.votersOutgoing[]`,
-                                    index: obj.votersOutgoing,
-                                    value: reader.string()
-                                };
-                                obj.votersOutgoing++;
-                                break;
-                            }
-                            case 6: {
-                                if (opts.limits?.demoted != null && obj.demoted === opts.limits.demoted) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "demoted" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.demoted[]`,
-                                    index: obj.demoted,
-                                    value: reader.string()
-                                };
-                                obj.demoted++;
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.votes`,
-                                    value: raftpad.VoteRule.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 8: {
-                                if (opts.limits?.observers != null && obj.observers === opts.limits.observers) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "observers" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.observers[]`,
-                                    index: obj.observers,
-                                    value: reader.string()
-                                };
-                                obj.observers++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -672,10 +403,6 @@ export var raftpad;
             return decodeMessage(buf, ConfigurationBody.codec(), opts);
         }
         ConfigurationBody.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ConfigurationBody.codec(), opts);
-        }
-        ConfigurationBody.stream = stream;
     })(ConfigurationBody = raftpad.ConfigurationBody || (raftpad.ConfigurationBody = {}));
     let VoteRule;
     (function (VoteRule) {
@@ -801,52 +528,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.kind`,
-                                    value: raftpad.ChangeKind.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.because`,
-                                    value: raftpad.DemotionCause.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.votes`,
-                                    value: raftpad.VoteRule.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.isObserver`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -859,10 +540,6 @@ export var raftpad;
             return decodeMessage(buf, ConfigurationChange.codec(), opts);
         }
         ConfigurationChange.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ConfigurationChange.codec(), opts);
-        }
-        ConfigurationChange.stream = stream;
     })(ConfigurationChange = raftpad.ConfigurationChange || (raftpad.ConfigurationChange = {}));
     let SnapshotMetadata;
     (function (SnapshotMetadata) {
@@ -907,31 +584,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.member`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.sequence`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -944,10 +596,6 @@ export var raftpad;
                 return decodeMessage(buf, Session.codec(), opts);
             }
             Session.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Session.codec(), opts);
-            }
-            Session.stream = stream;
         })(Session = SnapshotMetadata.Session || (SnapshotMetadata.Session = {}));
         let _codec;
         SnapshotMetadata.codec = () => {
@@ -1091,128 +739,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        voters: 0,
-                        learners: 0,
-                        votersOutgoing: 0,
-                        demoted: 0,
-                        sessions: 0,
-                        observers: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.term`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.voters != null && obj.voters === opts.limits.voters) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "voters" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.voters[]`,
-                                    index: obj.voters,
-                                    value: reader.string()
-                                };
-                                obj.voters++;
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.learners != null && obj.learners === opts.limits.learners) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "learners" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.learners[]`,
-                                    index: obj.learners,
-                                    value: reader.string()
-                                };
-                                obj.learners++;
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.votersOutgoing != null && obj.votersOutgoing === opts.limits.votersOutgoing) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "votersOutgoing" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.votersOutgoing[]`,
-                                    index: obj.votersOutgoing,
-                                    value: reader.string()
-                                };
-                                obj.votersOutgoing++;
-                                break;
-                            }
-                            case 6: {
-                                if (opts.limits?.demoted != null && obj.demoted === opts.limits.demoted) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "demoted" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.demoted[]`,
-                                    index: obj.demoted,
-                                    value: reader.string()
-                                };
-                                obj.demoted++;
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.configurationIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 8: {
-                                if (opts.limits?.sessions != null && obj.sessions === opts.limits.sessions) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "sessions" had too many elements');
-                                }
-                                for (const evt of raftpad.SnapshotMetadata.Session.codec().stream(reader, reader.uint32(), `${prefix}.sessions[]`, {
-                                    limits: opts.limits?.sessions$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.sessions
-                                    };
-                                }
-                                obj.sessions++;
-                                break;
-                            }
-                            case 9: {
-                                yield {
-                                    field: `${prefix}.votes`,
-                                    value: raftpad.VoteRule.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 10: {
-                                if (opts.limits?.observers != null && obj.observers === opts.limits.observers) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "observers" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.observers[]`,
-                                    index: obj.observers,
-                                    value: reader.string()
-                                };
-                                obj.observers++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -1225,10 +751,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotMetadata.codec(), opts);
         }
         SnapshotMetadata.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotMetadata.codec(), opts);
-        }
-        SnapshotMetadata.stream = stream;
     })(SnapshotMetadata = raftpad.SnapshotMetadata || (raftpad.SnapshotMetadata = {}));
     let PeerFrame;
     (function (PeerFrame) {
@@ -1238,189 +760,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.draftReceipt != null) {
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.draftPart != null) {
-                        obj.draftReceipt = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.images != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.presence != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.started != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.startKnown != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.condition != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.snapshotWanted != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.membership != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.progress != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.joinWithdrawn != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.joinAsked != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.raft != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
                     }
                     if (obj.raft != null) {
                         w.uint32(10);
@@ -1567,278 +906,34 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.draftReceipt != null) {
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.draftPart != null) {
+                    let found = 0;
+                    if (obj.draftReceipt != null && found++ > 0)
                         delete obj.draftReceipt;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.images != null) {
-                        delete obj.draftReceipt;
+                    if (obj.draftPart != null && found++ > 0)
                         delete obj.draftPart;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.presence != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
+                    if (obj.images != null && found++ > 0)
                         delete obj.images;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.started != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
+                    if (obj.presence != null && found++ > 0)
                         delete obj.presence;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.startKnown != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
+                    if (obj.started != null && found++ > 0)
                         delete obj.started;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.condition != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
+                    if (obj.startKnown != null && found++ > 0)
                         delete obj.startKnown;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.snapshotWanted != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
+                    if (obj.condition != null && found++ > 0)
                         delete obj.condition;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.membership != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
+                    if (obj.snapshotWanted != null && found++ > 0)
                         delete obj.snapshotWanted;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.progress != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
+                    if (obj.membership != null && found++ > 0)
                         delete obj.membership;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.joinWithdrawn != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
+                    if (obj.progress != null && found++ > 0)
                         delete obj.progress;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.joinAsked != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
+                    if (obj.joinWithdrawn != null && found++ > 0)
                         delete obj.joinWithdrawn;
-                        delete obj.raft;
-                    }
-                    if (obj.raft != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
+                    if (obj.joinAsked != null && found++ > 0)
                         delete obj.joinAsked;
-                    }
+                    if (obj.raft != null && found++ > 0)
+                        delete obj.raft;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.RaftMessage.codec().stream(reader, reader.uint32(), `${prefix}.raft`, {
-                                    limits: opts.limits?.raft
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.JoinRequest.codec().stream(reader, reader.uint32(), `${prefix}.joinAsked`, {
-                                    limits: opts.limits?.joinAsked
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.JoinWithdrawn.codec().stream(reader, reader.uint32(), `${prefix}.joinWithdrawn`, {
-                                    limits: opts.limits?.joinWithdrawn
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.Progress.codec().stream(reader, reader.uint32(), `${prefix}.progress`, {
-                                    limits: opts.limits?.progress
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.Membership.codec().stream(reader, reader.uint32(), `${prefix}.membership`, {
-                                    limits: opts.limits?.membership
-                                });
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.SnapshotWanted.codec().stream(reader, reader.uint32(), `${prefix}.snapshotWanted`, {
-                                    limits: opts.limits?.snapshotWanted
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.Condition.codec().stream(reader, reader.uint32(), `${prefix}.condition`, {
-                                    limits: opts.limits?.condition
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.StartKnown.codec().stream(reader, reader.uint32(), `${prefix}.startKnown`, {
-                                    limits: opts.limits?.startKnown
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield* raftpad.Start.codec().stream(reader, reader.uint32(), `${prefix}.started`, {
-                                    limits: opts.limits?.started
-                                });
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.Presence.codec().stream(reader, reader.uint32(), `${prefix}.presence`, {
-                                    limits: opts.limits?.presence
-                                });
-                                break;
-                            }
-                            case 11: {
-                                yield* raftpad.HeldImages.codec().stream(reader, reader.uint32(), `${prefix}.images`, {
-                                    limits: opts.limits?.images
-                                });
-                                break;
-                            }
-                            case 12: {
-                                yield* raftpad.DraftPart.codec().stream(reader, reader.uint32(), `${prefix}.draftPart`, {
-                                    limits: opts.limits?.draftPart
-                                });
-                                break;
-                            }
-                            case 13: {
-                                yield* raftpad.DraftReceipt.codec().stream(reader, reader.uint32(), `${prefix}.draftReceipt`, {
-                                    limits: opts.limits?.draftReceipt
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -1851,10 +946,6 @@ export var raftpad;
             return decodeMessage(buf, PeerFrame.codec(), opts);
         }
         PeerFrame.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, PeerFrame.codec(), opts);
-        }
-        PeerFrame.stream = stream;
     })(PeerFrame = raftpad.PeerFrame || (raftpad.PeerFrame = {}));
     let DraftPart;
     (function (DraftPart) {
@@ -1897,31 +988,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.data`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.isLast`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -1934,10 +1000,6 @@ export var raftpad;
             return decodeMessage(buf, DraftPart.codec(), opts);
         }
         DraftPart.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DraftPart.codec(), opts);
-        }
-        DraftPart.stream = stream;
     })(DraftPart = raftpad.DraftPart || (raftpad.DraftPart = {}));
     let DraftReceipt;
     (function (DraftReceipt) {
@@ -1972,24 +1034,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.size`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -2002,10 +1046,6 @@ export var raftpad;
             return decodeMessage(buf, DraftReceipt.codec(), opts);
         }
         DraftReceipt.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DraftReceipt.codec(), opts);
-        }
-        DraftReceipt.stream = stream;
     })(DraftReceipt = raftpad.DraftReceipt || (raftpad.DraftReceipt = {}));
     let DraftMessage;
     (function (DraftMessage) {
@@ -2058,38 +1098,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.sequencer`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.hops`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.parent`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2102,10 +1110,6 @@ export var raftpad;
                 return decodeMessage(buf, Apart.codec(), opts);
             }
             Apart.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Apart.codec(), opts);
-            }
-            Apart.stream = stream;
         })(Apart = DraftMessage.Apart || (DraftMessage.Apart = {}));
         let Led;
         (function (Led) {
@@ -2132,17 +1136,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2155,10 +1148,6 @@ export var raftpad;
                 return decodeMessage(buf, Led.codec(), opts);
             }
             Led.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Led.codec(), opts);
-            }
-            Led.stream = stream;
         })(Led = DraftMessage.Led || (DraftMessage.Led = {}));
         let Summary;
         (function (Summary) {
@@ -2200,32 +1189,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            hashes: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    if (opts.limits?.hashes != null && obj.hashes === opts.limits.hashes) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "hashes" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.hashes[]`,
-                                        index: obj.hashes,
-                                        value: reader.uint32()
-                                    };
-                                    obj.hashes++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2238,10 +1201,6 @@ export var raftpad;
                 return decodeMessage(buf, Summary.codec(), opts);
             }
             Summary.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Summary.codec(), opts);
-            }
-            Summary.stream = stream;
         })(Summary = DraftMessage.Summary || (DraftMessage.Summary = {}));
         let List;
         (function (List) {
@@ -2299,48 +1258,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            groups: 0,
-                            notes: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    if (opts.limits?.groups != null && obj.groups === opts.limits.groups) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "groups" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.groups[]`,
-                                        index: obj.groups,
-                                        value: reader.uint32()
-                                    };
-                                    obj.groups++;
-                                    break;
-                                }
-                                case 2: {
-                                    if (opts.limits?.notes != null && obj.notes === opts.limits.notes) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "notes" had too many elements');
-                                    }
-                                    for (const evt of raftpad.DraftMessage.Listed.codec().stream(reader, reader.uint32(), `${prefix}.notes[]`, {
-                                        limits: opts.limits?.notes$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.notes
-                                        };
-                                    }
-                                    obj.notes++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2353,10 +1270,6 @@ export var raftpad;
                 return decodeMessage(buf, List.codec(), opts);
             }
             List.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, List.codec(), opts);
-            }
-            List.stream = stream;
         })(List = DraftMessage.List || (DraftMessage.List = {}));
         let Listed;
         (function (Listed) {
@@ -2399,31 +1312,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.note`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2436,10 +1324,6 @@ export var raftpad;
                 return decodeMessage(buf, Listed.codec(), opts);
             }
             Listed.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Listed.codec(), opts);
-            }
-            Listed.stream = stream;
         })(Listed = DraftMessage.Listed || (DraftMessage.Listed = {}));
         let Want;
         (function (Want) {
@@ -2474,24 +1358,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.isWhole`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2504,10 +1370,6 @@ export var raftpad;
                 return decodeMessage(buf, Want.codec(), opts);
             }
             Want.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Want.codec(), opts);
-            }
-            Want.stream = stream;
         })(Want = DraftMessage.Want || (DraftMessage.Want = {}));
         let Version;
         (function (Version) {
@@ -2566,45 +1428,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.base`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.data`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.follows`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.hops`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2617,10 +1440,6 @@ export var raftpad;
                 return decodeMessage(buf, Version.codec(), opts);
             }
             Version.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Version.codec(), opts);
-            }
-            Version.stream = stream;
         })(Version = DraftMessage.Version || (DraftMessage.Version = {}));
         let Edit;
         (function (Edit) {
@@ -2760,121 +1579,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            changes: 0,
-                            authors: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.base`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.editor`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.sequence`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    if (opts.limits?.changes != null && obj.changes === opts.limits.changes) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "changes" had too many elements');
-                                    }
-                                    for (const evt of raftpad.ChangePart.codec().stream(reader, reader.uint32(), `${prefix}.changes[]`, {
-                                        limits: opts.limits?.changes$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.changes
-                                        };
-                                    }
-                                    obj.changes++;
-                                    break;
-                                }
-                                case 5: {
-                                    yield {
-                                        field: `${prefix}.continues`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                case 6: {
-                                    yield {
-                                        field: `${prefix}.atMs`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 7: {
-                                    yield {
-                                        field: `${prefix}.sequencer`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 8: {
-                                    yield {
-                                        field: `${prefix}.writer`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 9: {
-                                    yield {
-                                        field: `${prefix}.step`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 10: {
-                                    yield {
-                                        field: `${prefix}.hops`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                case 11: {
-                                    if (opts.limits?.authors != null && obj.authors === opts.limits.authors) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "authors" had too many elements');
-                                    }
-                                    for (const evt of raftpad.EditAuthor.codec().stream(reader, reader.uint32(), `${prefix}.authors[]`, {
-                                        limits: opts.limits?.authors$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.authors
-                                        };
-                                    }
-                                    obj.authors++;
-                                    break;
-                                }
-                                case 12: {
-                                    yield {
-                                        field: `${prefix}.pairsWithoutComments`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2887,10 +1591,6 @@ export var raftpad;
                 return decodeMessage(buf, Edit.codec(), opts);
             }
             Edit.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Edit.codec(), opts);
-            }
-            Edit.stream = stream;
         })(Edit = DraftMessage.Edit || (DraftMessage.Edit = {}));
         let Saved;
         (function (Saved) {
@@ -2940,39 +1640,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            members: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.members[]`,
-                                        index: obj.members,
-                                        value: reader.string()
-                                    };
-                                    obj.members++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -2985,10 +1652,6 @@ export var raftpad;
                 return decodeMessage(buf, Saved.codec(), opts);
             }
             Saved.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Saved.codec(), opts);
-            }
-            Saved.stream = stream;
         })(Saved = DraftMessage.Saved || (DraftMessage.Saved = {}));
         let _codec;
         DraftMessage.codec = () => {
@@ -2996,97 +1659,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.saved != null) {
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.step != null) {
-                        obj.saved = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.edit != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.version != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.want != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.list != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.summary != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.led != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.apart != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
                     }
                     if (obj.note != null) {
                         w.uint32(10);
@@ -3201,169 +1773,26 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.saved != null) {
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.step != null) {
+                    let found = 0;
+                    if (obj.saved != null && found++ > 0)
                         delete obj.saved;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.edit != null) {
-                        delete obj.saved;
+                    if (obj.step != null && found++ > 0)
                         delete obj.step;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.version != null) {
-                        delete obj.saved;
-                        delete obj.step;
+                    if (obj.edit != null && found++ > 0)
                         delete obj.edit;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.want != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
+                    if (obj.version != null && found++ > 0)
                         delete obj.version;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.list != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
+                    if (obj.want != null && found++ > 0)
                         delete obj.want;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.summary != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
+                    if (obj.list != null && found++ > 0)
                         delete obj.list;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.led != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
+                    if (obj.summary != null && found++ > 0)
                         delete obj.summary;
-                        delete obj.apart;
-                    }
-                    if (obj.apart != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
+                    if (obj.led != null && found++ > 0)
                         delete obj.led;
-                    }
+                    if (obj.apart != null && found++ > 0)
+                        delete obj.apart;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.DraftMessage.Apart.codec().stream(reader, reader.uint32(), `${prefix}.apart`, {
-                                    limits: opts.limits?.apart
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.DraftMessage.Led.codec().stream(reader, reader.uint32(), `${prefix}.led`, {
-                                    limits: opts.limits?.led
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.DraftMessage.Summary.codec().stream(reader, reader.uint32(), `${prefix}.summary`, {
-                                    limits: opts.limits?.summary
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.DraftMessage.List.codec().stream(reader, reader.uint32(), `${prefix}.list`, {
-                                    limits: opts.limits?.list
-                                });
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.DraftMessage.Want.codec().stream(reader, reader.uint32(), `${prefix}.want`, {
-                                    limits: opts.limits?.want
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.DraftMessage.Version.codec().stream(reader, reader.uint32(), `${prefix}.version`, {
-                                    limits: opts.limits?.version
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.DraftMessage.Edit.codec().stream(reader, reader.uint32(), `${prefix}.edit`, {
-                                    limits: opts.limits?.edit
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield* raftpad.DraftMessage.Edit.codec().stream(reader, reader.uint32(), `${prefix}.step`, {
-                                    limits: opts.limits?.step
-                                });
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.DraftMessage.Saved.codec().stream(reader, reader.uint32(), `${prefix}.saved`, {
-                                    limits: opts.limits?.saved
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3376,10 +1805,6 @@ export var raftpad;
             return decodeMessage(buf, DraftMessage.codec(), opts);
         }
         DraftMessage.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DraftMessage.codec(), opts);
-        }
-        DraftMessage.stream = stream;
     })(DraftMessage = raftpad.DraftMessage || (raftpad.DraftMessage = {}));
     let HeldImages;
     (function (HeldImages) {
@@ -3437,48 +1862,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        added: 0,
-                        removed: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.added != null && obj.added === opts.limits.added) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "added" had too many elements');
-                                }
-                                for (const evt of raftpad.HeldImage.codec().stream(reader, reader.uint32(), `${prefix}.added[]`, {
-                                    limits: opts.limits?.added$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.added
-                                    };
-                                }
-                                obj.added++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.removed != null && obj.removed === opts.limits.removed) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "removed" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.removed[]`,
-                                    index: obj.removed,
-                                    value: reader.string()
-                                };
-                                obj.removed++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3491,10 +1874,6 @@ export var raftpad;
             return decodeMessage(buf, HeldImages.codec(), opts);
         }
         HeldImages.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, HeldImages.codec(), opts);
-        }
-        HeldImages.stream = stream;
     })(HeldImages = raftpad.HeldImages || (raftpad.HeldImages = {}));
     let HeldImage;
     (function (HeldImage) {
@@ -3553,45 +1932,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.size`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.width`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.height`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3604,10 +1944,6 @@ export var raftpad;
             return decodeMessage(buf, HeldImage.codec(), opts);
         }
         HeldImage.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, HeldImage.codec(), opts);
-        }
-        HeldImage.stream = stream;
     })(HeldImage = raftpad.HeldImage || (raftpad.HeldImage = {}));
     let ImageRequest;
     (function (ImageRequest) {
@@ -3668,44 +2004,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.offset`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.size`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.ReleaseRequest.codec().stream(reader, reader.uint32(), `${prefix}.release`, {
-                                    limits: opts.limits?.release
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3718,10 +2016,6 @@ export var raftpad;
             return decodeMessage(buf, ImageRequest.codec(), opts);
         }
         ImageRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ImageRequest.codec(), opts);
-        }
-        ImageRequest.stream = stream;
     })(ImageRequest = raftpad.ImageRequest || (raftpad.ImageRequest = {}));
     let ReleaseRequest;
     (function (ReleaseRequest) {
@@ -3779,46 +2073,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        names: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.names != null && obj.names === opts.limits.names) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "names" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.names[]`,
-                                    index: obj.names,
-                                    value: reader.string()
-                                };
-                                obj.names++;
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.waivedIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3831,10 +2085,6 @@ export var raftpad;
             return decodeMessage(buf, ReleaseRequest.codec(), opts);
         }
         ReleaseRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReleaseRequest.codec(), opts);
-        }
-        ReleaseRequest.stream = stream;
     })(ReleaseRequest = raftpad.ReleaseRequest || (raftpad.ReleaseRequest = {}));
     let Presence;
     (function (Presence) {
@@ -3932,83 +2182,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        visitors: 0,
-                        sharedTags: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.version`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.anchor`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.head`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.draft`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                if (opts.limits?.visitors != null && obj.visitors === opts.limits.visitors) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "visitors" had too many elements');
-                                }
-                                for (const evt of raftpad.VisitorPresence.codec().stream(reader, reader.uint32(), `${prefix}.visitors[]`, {
-                                    limits: opts.limits?.visitors$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.visitors
-                                    };
-                                }
-                                obj.visitors++;
-                                break;
-                            }
-                            case 7: {
-                                if (opts.limits?.sharedTags != null && obj.sharedTags === opts.limits.sharedTags) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "sharedTags" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.sharedTags[]`,
-                                    index: obj.sharedTags,
-                                    value: reader.string()
-                                };
-                                obj.sharedTags++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4021,10 +2194,6 @@ export var raftpad;
             return decodeMessage(buf, Presence.codec(), opts);
         }
         Presence.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Presence.codec(), opts);
-        }
-        Presence.stream = stream;
     })(Presence = raftpad.Presence || (raftpad.Presence = {}));
     let VisitorPresence;
     (function (VisitorPresence) {
@@ -4107,66 +2276,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.version`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.anchor`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.head`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.draft`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.id`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4179,10 +2288,6 @@ export var raftpad;
             return decodeMessage(buf, VisitorPresence.codec(), opts);
         }
         VisitorPresence.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, VisitorPresence.codec(), opts);
-        }
-        VisitorPresence.stream = stream;
     })(VisitorPresence = raftpad.VisitorPresence || (raftpad.VisitorPresence = {}));
     let RaftMessage;
     (function (RaftMessage) {
@@ -4192,349 +2297,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.transferResponse != null) {
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.transferRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.proposeHeld != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.timeoutNow != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.snapshotAccepted != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.snapshotOffer != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.readResponse != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.readRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.changeResponse != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.changeRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.propose != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.appendRejected != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.appendAccepted != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.appendRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.voteResponse != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.voteRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.preVoteResponse != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.preVoteRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
                     }
                     if (obj.term != null) {
                         w.uint32(8);
@@ -4755,489 +2517,44 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.transferResponse != null) {
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.transferRequest != null) {
+                    let found = 0;
+                    if (obj.transferResponse != null && found++ > 0)
                         delete obj.transferResponse;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.proposeHeld != null) {
-                        delete obj.transferResponse;
+                    if (obj.transferRequest != null && found++ > 0)
                         delete obj.transferRequest;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.timeoutNow != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
+                    if (obj.proposeHeld != null && found++ > 0)
                         delete obj.proposeHeld;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.snapshotAccepted != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
+                    if (obj.timeoutNow != null && found++ > 0)
                         delete obj.timeoutNow;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.snapshotOffer != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
+                    if (obj.snapshotAccepted != null && found++ > 0)
                         delete obj.snapshotAccepted;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.readResponse != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
+                    if (obj.snapshotOffer != null && found++ > 0)
                         delete obj.snapshotOffer;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.readRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
+                    if (obj.readResponse != null && found++ > 0)
                         delete obj.readResponse;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.changeResponse != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
+                    if (obj.readRequest != null && found++ > 0)
                         delete obj.readRequest;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.changeRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
+                    if (obj.changeResponse != null && found++ > 0)
                         delete obj.changeResponse;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.propose != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
+                    if (obj.changeRequest != null && found++ > 0)
                         delete obj.changeRequest;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.appendRejected != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
+                    if (obj.propose != null && found++ > 0)
                         delete obj.propose;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.appendAccepted != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
+                    if (obj.appendRejected != null && found++ > 0)
                         delete obj.appendRejected;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.appendRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
+                    if (obj.appendAccepted != null && found++ > 0)
                         delete obj.appendAccepted;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.voteResponse != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
+                    if (obj.appendRequest != null && found++ > 0)
                         delete obj.appendRequest;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.voteRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
+                    if (obj.voteResponse != null && found++ > 0)
                         delete obj.voteResponse;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.preVoteResponse != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
+                    if (obj.voteRequest != null && found++ > 0)
                         delete obj.voteRequest;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.preVoteRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
+                    if (obj.preVoteResponse != null && found++ > 0)
                         delete obj.preVoteResponse;
-                    }
+                    if (obj.preVoteRequest != null && found++ > 0)
+                        delete obj.preVoteRequest;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.term`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.epoch`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.event`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.PreVoteRequest.codec().stream(reader, reader.uint32(), `${prefix}.preVoteRequest`, {
-                                    limits: opts.limits?.preVoteRequest
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.PreVoteResponse.codec().stream(reader, reader.uint32(), `${prefix}.preVoteResponse`, {
-                                    limits: opts.limits?.preVoteResponse
-                                });
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.VoteRequest.codec().stream(reader, reader.uint32(), `${prefix}.voteRequest`, {
-                                    limits: opts.limits?.voteRequest
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.VoteResponse.codec().stream(reader, reader.uint32(), `${prefix}.voteResponse`, {
-                                    limits: opts.limits?.voteResponse
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.AppendRequest.codec().stream(reader, reader.uint32(), `${prefix}.appendRequest`, {
-                                    limits: opts.limits?.appendRequest
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield* raftpad.AppendAccepted.codec().stream(reader, reader.uint32(), `${prefix}.appendAccepted`, {
-                                    limits: opts.limits?.appendAccepted
-                                });
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.AppendRejected.codec().stream(reader, reader.uint32(), `${prefix}.appendRejected`, {
-                                    limits: opts.limits?.appendRejected
-                                });
-                                break;
-                            }
-                            case 11: {
-                                yield* raftpad.Propose.codec().stream(reader, reader.uint32(), `${prefix}.propose`, {
-                                    limits: opts.limits?.propose
-                                });
-                                break;
-                            }
-                            case 12: {
-                                yield* raftpad.ChangeRequest.codec().stream(reader, reader.uint32(), `${prefix}.changeRequest`, {
-                                    limits: opts.limits?.changeRequest
-                                });
-                                break;
-                            }
-                            case 13: {
-                                yield* raftpad.ChangeResponse.codec().stream(reader, reader.uint32(), `${prefix}.changeResponse`, {
-                                    limits: opts.limits?.changeResponse
-                                });
-                                break;
-                            }
-                            case 14: {
-                                yield* raftpad.ReadRequest.codec().stream(reader, reader.uint32(), `${prefix}.readRequest`, {
-                                    limits: opts.limits?.readRequest
-                                });
-                                break;
-                            }
-                            case 15: {
-                                yield* raftpad.ReadResponse.codec().stream(reader, reader.uint32(), `${prefix}.readResponse`, {
-                                    limits: opts.limits?.readResponse
-                                });
-                                break;
-                            }
-                            case 16: {
-                                yield* raftpad.SnapshotOffer.codec().stream(reader, reader.uint32(), `${prefix}.snapshotOffer`, {
-                                    limits: opts.limits?.snapshotOffer
-                                });
-                                break;
-                            }
-                            case 17: {
-                                yield* raftpad.SnapshotAccepted.codec().stream(reader, reader.uint32(), `${prefix}.snapshotAccepted`, {
-                                    limits: opts.limits?.snapshotAccepted
-                                });
-                                break;
-                            }
-                            case 18: {
-                                yield* raftpad.TimeoutNow.codec().stream(reader, reader.uint32(), `${prefix}.timeoutNow`, {
-                                    limits: opts.limits?.timeoutNow
-                                });
-                                break;
-                            }
-                            case 19: {
-                                yield* raftpad.ProposeHeld.codec().stream(reader, reader.uint32(), `${prefix}.proposeHeld`, {
-                                    limits: opts.limits?.proposeHeld
-                                });
-                                break;
-                            }
-                            case 20: {
-                                yield* raftpad.TransferRequest.codec().stream(reader, reader.uint32(), `${prefix}.transferRequest`, {
-                                    limits: opts.limits?.transferRequest
-                                });
-                                break;
-                            }
-                            case 21: {
-                                yield* raftpad.TransferResponse.codec().stream(reader, reader.uint32(), `${prefix}.transferResponse`, {
-                                    limits: opts.limits?.transferResponse
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5250,10 +2567,6 @@ export var raftpad;
             return decodeMessage(buf, RaftMessage.codec(), opts);
         }
         RaftMessage.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RaftMessage.codec(), opts);
-        }
-        RaftMessage.stream = stream;
     })(RaftMessage = raftpad.RaftMessage || (raftpad.RaftMessage = {}));
     let SnapshotOffer;
     (function (SnapshotOffer) {
@@ -5314,44 +2627,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.SnapshotMetadata.codec().stream(reader, reader.uint32(), `${prefix}.snapshot`, {
-                                    limits: opts.limits?.snapshot
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.session`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.nextMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5364,10 +2639,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotOffer.codec(), opts);
         }
         SnapshotOffer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotOffer.codec(), opts);
-        }
-        SnapshotOffer.stream = stream;
     })(SnapshotOffer = raftpad.SnapshotOffer || (raftpad.SnapshotOffer = {}));
     let SnapshotAccepted;
     (function (SnapshotAccepted) {
@@ -5410,31 +2681,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.session`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5447,10 +2693,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotAccepted.codec(), opts);
         }
         SnapshotAccepted.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotAccepted.codec(), opts);
-        }
-        SnapshotAccepted.stream = stream;
     })(SnapshotAccepted = raftpad.SnapshotAccepted || (raftpad.SnapshotAccepted = {}));
     let TimeoutNow;
     (function (TimeoutNow) {
@@ -5485,24 +2727,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.successor`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5515,10 +2739,6 @@ export var raftpad;
             return decodeMessage(buf, TimeoutNow.codec(), opts);
         }
         TimeoutNow.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TimeoutNow.codec(), opts);
-        }
-        TimeoutNow.stream = stream;
     })(TimeoutNow = raftpad.TimeoutNow || (raftpad.TimeoutNow = {}));
     let HoldReason;
     (function (HoldReason) {
@@ -5572,24 +2792,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.reason`,
-                                    value: raftpad.HoldReason.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5602,10 +2804,6 @@ export var raftpad;
             return decodeMessage(buf, ProposeHeld.codec(), opts);
         }
         ProposeHeld.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ProposeHeld.codec(), opts);
-        }
-        ProposeHeld.stream = stream;
     })(ProposeHeld = raftpad.ProposeHeld || (raftpad.ProposeHeld = {}));
     let TransferRequest;
     (function (TransferRequest) {
@@ -5648,31 +2846,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.to`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5685,10 +2858,6 @@ export var raftpad;
             return decodeMessage(buf, TransferRequest.codec(), opts);
         }
         TransferRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TransferRequest.codec(), opts);
-        }
-        TransferRequest.stream = stream;
     })(TransferRequest = raftpad.TransferRequest || (raftpad.TransferRequest = {}));
     let TransferRefusal;
     (function (TransferRefusal) {
@@ -5758,24 +2927,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.leader`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -5788,10 +2939,6 @@ export var raftpad;
                 return decodeMessage(buf, Transferred.codec(), opts);
             }
             Transferred.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Transferred.codec(), opts);
-            }
-            Transferred.stream = stream;
         })(Transferred = TransferResponse.Transferred || (TransferResponse.Transferred = {}));
         let Already;
         (function (Already) {
@@ -5818,17 +2965,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -5841,10 +2977,6 @@ export var raftpad;
                 return decodeMessage(buf, Already.codec(), opts);
             }
             Already.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Already.codec(), opts);
-            }
-            Already.stream = stream;
         })(Already = TransferResponse.Already || (TransferResponse.Already = {}));
         let Refused;
         (function (Refused) {
@@ -5879,24 +3011,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: raftpad.TransferRefusal.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -5909,10 +3023,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = TransferResponse.Refused || (TransferResponse.Refused = {}));
         let _codec;
         TransferResponse.codec = () => {
@@ -5920,19 +3030,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.refused != null) {
-                        obj.already = undefined;
-                        obj.transferred = undefined;
-                    }
-                    if (obj.already != null) {
-                        obj.refused = undefined;
-                        obj.transferred = undefined;
-                    }
-                    if (obj.transferred != null) {
-                        obj.refused = undefined;
-                        obj.already = undefined;
                     }
                     if (obj.request != null) {
                         w.uint32(8);
@@ -5987,55 +3084,14 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.refused != null) {
-                        delete obj.already;
-                        delete obj.transferred;
-                    }
-                    if (obj.already != null) {
+                    let found = 0;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                        delete obj.transferred;
-                    }
-                    if (obj.transferred != null) {
-                        delete obj.refused;
+                    if (obj.already != null && found++ > 0)
                         delete obj.already;
-                    }
+                    if (obj.transferred != null && found++ > 0)
+                        delete obj.transferred;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.TransferResponse.Transferred.codec().stream(reader, reader.uint32(), `${prefix}.transferred`, {
-                                    limits: opts.limits?.transferred
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.TransferResponse.Already.codec().stream(reader, reader.uint32(), `${prefix}.already`, {
-                                    limits: opts.limits?.already
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.TransferResponse.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6048,10 +3104,6 @@ export var raftpad;
             return decodeMessage(buf, TransferResponse.codec(), opts);
         }
         TransferResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TransferResponse.codec(), opts);
-        }
-        TransferResponse.stream = stream;
     })(TransferResponse = raftpad.TransferResponse || (raftpad.TransferResponse = {}));
     let PreVoteRequest;
     (function (PreVoteRequest) {
@@ -6094,31 +3146,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.lastLogIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.lastLogTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6131,10 +3158,6 @@ export var raftpad;
             return decodeMessage(buf, PreVoteRequest.codec(), opts);
         }
         PreVoteRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, PreVoteRequest.codec(), opts);
-        }
-        PreVoteRequest.stream = stream;
     })(PreVoteRequest = raftpad.PreVoteRequest || (raftpad.PreVoteRequest = {}));
     let PreVoteResponse;
     (function (PreVoteResponse) {
@@ -6177,31 +3200,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.granted`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.askedTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6214,10 +3212,6 @@ export var raftpad;
             return decodeMessage(buf, PreVoteResponse.codec(), opts);
         }
         PreVoteResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, PreVoteResponse.codec(), opts);
-        }
-        PreVoteResponse.stream = stream;
     })(PreVoteResponse = raftpad.PreVoteResponse || (raftpad.PreVoteResponse = {}));
     let VoteRequest;
     (function (VoteRequest) {
@@ -6260,31 +3254,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.lastLogIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.lastLogTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6297,10 +3266,6 @@ export var raftpad;
             return decodeMessage(buf, VoteRequest.codec(), opts);
         }
         VoteRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, VoteRequest.codec(), opts);
-        }
-        VoteRequest.stream = stream;
     })(VoteRequest = raftpad.VoteRequest || (raftpad.VoteRequest = {}));
     let VoteResponse;
     (function (VoteResponse) {
@@ -6335,24 +3300,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.granted`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6365,10 +3312,6 @@ export var raftpad;
             return decodeMessage(buf, VoteResponse.codec(), opts);
         }
         VoteResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, VoteResponse.codec(), opts);
-        }
-        VoteResponse.stream = stream;
     })(VoteResponse = raftpad.VoteResponse || (raftpad.VoteResponse = {}));
     let AppendRequest;
     (function (AppendRequest) {
@@ -6443,59 +3386,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.previousIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.previousTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.entries`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.leaderCommit`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.nextMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6508,10 +3398,6 @@ export var raftpad;
             return decodeMessage(buf, AppendRequest.codec(), opts);
         }
         AppendRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, AppendRequest.codec(), opts);
-        }
-        AppendRequest.stream = stream;
     })(AppendRequest = raftpad.AppendRequest || (raftpad.AppendRequest = {}));
     let AppendAccepted;
     (function (AppendAccepted) {
@@ -6570,45 +3456,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.matchIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.full`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.resting`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6621,10 +3468,6 @@ export var raftpad;
             return decodeMessage(buf, AppendAccepted.codec(), opts);
         }
         AppendAccepted.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, AppendAccepted.codec(), opts);
-        }
-        AppendAccepted.stream = stream;
     })(AppendAccepted = raftpad.AppendAccepted || (raftpad.AppendAccepted = {}));
     let AppendRejected;
     (function (AppendRejected) {
@@ -6683,45 +3526,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.rejectedIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.conflictIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.conflictTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6734,10 +3538,6 @@ export var raftpad;
             return decodeMessage(buf, AppendRejected.codec(), opts);
         }
         AppendRejected.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, AppendRejected.codec(), opts);
-        }
-        AppendRejected.stream = stream;
     })(AppendRejected = raftpad.AppendRejected || (raftpad.AppendRejected = {}));
     let Propose;
     (function (Propose) {
@@ -6781,35 +3581,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        commands: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.commands != null && obj.commands === opts.limits.commands) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "commands" had too many elements');
-                                }
-                                for (const evt of raftpad.ProposedCommand.codec().stream(reader, reader.uint32(), `${prefix}.commands[]`, {
-                                    limits: opts.limits?.commands$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.commands
-                                    };
-                                }
-                                obj.commands++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6822,10 +3593,6 @@ export var raftpad;
             return decodeMessage(buf, Propose.codec(), opts);
         }
         Propose.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Propose.codec(), opts);
-        }
-        Propose.stream = stream;
     })(Propose = raftpad.Propose || (raftpad.Propose = {}));
     let ProposedCommand;
     (function (ProposedCommand) {
@@ -6868,31 +3635,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.payload`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6905,10 +3647,6 @@ export var raftpad;
             return decodeMessage(buf, ProposedCommand.codec(), opts);
         }
         ProposedCommand.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ProposedCommand.codec(), opts);
-        }
-        ProposedCommand.stream = stream;
     })(ProposedCommand = raftpad.ProposedCommand || (raftpad.ProposedCommand = {}));
     let ChangeRequest;
     (function (ChangeRequest) {
@@ -6960,42 +3698,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        changes: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.changes != null && obj.changes === opts.limits.changes) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "changes" had too many elements');
-                                }
-                                for (const evt of raftpad.ConfigurationChange.codec().stream(reader, reader.uint32(), `${prefix}.changes[]`, {
-                                    limits: opts.limits?.changes$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.changes
-                                    };
-                                }
-                                obj.changes++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7008,10 +3710,6 @@ export var raftpad;
             return decodeMessage(buf, ChangeRequest.codec(), opts);
         }
         ChangeRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ChangeRequest.codec(), opts);
-        }
-        ChangeRequest.stream = stream;
     })(ChangeRequest = raftpad.ChangeRequest || (raftpad.ChangeRequest = {}));
     let ChangeRefusal;
     (function (ChangeRefusal) {
@@ -7083,24 +3781,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7113,10 +3793,6 @@ export var raftpad;
                 return decodeMessage(buf, Committed.codec(), opts);
             }
             Committed.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Committed.codec(), opts);
-            }
-            Committed.stream = stream;
         })(Committed = ChangeResponse.Committed || (ChangeResponse.Committed = {}));
         let Already;
         (function (Already) {
@@ -7143,17 +3819,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7166,10 +3831,6 @@ export var raftpad;
                 return decodeMessage(buf, Already.codec(), opts);
             }
             Already.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Already.codec(), opts);
-            }
-            Already.stream = stream;
         })(Already = ChangeResponse.Already || (ChangeResponse.Already = {}));
         let Refused;
         (function (Refused) {
@@ -7204,24 +3865,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: raftpad.ChangeRefusal.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7234,10 +3877,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = ChangeResponse.Refused || (ChangeResponse.Refused = {}));
         let _codec;
         ChangeResponse.codec = () => {
@@ -7245,19 +3884,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.refused != null) {
-                        obj.already = undefined;
-                        obj.committed = undefined;
-                    }
-                    if (obj.already != null) {
-                        obj.refused = undefined;
-                        obj.committed = undefined;
-                    }
-                    if (obj.committed != null) {
-                        obj.refused = undefined;
-                        obj.already = undefined;
                     }
                     if (obj.request != null) {
                         w.uint32(8);
@@ -7312,55 +3938,14 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.refused != null) {
-                        delete obj.already;
-                        delete obj.committed;
-                    }
-                    if (obj.already != null) {
+                    let found = 0;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                        delete obj.committed;
-                    }
-                    if (obj.committed != null) {
-                        delete obj.refused;
+                    if (obj.already != null && found++ > 0)
                         delete obj.already;
-                    }
+                    if (obj.committed != null && found++ > 0)
+                        delete obj.committed;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.ChangeResponse.Committed.codec().stream(reader, reader.uint32(), `${prefix}.committed`, {
-                                    limits: opts.limits?.committed
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.ChangeResponse.Already.codec().stream(reader, reader.uint32(), `${prefix}.already`, {
-                                    limits: opts.limits?.already
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.ChangeResponse.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7373,10 +3958,6 @@ export var raftpad;
             return decodeMessage(buf, ChangeResponse.codec(), opts);
         }
         ChangeResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ChangeResponse.codec(), opts);
-        }
-        ChangeResponse.stream = stream;
     })(ChangeResponse = raftpad.ChangeResponse || (raftpad.ChangeResponse = {}));
     let ReadRequest;
     (function (ReadRequest) {
@@ -7411,24 +3992,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7441,10 +4004,6 @@ export var raftpad;
             return decodeMessage(buf, ReadRequest.codec(), opts);
         }
         ReadRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReadRequest.codec(), opts);
-        }
-        ReadRequest.stream = stream;
     })(ReadRequest = raftpad.ReadRequest || (raftpad.ReadRequest = {}));
     let ReadResponse;
     (function (ReadResponse) {
@@ -7487,31 +4046,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.readIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7524,10 +4058,6 @@ export var raftpad;
             return decodeMessage(buf, ReadResponse.codec(), opts);
         }
         ReadResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReadResponse.codec(), opts);
-        }
-        ReadResponse.stream = stream;
     })(ReadResponse = raftpad.ReadResponse || (raftpad.ReadResponse = {}));
     let JoinRequest;
     (function (JoinRequest) {
@@ -7617,74 +4147,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.peer`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.via`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.isRepair`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.code`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.epoch`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7697,10 +4159,6 @@ export var raftpad;
             return decodeMessage(buf, JoinRequest.codec(), opts);
         }
         JoinRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinRequest.codec(), opts);
-        }
-        JoinRequest.stream = stream;
     })(JoinRequest = raftpad.JoinRequest || (raftpad.JoinRequest = {}));
     let JoinWithdrawn;
     (function (JoinWithdrawn) {
@@ -7735,24 +4193,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.peer`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7765,10 +4205,6 @@ export var raftpad;
             return decodeMessage(buf, JoinWithdrawn.codec(), opts);
         }
         JoinWithdrawn.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinWithdrawn.codec(), opts);
-        }
-        JoinWithdrawn.stream = stream;
     })(JoinWithdrawn = raftpad.JoinWithdrawn || (raftpad.JoinWithdrawn = {}));
     let Progress;
     (function (Progress) {
@@ -7813,31 +4249,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.member`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.matchIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7850,10 +4261,6 @@ export var raftpad;
                 return decodeMessage(buf, Match.codec(), opts);
             }
             Match.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Match.codec(), opts);
-            }
-            Match.stream = stream;
         })(Match = Progress.Match || (Progress.Match = {}));
         let _codec;
         Progress.codec = () => {
@@ -7895,35 +4302,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        matches: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.matches != null && obj.matches === opts.limits.matches) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "matches" had too many elements');
-                                }
-                                for (const evt of raftpad.Progress.Match.codec().stream(reader, reader.uint32(), `${prefix}.matches[]`, {
-                                    limits: opts.limits?.matches$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.matches
-                                    };
-                                }
-                                obj.matches++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7936,10 +4314,6 @@ export var raftpad;
             return decodeMessage(buf, Progress.codec(), opts);
         }
         Progress.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Progress.codec(), opts);
-        }
-        Progress.stream = stream;
     })(Progress = raftpad.Progress || (raftpad.Progress = {}));
     let Membership;
     (function (Membership) {
@@ -7985,35 +4359,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            members: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                    }
-                                    for (const evt of raftpad.KnownMember.codec().stream(reader, reader.uint32(), `${prefix}.members[]`, {
-                                        limits: opts.limits?.members$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.members
-                                        };
-                                    }
-                                    obj.members++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8026,10 +4371,6 @@ export var raftpad;
                 return decodeMessage(buf, Newcomers.codec(), opts);
             }
             Newcomers.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Newcomers.codec(), opts);
-            }
-            Newcomers.stream = stream;
         })(Newcomers = Membership.Newcomers || (Membership.Newcomers = {}));
         let _codec;
         Membership.codec = () => {
@@ -8103,61 +4444,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        members: 0,
-                        observers: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.configurationIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                }
-                                for (const evt of raftpad.KnownMember.codec().stream(reader, reader.uint32(), `${prefix}.members[]`, {
-                                    limits: opts.limits?.members$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.members
-                                    };
-                                }
-                                obj.members++;
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.Membership.Newcomers.codec().stream(reader, reader.uint32(), `${prefix}.newcomers`, {
-                                    limits: opts.limits?.newcomers
-                                });
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.observers != null && obj.observers === opts.limits.observers) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "observers" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.observers[]`,
-                                    index: obj.observers,
-                                    value: reader.string()
-                                };
-                                obj.observers++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -8170,10 +4456,6 @@ export var raftpad;
             return decodeMessage(buf, Membership.codec(), opts);
         }
         Membership.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Membership.codec(), opts);
-        }
-        Membership.stream = stream;
     })(Membership = raftpad.Membership || (raftpad.Membership = {}));
     let SignedAdmission;
     (function (SignedAdmission) {
@@ -8240,52 +4522,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.approver`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.signature`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.isObserver`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -8298,10 +4534,6 @@ export var raftpad;
             return decodeMessage(buf, SignedAdmission.codec(), opts);
         }
         SignedAdmission.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SignedAdmission.codec(), opts);
-        }
-        SignedAdmission.stream = stream;
     })(SignedAdmission = raftpad.SignedAdmission || (raftpad.SignedAdmission = {}));
     let SignedAdmissions;
     (function (SignedAdmissions) {
@@ -8377,60 +4609,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            usedInvites: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.member`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.invite`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.hasJoined`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.isObserver`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    if (opts.limits?.usedInvites != null && obj.usedInvites === opts.limits.usedInvites) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "usedInvites" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.usedInvites[]`,
-                                        index: obj.usedInvites,
-                                        value: reader.bytes()
-                                    };
-                                    obj.usedInvites++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8443,10 +4621,6 @@ export var raftpad;
                 return decodeMessage(buf, Guest.codec(), opts);
             }
             Guest.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Guest.codec(), opts);
-            }
-            Guest.stream = stream;
         })(Guest = SignedAdmissions.Guest || (SignedAdmissions.Guest = {}));
         let MergedEpoch;
         (function (MergedEpoch) {
@@ -8489,31 +4663,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.epoch`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8526,10 +4675,6 @@ export var raftpad;
                 return decodeMessage(buf, MergedEpoch.codec(), opts);
             }
             MergedEpoch.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, MergedEpoch.codec(), opts);
-            }
-            MergedEpoch.stream = stream;
         })(MergedEpoch = SignedAdmissions.MergedEpoch || (SignedAdmissions.MergedEpoch = {}));
         let CarriedRemoval;
         (function (CarriedRemoval) {
@@ -8580,38 +4725,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.epoch`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.member`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.proposedBy`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8624,10 +4737,6 @@ export var raftpad;
                 return decodeMessage(buf, CarriedRemoval.codec(), opts);
             }
             CarriedRemoval.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, CarriedRemoval.codec(), opts);
-            }
-            CarriedRemoval.stream = stream;
         })(CarriedRemoval = SignedAdmissions.CarriedRemoval || (SignedAdmissions.CarriedRemoval = {}));
         let _codec;
         SignedAdmissions.codec = () => {
@@ -8731,96 +4840,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        admissions: 0,
-                        guests: 0,
-                        removals: 0,
-                        mergedEpochs: 0,
-                        carriedRemovals: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.admissions != null && obj.admissions === opts.limits.admissions) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "admissions" had too many elements');
-                                }
-                                for (const evt of raftpad.SignedAdmission.codec().stream(reader, reader.uint32(), `${prefix}.admissions[]`, {
-                                    limits: opts.limits?.admissions$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.admissions
-                                    };
-                                }
-                                obj.admissions++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.guests != null && obj.guests === opts.limits.guests) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "guests" had too many elements');
-                                }
-                                for (const evt of raftpad.SignedAdmissions.Guest.codec().stream(reader, reader.uint32(), `${prefix}.guests[]`, {
-                                    limits: opts.limits?.guests$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.guests
-                                    };
-                                }
-                                obj.guests++;
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.removals != null && obj.removals === opts.limits.removals) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "removals" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.removals[]`,
-                                    index: obj.removals,
-                                    value: reader.string()
-                                };
-                                obj.removals++;
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.mergedEpochs != null && obj.mergedEpochs === opts.limits.mergedEpochs) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "mergedEpochs" had too many elements');
-                                }
-                                for (const evt of raftpad.SignedAdmissions.MergedEpoch.codec().stream(reader, reader.uint32(), `${prefix}.mergedEpochs[]`, {
-                                    limits: opts.limits?.mergedEpochs$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.mergedEpochs
-                                    };
-                                }
-                                obj.mergedEpochs++;
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.carriedRemovals != null && obj.carriedRemovals === opts.limits.carriedRemovals) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "carriedRemovals" had too many elements');
-                                }
-                                for (const evt of raftpad.SignedAdmissions.CarriedRemoval.codec().stream(reader, reader.uint32(), `${prefix}.carriedRemovals[]`, {
-                                    limits: opts.limits?.carriedRemovals$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.carriedRemovals
-                                    };
-                                }
-                                obj.carriedRemovals++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -8833,10 +4852,6 @@ export var raftpad;
             return decodeMessage(buf, SignedAdmissions.codec(), opts);
         }
         SignedAdmissions.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SignedAdmissions.codec(), opts);
-        }
-        SignedAdmissions.stream = stream;
     })(SignedAdmissions = raftpad.SignedAdmissions || (raftpad.SignedAdmissions = {}));
     let KnownMember;
     (function (KnownMember) {
@@ -8894,46 +4909,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -8946,10 +4921,6 @@ export var raftpad;
             return decodeMessage(buf, KnownMember.codec(), opts);
         }
         KnownMember.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, KnownMember.codec(), opts);
-        }
-        KnownMember.stream = stream;
     })(KnownMember = raftpad.KnownMember || (raftpad.KnownMember = {}));
     let SnapshotWanted;
     (function (SnapshotWanted) {
@@ -8992,31 +4963,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.atLeast`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9029,10 +4975,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotWanted.codec(), opts);
         }
         SnapshotWanted.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotWanted.codec(), opts);
-        }
-        SnapshotWanted.stream = stream;
     })(SnapshotWanted = raftpad.SnapshotWanted || (raftpad.SnapshotWanted = {}));
     let DiskState;
     (function (DiskState) {
@@ -9094,31 +5036,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.session`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.proof`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9131,10 +5048,6 @@ export var raftpad;
             return decodeMessage(buf, Start.codec(), opts);
         }
         Start.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Start.codec(), opts);
-        }
-        Start.stream = stream;
     })(Start = raftpad.Start || (raftpad.Start = {}));
     let StartKnown;
     (function (StartKnown) {
@@ -9179,30 +5092,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.Start.codec().stream(reader, reader.uint32(), `${prefix}.latest`, {
-                                    limits: opts.limits?.latest
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.isPair`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9215,10 +5104,6 @@ export var raftpad;
             return decodeMessage(buf, StartKnown.codec(), opts);
         }
         StartKnown.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, StartKnown.codec(), opts);
-        }
-        StartKnown.stream = stream;
     })(StartKnown = raftpad.StartKnown || (raftpad.StartKnown = {}));
     let Condition;
     (function (Condition) {
@@ -9263,31 +5148,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.invite`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.ageMs`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -9300,10 +5160,6 @@ export var raftpad;
                 return decodeMessage(buf, InviteAge.codec(), opts);
             }
             InviteAge.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, InviteAge.codec(), opts);
-            }
-            InviteAge.stream = stream;
         })(InviteAge = Condition.InviteAge || (Condition.InviteAge = {}));
         let _codec;
         Condition.codec = () => {
@@ -9371,55 +5227,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        inviteAges: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.disk`,
-                                    value: raftpad.DiskState.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.takesDrafts`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.inviteAges != null && obj.inviteAges === opts.limits.inviteAges) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "inviteAges" had too many elements');
-                                }
-                                for (const evt of raftpad.Condition.InviteAge.codec().stream(reader, reader.uint32(), `${prefix}.inviteAges[]`, {
-                                    limits: opts.limits?.inviteAges$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.inviteAges
-                                    };
-                                }
-                                obj.inviteAges++;
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.Sharing.codec().stream(reader, reader.uint32(), `${prefix}.sharing`, {
-                                    limits: opts.limits?.sharing
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9432,10 +5239,6 @@ export var raftpad;
             return decodeMessage(buf, Condition.codec(), opts);
         }
         Condition.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Condition.codec(), opts);
-        }
-        Condition.stream = stream;
     })(Condition = raftpad.Condition || (raftpad.Condition = {}));
     let Sharing;
     (function (Sharing) {
@@ -9497,48 +5300,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        decisions: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.SharingReport.codec().stream(reader, reader.uint32(), `${prefix}.report`, {
-                                    limits: opts.limits?.report
-                                });
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.decisions != null && obj.decisions === opts.limits.decisions) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "decisions" had too many elements');
-                                }
-                                for (const evt of raftpad.SharingDecision.codec().stream(reader, reader.uint32(), `${prefix}.decisions[]`, {
-                                    limits: opts.limits?.decisions$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.decisions
-                                    };
-                                }
-                                obj.decisions++;
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.isCatchUp`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9551,10 +5312,6 @@ export var raftpad;
             return decodeMessage(buf, Sharing.codec(), opts);
         }
         Sharing.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Sharing.codec(), opts);
-        }
-        Sharing.stream = stream;
     })(Sharing = raftpad.Sharing || (raftpad.Sharing = {}));
     let SharingReport;
     (function (SharingReport) {
@@ -9599,31 +5356,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.visit`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.note`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -9636,10 +5368,6 @@ export var raftpad;
                 return decodeMessage(buf, Cursor.codec(), opts);
             }
             Cursor.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Cursor.codec(), opts);
-            }
-            Cursor.stream = stream;
         })(Cursor = SharingReport.Cursor || (SharingReport.Cursor = {}));
         let _codec;
         SharingReport.codec = () => {
@@ -9751,101 +5479,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        links: 0,
-                        watched: 0,
-                        cursors: 0,
-                        held: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.version`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.links != null && obj.links === opts.limits.links) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "links" had too many elements');
-                                }
-                                for (const evt of raftpad.AnnouncedLink.codec().stream(reader, reader.uint32(), `${prefix}.links[]`, {
-                                    limits: opts.limits?.links$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.links
-                                    };
-                                }
-                                obj.links++;
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.watched != null && obj.watched === opts.limits.watched) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "watched" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.watched[]`,
-                                    index: obj.watched,
-                                    value: reader.string()
-                                };
-                                obj.watched++;
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.cursors != null && obj.cursors === opts.limits.cursors) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "cursors" had too many elements');
-                                }
-                                for (const evt of raftpad.SharingReport.Cursor.codec().stream(reader, reader.uint32(), `${prefix}.cursors[]`, {
-                                    limits: opts.limits?.cursors$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.cursors
-                                    };
-                                }
-                                obj.cursors++;
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.appliedIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                if (opts.limits?.held != null && obj.held === opts.limits.held) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "held" had too many elements');
-                                }
-                                for (const evt of raftpad.SharingReport.Cursor.codec().stream(reader, reader.uint32(), `${prefix}.held[]`, {
-                                    limits: opts.limits?.held$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.held
-                                    };
-                                }
-                                obj.held++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9858,10 +5491,6 @@ export var raftpad;
             return decodeMessage(buf, SharingReport.codec(), opts);
         }
         SharingReport.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SharingReport.codec(), opts);
-        }
-        SharingReport.stream = stream;
     })(SharingReport = raftpad.SharingReport || (raftpad.SharingReport = {}));
     let AnnouncedLink;
     (function (AnnouncedLink) {
@@ -9914,38 +5543,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.note`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -9958,10 +5555,6 @@ export var raftpad;
                 return decodeMessage(buf, Visitor.codec(), opts);
             }
             Visitor.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Visitor.codec(), opts);
-            }
-            Visitor.stream = stream;
         })(Visitor = AnnouncedLink.Visitor || (AnnouncedLink.Visitor = {}));
         let _codec;
         AnnouncedLink.codec = () => {
@@ -10051,77 +5644,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        visitors: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.visit`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.tag`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.mayWrite`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.expiresInMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                if (opts.limits?.visitors != null && obj.visitors === opts.limits.visitors) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "visitors" had too many elements');
-                                }
-                                for (const evt of raftpad.AnnouncedLink.Visitor.codec().stream(reader, reader.uint32(), `${prefix}.visitors[]`, {
-                                    limits: opts.limits?.visitors$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.visitors
-                                    };
-                                }
-                                obj.visitors++;
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.maySuggest`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -10134,10 +5656,6 @@ export var raftpad;
             return decodeMessage(buf, AnnouncedLink.codec(), opts);
         }
         AnnouncedLink.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, AnnouncedLink.codec(), opts);
-        }
-        AnnouncedLink.stream = stream;
     })(AnnouncedLink = raftpad.AnnouncedLink || (raftpad.AnnouncedLink = {}));
     let SharingDecision;
     (function (SharingDecision) {
@@ -10196,45 +5714,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.visit`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.isShared`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -10247,10 +5726,6 @@ export var raftpad;
             return decodeMessage(buf, SharingDecision.codec(), opts);
         }
         SharingDecision.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SharingDecision.codec(), opts);
-        }
-        SharingDecision.stream = stream;
     })(SharingDecision = raftpad.SharingDecision || (raftpad.SharingDecision = {}));
     let Removed;
     (function (Removed) {
@@ -10301,38 +5776,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.by`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -10345,10 +5788,6 @@ export var raftpad;
             return decodeMessage(buf, Removed.codec(), opts);
         }
         Removed.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Removed.codec(), opts);
-        }
-        Removed.stream = stream;
     })(Removed = raftpad.Removed || (raftpad.Removed = {}));
     let HelloInfo;
     (function (HelloInfo) {
@@ -10460,90 +5899,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            people: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.memberCount`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.epoch`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    yield* raftpad.HelloInfo.Recovery.codec().stream(reader, reader.uint32(), `${prefix}.recovery`, {
-                                        limits: opts.limits?.recovery
-                                    });
-                                    break;
-                                }
-                                case 6: {
-                                    yield {
-                                        field: `${prefix}.featureLevel`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 7: {
-                                    if (opts.limits?.people != null && obj.people === opts.limits.people) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "people" had too many elements');
-                                    }
-                                    for (const evt of raftpad.HelloInfo.Person.codec().stream(reader, reader.uint32(), `${prefix}.people[]`, {
-                                        limits: opts.limits?.people$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.people
-                                        };
-                                    }
-                                    obj.people++;
-                                    break;
-                                }
-                                case 8: {
-                                    yield {
-                                        field: `${prefix}.isObserver`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                case 9: {
-                                    yield {
-                                        field: `${prefix}.hasMajority`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10556,10 +5911,6 @@ export var raftpad;
                 return decodeMessage(buf, Cluster.codec(), opts);
             }
             Cluster.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Cluster.codec(), opts);
-            }
-            Cluster.stream = stream;
         })(Cluster = HelloInfo.Cluster || (HelloInfo.Cluster = {}));
         let Person;
         (function (Person) {
@@ -10602,31 +5953,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.color`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10639,10 +5965,6 @@ export var raftpad;
                 return decodeMessage(buf, Person.codec(), opts);
             }
             Person.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Person.codec(), opts);
-            }
-            Person.stream = stream;
         })(Person = HelloInfo.Person || (HelloInfo.Person = {}));
         let Recovery;
         (function (Recovery) {
@@ -10700,46 +6022,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            before: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    if (opts.limits?.before != null && obj.before === opts.limits.before) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "before" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.before[]`,
-                                        index: obj.before,
-                                        value: reader.uint64Number()
-                                    };
-                                    obj.before++;
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.by`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.atMs`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10752,10 +6034,6 @@ export var raftpad;
                 return decodeMessage(buf, Recovery.codec(), opts);
             }
             Recovery.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Recovery.codec(), opts);
-            }
-            Recovery.stream = stream;
         })(Recovery = HelloInfo.Recovery || (HelloInfo.Recovery = {}));
         let Stranger;
         (function (Stranger) {
@@ -10790,24 +6068,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.needsApproval`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10820,10 +6080,6 @@ export var raftpad;
                 return decodeMessage(buf, Stranger.codec(), opts);
             }
             Stranger.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Stranger.codec(), opts);
-            }
-            Stranger.stream = stream;
         })(Stranger = HelloInfo.Stranger || (HelloInfo.Stranger = {}));
         let Member;
         (function (Member) {
@@ -10850,17 +6106,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10873,10 +6118,6 @@ export var raftpad;
                 return decodeMessage(buf, Member.codec(), opts);
             }
             Member.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Member.codec(), opts);
-            }
-            Member.stream = stream;
         })(Member = HelloInfo.Member || (HelloInfo.Member = {}));
         let _codec;
         HelloInfo.codec = () => {
@@ -10884,19 +6125,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.removed != null) {
-                        obj.member = undefined;
-                        obj.stranger = undefined;
-                    }
-                    if (obj.member != null) {
-                        obj.removed = undefined;
-                        obj.stranger = undefined;
-                    }
-                    if (obj.stranger != null) {
-                        obj.removed = undefined;
-                        obj.member = undefined;
                     }
                     if (obj.appVersion != null) {
                         w.uint32(10);
@@ -11000,99 +6228,14 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.removed != null) {
-                        delete obj.member;
-                        delete obj.stranger;
-                    }
-                    if (obj.member != null) {
+                    let found = 0;
+                    if (obj.removed != null && found++ > 0)
                         delete obj.removed;
-                        delete obj.stranger;
-                    }
-                    if (obj.stranger != null) {
-                        delete obj.removed;
+                    if (obj.member != null && found++ > 0)
                         delete obj.member;
-                    }
+                    if (obj.stranger != null && found++ > 0)
+                        delete obj.stranger;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0,
-                        admissions: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.appVersion`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.HelloInfo.Cluster.codec().stream(reader, reader.uint32(), `${prefix}.cluster`, {
-                                    limits: opts.limits?.cluster
-                                });
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.admissions != null && obj.admissions === opts.limits.admissions) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "admissions" had too many elements');
-                                }
-                                for (const evt of raftpad.SignedAdmission.codec().stream(reader, reader.uint32(), `${prefix}.admissions[]`, {
-                                    limits: opts.limits?.admissions$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.admissions
-                                    };
-                                }
-                                obj.admissions++;
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.HelloInfo.Stranger.codec().stream(reader, reader.uint32(), `${prefix}.stranger`, {
-                                    limits: opts.limits?.stranger
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.HelloInfo.Member.codec().stream(reader, reader.uint32(), `${prefix}.member`, {
-                                    limits: opts.limits?.member
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.Removed.codec().stream(reader, reader.uint32(), `${prefix}.removed`, {
-                                    limits: opts.limits?.removed
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -11105,10 +6248,6 @@ export var raftpad;
             return decodeMessage(buf, HelloInfo.codec(), opts);
         }
         HelloInfo.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, HelloInfo.codec(), opts);
-        }
-        HelloInfo.stream = stream;
     })(HelloInfo = raftpad.HelloInfo || (raftpad.HelloInfo = {}));
     let JoinAsk;
     (function (JoinAsk) {
@@ -11190,67 +6329,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.clusterId`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.isRepair`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.commitment`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.epoch`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -11263,10 +6341,6 @@ export var raftpad;
             return decodeMessage(buf, JoinAsk.codec(), opts);
         }
         JoinAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinAsk.codec(), opts);
-        }
-        JoinAsk.stream = stream;
     })(JoinAsk = raftpad.JoinAsk || (raftpad.JoinAsk = {}));
     let JoinReveal;
     (function (JoinReveal) {
@@ -11301,24 +6375,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.nonce`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -11331,10 +6387,6 @@ export var raftpad;
             return decodeMessage(buf, JoinReveal.codec(), opts);
         }
         JoinReveal.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinReveal.codec(), opts);
-        }
-        JoinReveal.stream = stream;
     })(JoinReveal = raftpad.JoinReveal || (raftpad.JoinReveal = {}));
     let JoinReply;
     (function (JoinReply) {
@@ -11344,19 +6396,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.answer != null) {
-                        obj.nonce = undefined;
-                        obj.commitment = undefined;
-                    }
-                    if (obj.nonce != null) {
-                        obj.answer = undefined;
-                        obj.commitment = undefined;
-                    }
-                    if (obj.commitment != null) {
-                        obj.answer = undefined;
-                        obj.nonce = undefined;
                     }
                     if (obj.commitment != null) {
                         w.uint32(10);
@@ -11399,50 +6438,14 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.answer != null) {
-                        delete obj.nonce;
-                        delete obj.commitment;
-                    }
-                    if (obj.nonce != null) {
+                    let found = 0;
+                    if (obj.answer != null && found++ > 0)
                         delete obj.answer;
-                        delete obj.commitment;
-                    }
-                    if (obj.commitment != null) {
-                        delete obj.answer;
+                    if (obj.nonce != null && found++ > 0)
                         delete obj.nonce;
-                    }
+                    if (obj.commitment != null && found++ > 0)
+                        delete obj.commitment;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.commitment`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.nonce`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.JoinAnswer.codec().stream(reader, reader.uint32(), `${prefix}.answer`, {
-                                    limits: opts.limits?.answer
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -11455,10 +6458,6 @@ export var raftpad;
             return decodeMessage(buf, JoinReply.codec(), opts);
         }
         JoinReply.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinReply.codec(), opts);
-        }
-        JoinReply.stream = stream;
     })(JoinReply = raftpad.JoinReply || (raftpad.JoinReply = {}));
     let JoinUnavailable;
     (function (JoinUnavailable) {
@@ -11569,70 +6568,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            members: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.clusterId`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.clusterName`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                    }
-                                    for (const evt of raftpad.KnownMember.codec().stream(reader, reader.uint32(), `${prefix}.members[]`, {
-                                        limits: opts.limits?.members$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.members
-                                        };
-                                    }
-                                    obj.members++;
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.configurationIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 6: {
-                                    yield {
-                                        field: `${prefix}.epoch`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -11645,10 +6580,6 @@ export var raftpad;
                 return decodeMessage(buf, Approved.codec(), opts);
             }
             Approved.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Approved.codec(), opts);
-            }
-            Approved.stream = stream;
         })(Approved = JoinAnswer.Approved || (JoinAnswer.Approved = {}));
         let Refused;
         (function (Refused) {
@@ -11683,24 +6614,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.by`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -11713,10 +6626,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = JoinAnswer.Refused || (JoinAnswer.Refused = {}));
         let Unavailable;
         (function (Unavailable) {
@@ -11751,24 +6660,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: raftpad.JoinUnavailable.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -11781,10 +6672,6 @@ export var raftpad;
                 return decodeMessage(buf, Unavailable.codec(), opts);
             }
             Unavailable.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Unavailable.codec(), opts);
-            }
-            Unavailable.stream = stream;
         })(Unavailable = JoinAnswer.Unavailable || (JoinAnswer.Unavailable = {}));
         let _codec;
         JoinAnswer.codec = () => {
@@ -11792,27 +6679,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.removed != null) {
-                        obj.unavailable = undefined;
-                        obj.refused = undefined;
-                        obj.approved = undefined;
-                    }
-                    if (obj.unavailable != null) {
-                        obj.removed = undefined;
-                        obj.refused = undefined;
-                        obj.approved = undefined;
-                    }
-                    if (obj.refused != null) {
-                        obj.removed = undefined;
-                        obj.unavailable = undefined;
-                        obj.approved = undefined;
-                    }
-                    if (obj.approved != null) {
-                        obj.removed = undefined;
-                        obj.unavailable = undefined;
-                        obj.refused = undefined;
                     }
                     if (obj.approved != null) {
                         w.uint32(10);
@@ -11869,62 +6735,16 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.removed != null) {
-                        delete obj.unavailable;
-                        delete obj.refused;
-                        delete obj.approved;
-                    }
-                    if (obj.unavailable != null) {
+                    let found = 0;
+                    if (obj.removed != null && found++ > 0)
                         delete obj.removed;
-                        delete obj.refused;
-                        delete obj.approved;
-                    }
-                    if (obj.refused != null) {
-                        delete obj.removed;
+                    if (obj.unavailable != null && found++ > 0)
                         delete obj.unavailable;
-                        delete obj.approved;
-                    }
-                    if (obj.approved != null) {
-                        delete obj.removed;
-                        delete obj.unavailable;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                    }
+                    if (obj.approved != null && found++ > 0)
+                        delete obj.approved;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.JoinAnswer.Approved.codec().stream(reader, reader.uint32(), `${prefix}.approved`, {
-                                    limits: opts.limits?.approved
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.JoinAnswer.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.JoinAnswer.Unavailable.codec().stream(reader, reader.uint32(), `${prefix}.unavailable`, {
-                                    limits: opts.limits?.unavailable
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.Removed.codec().stream(reader, reader.uint32(), `${prefix}.removed`, {
-                                    limits: opts.limits?.removed
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -11937,10 +6757,6 @@ export var raftpad;
             return decodeMessage(buf, JoinAnswer.codec(), opts);
         }
         JoinAnswer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinAnswer.codec(), opts);
-        }
-        JoinAnswer.stream = stream;
     })(JoinAnswer = raftpad.JoinAnswer || (raftpad.JoinAnswer = {}));
     let InviteAsk;
     (function (InviteAsk) {
@@ -11985,31 +6801,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.invite`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.nonce`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -12022,10 +6813,6 @@ export var raftpad;
                 return decodeMessage(buf, Hello.codec(), opts);
             }
             Hello.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Hello.codec(), opts);
-            }
-            Hello.stream = stream;
         })(Hello = InviteAsk.Hello || (InviteAsk.Hello = {}));
         let Proof;
         (function (Proof) {
@@ -12091,53 +6878,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            addresses: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.signature`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.addresses[]`,
-                                        index: obj.addresses,
-                                        value: reader.string()
-                                    };
-                                    obj.addresses++;
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.featureLevel`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -12150,10 +6890,6 @@ export var raftpad;
                 return decodeMessage(buf, Proof.codec(), opts);
             }
             Proof.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Proof.codec(), opts);
-            }
-            Proof.stream = stream;
         })(Proof = InviteAsk.Proof || (InviteAsk.Proof = {}));
         let _codec;
         InviteAsk.codec = () => {
@@ -12161,13 +6897,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.proof != null) {
-                        obj.hello = undefined;
-                    }
-                    if (obj.hello != null) {
-                        obj.proof = undefined;
                     }
                     if (obj.hello != null) {
                         w.uint32(10);
@@ -12204,36 +6933,12 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.proof != null) {
-                        delete obj.hello;
-                    }
-                    if (obj.hello != null) {
+                    let found = 0;
+                    if (obj.proof != null && found++ > 0)
                         delete obj.proof;
-                    }
+                    if (obj.hello != null && found++ > 0)
+                        delete obj.hello;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.InviteAsk.Hello.codec().stream(reader, reader.uint32(), `${prefix}.hello`, {
-                                    limits: opts.limits?.hello
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.InviteAsk.Proof.codec().stream(reader, reader.uint32(), `${prefix}.proof`, {
-                                    limits: opts.limits?.proof
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -12246,10 +6951,6 @@ export var raftpad;
             return decodeMessage(buf, InviteAsk.codec(), opts);
         }
         InviteAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, InviteAsk.codec(), opts);
-        }
-        InviteAsk.stream = stream;
     })(InviteAsk = raftpad.InviteAsk || (raftpad.InviteAsk = {}));
     let InviteRefusal;
     (function (InviteRefusal) {
@@ -12319,31 +7020,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.nonce`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.proof`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -12356,10 +7032,6 @@ export var raftpad;
                 return decodeMessage(buf, Challenge.codec(), opts);
             }
             Challenge.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Challenge.codec(), opts);
-            }
-            Challenge.stream = stream;
         })(Challenge = InviteReply.Challenge || (InviteReply.Challenge = {}));
         let Refused;
         (function (Refused) {
@@ -12394,24 +7066,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: raftpad.InviteRefusal.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -12424,10 +7078,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = InviteReply.Refused || (InviteReply.Refused = {}));
         let _codec;
         InviteReply.codec = () => {
@@ -12435,19 +7085,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.answer != null) {
-                        obj.refused = undefined;
-                        obj.challenge = undefined;
-                    }
-                    if (obj.refused != null) {
-                        obj.answer = undefined;
-                        obj.challenge = undefined;
-                    }
-                    if (obj.challenge != null) {
-                        obj.answer = undefined;
-                        obj.refused = undefined;
                     }
                     if (obj.challenge != null) {
                         w.uint32(10);
@@ -12492,49 +7129,14 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.answer != null) {
-                        delete obj.refused;
-                        delete obj.challenge;
-                    }
-                    if (obj.refused != null) {
+                    let found = 0;
+                    if (obj.answer != null && found++ > 0)
                         delete obj.answer;
-                        delete obj.challenge;
-                    }
-                    if (obj.challenge != null) {
-                        delete obj.answer;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                    }
+                    if (obj.challenge != null && found++ > 0)
+                        delete obj.challenge;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.InviteReply.Challenge.codec().stream(reader, reader.uint32(), `${prefix}.challenge`, {
-                                    limits: opts.limits?.challenge
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.InviteReply.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.answer`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -12547,10 +7149,6 @@ export var raftpad;
             return decodeMessage(buf, InviteReply.codec(), opts);
         }
         InviteReply.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, InviteReply.codec(), opts);
-        }
-        InviteReply.stream = stream;
     })(InviteReply = raftpad.InviteReply || (raftpad.InviteReply = {}));
     let InviteLink;
     (function (InviteLink) {
@@ -12624,59 +7222,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            addresses: 0,
-                            hosts: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.publicKey`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.addresses[]`,
-                                        index: obj.addresses,
-                                        value: reader.bytes()
-                                    };
-                                    obj.addresses++;
-                                    break;
-                                }
-                                case 4: {
-                                    if (opts.limits?.hosts != null && obj.hosts === opts.limits.hosts) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "hosts" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.hosts[]`,
-                                        index: obj.hosts,
-                                        value: reader.string()
-                                    };
-                                    obj.hosts++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -12689,10 +7234,6 @@ export var raftpad;
                 return decodeMessage(buf, Laptop.codec(), opts);
             }
             Laptop.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Laptop.codec(), opts);
-            }
-            Laptop.stream = stream;
         })(Laptop = InviteLink.Laptop || (InviteLink.Laptop = {}));
         let _codec;
         InviteLink.codec = () => {
@@ -12784,76 +7325,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        others: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.clusterId`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.clusterName`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.secret`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.InviteLink.Laptop.codec().stream(reader, reader.uint32(), `${prefix}.inviter`, {
-                                    limits: opts.limits?.inviter
-                                });
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.others != null && obj.others === opts.limits.others) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "others" had too many elements');
-                                }
-                                for (const evt of raftpad.InviteLink.Laptop.codec().stream(reader, reader.uint32(), `${prefix}.others[]`, {
-                                    limits: opts.limits?.others$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.others
-                                    };
-                                }
-                                obj.others++;
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.isForRoom`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.isForObservers`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -12866,10 +7337,6 @@ export var raftpad;
             return decodeMessage(buf, InviteLink.codec(), opts);
         }
         InviteLink.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, InviteLink.codec(), opts);
-        }
-        InviteLink.stream = stream;
     })(InviteLink = raftpad.InviteLink || (raftpad.InviteLink = {}));
     let SnapshotTransfer;
     (function (SnapshotTransfer) {
@@ -12936,52 +7403,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.session`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.term`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.totalBytes`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.check`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -12994,10 +7415,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotTransfer.codec(), opts);
         }
         SnapshotTransfer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotTransfer.codec(), opts);
-        }
-        SnapshotTransfer.stream = stream;
     })(SnapshotTransfer = raftpad.SnapshotTransfer || (raftpad.SnapshotTransfer = {}));
     let SnapshotAnswer;
     (function (SnapshotAnswer) {
@@ -13034,24 +7451,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.offset`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -13064,10 +7463,6 @@ export var raftpad;
                 return decodeMessage(buf, Accepted.codec(), opts);
             }
             Accepted.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Accepted.codec(), opts);
-            }
-            Accepted.stream = stream;
         })(Accepted = SnapshotAnswer.Accepted || (SnapshotAnswer.Accepted = {}));
         let Written;
         (function (Written) {
@@ -13102,24 +7497,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.offset`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -13132,10 +7509,6 @@ export var raftpad;
                 return decodeMessage(buf, Written.codec(), opts);
             }
             Written.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Written.codec(), opts);
-            }
-            Written.stream = stream;
         })(Written = SnapshotAnswer.Written || (SnapshotAnswer.Written = {}));
         let Finished;
         (function (Finished) {
@@ -13162,17 +7535,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -13185,10 +7547,6 @@ export var raftpad;
                 return decodeMessage(buf, Finished.codec(), opts);
             }
             Finished.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Finished.codec(), opts);
-            }
-            Finished.stream = stream;
         })(Finished = SnapshotAnswer.Finished || (SnapshotAnswer.Finished = {}));
         let Refused;
         (function (Refused) {
@@ -13223,24 +7581,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -13253,10 +7593,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = SnapshotAnswer.Refused || (SnapshotAnswer.Refused = {}));
         let _codec;
         SnapshotAnswer.codec = () => {
@@ -13264,27 +7600,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.refused != null) {
-                        obj.finished = undefined;
-                        obj.written = undefined;
-                        obj.accepted = undefined;
-                    }
-                    if (obj.finished != null) {
-                        obj.refused = undefined;
-                        obj.written = undefined;
-                        obj.accepted = undefined;
-                    }
-                    if (obj.written != null) {
-                        obj.refused = undefined;
-                        obj.finished = undefined;
-                        obj.accepted = undefined;
-                    }
-                    if (obj.accepted != null) {
-                        obj.refused = undefined;
-                        obj.finished = undefined;
-                        obj.written = undefined;
                     }
                     if (obj.accepted != null) {
                         w.uint32(10);
@@ -13341,62 +7656,16 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.refused != null) {
-                        delete obj.finished;
-                        delete obj.written;
-                        delete obj.accepted;
-                    }
-                    if (obj.finished != null) {
+                    let found = 0;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                        delete obj.written;
-                        delete obj.accepted;
-                    }
-                    if (obj.written != null) {
-                        delete obj.refused;
+                    if (obj.finished != null && found++ > 0)
                         delete obj.finished;
-                        delete obj.accepted;
-                    }
-                    if (obj.accepted != null) {
-                        delete obj.refused;
-                        delete obj.finished;
+                    if (obj.written != null && found++ > 0)
                         delete obj.written;
-                    }
+                    if (obj.accepted != null && found++ > 0)
+                        delete obj.accepted;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.SnapshotAnswer.Accepted.codec().stream(reader, reader.uint32(), `${prefix}.accepted`, {
-                                    limits: opts.limits?.accepted
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.SnapshotAnswer.Written.codec().stream(reader, reader.uint32(), `${prefix}.written`, {
-                                    limits: opts.limits?.written
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.SnapshotAnswer.Finished.codec().stream(reader, reader.uint32(), `${prefix}.finished`, {
-                                    limits: opts.limits?.finished
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.SnapshotAnswer.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13409,10 +7678,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotAnswer.codec(), opts);
         }
         SnapshotAnswer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotAnswer.codec(), opts);
-        }
-        SnapshotAnswer.stream = stream;
     })(SnapshotAnswer = raftpad.SnapshotAnswer || (raftpad.SnapshotAnswer = {}));
     let ReachAsk;
     (function (ReachAsk) {
@@ -13447,24 +7712,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.port`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13477,10 +7724,6 @@ export var raftpad;
             return decodeMessage(buf, ReachAsk.codec(), opts);
         }
         ReachAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReachAsk.codec(), opts);
-        }
-        ReachAsk.stream = stream;
     })(ReachAsk = raftpad.ReachAsk || (raftpad.ReachAsk = {}));
     let ReachOutcome;
     (function (ReachOutcome) {
@@ -13560,38 +7803,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.outcome`,
-                                    value: raftpad.ReachOutcome.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.tookMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.host`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13604,10 +7815,6 @@ export var raftpad;
             return decodeMessage(buf, ReachAnswer.codec(), opts);
         }
         ReachAnswer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReachAnswer.codec(), opts);
-        }
-        ReachAnswer.stream = stream;
     })(ReachAnswer = raftpad.ReachAnswer || (raftpad.ReachAnswer = {}));
     let NeighbourList;
     (function (NeighbourList) {
@@ -13649,32 +7856,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        members: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.members[]`,
-                                    index: obj.members,
-                                    value: reader.string()
-                                };
-                                obj.members++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13687,10 +7868,6 @@ export var raftpad;
             return decodeMessage(buf, NeighbourList.codec(), opts);
         }
         NeighbourList.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, NeighbourList.codec(), opts);
-        }
-        NeighbourList.stream = stream;
     })(NeighbourList = raftpad.NeighbourList || (raftpad.NeighbourList = {}));
     let CarryAsk;
     (function (CarryAsk) {
@@ -13700,13 +7877,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.from != null) {
-                        obj.to = undefined;
-                    }
-                    if (obj.to != null) {
-                        obj.from = undefined;
                     }
                     if (obj.to != null) {
                         w.uint32(10);
@@ -13739,38 +7909,12 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.from != null) {
-                        delete obj.to;
-                    }
-                    if (obj.to != null) {
+                    let found = 0;
+                    if (obj.from != null && found++ > 0)
                         delete obj.from;
-                    }
+                    if (obj.to != null && found++ > 0)
+                        delete obj.to;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.to`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.from`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13783,10 +7927,6 @@ export var raftpad;
             return decodeMessage(buf, CarryAsk.codec(), opts);
         }
         CarryAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CarryAsk.codec(), opts);
-        }
-        CarryAsk.stream = stream;
     })(CarryAsk = raftpad.CarryAsk || (raftpad.CarryAsk = {}));
     let TraceAsk;
     (function (TraceAsk) {
@@ -13821,24 +7961,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.afterMs`,
-                                    value: reader.double()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13851,10 +7973,6 @@ export var raftpad;
             return decodeMessage(buf, TraceAsk.codec(), opts);
         }
         TraceAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TraceAsk.codec(), opts);
-        }
-        TraceAsk.stream = stream;
     })(TraceAsk = raftpad.TraceAsk || (raftpad.TraceAsk = {}));
     let TraceAnswer;
     (function (TraceAnswer) {
@@ -13936,69 +8054,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        members: 0,
-                        events: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.members[]`,
-                                    index: obj.members,
-                                    value: reader.string()
-                                };
-                                obj.members++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.events != null && obj.events === opts.limits.events) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "events" had too many elements');
-                                }
-                                for (const evt of raftpad.TracedEvent.codec().stream(reader, reader.uint32(), `${prefix}.events[]`, {
-                                    limits: opts.limits?.events$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.events
-                                    };
-                                }
-                                obj.events++;
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.isPast`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.sentAtMs`,
-                                    value: reader.double()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.heldMs`,
-                                    value: reader.double()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14011,10 +8066,6 @@ export var raftpad;
             return decodeMessage(buf, TraceAnswer.codec(), opts);
         }
         TraceAnswer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TraceAnswer.codec(), opts);
-        }
-        TraceAnswer.stream = stream;
     })(TraceAnswer = raftpad.TraceAnswer || (raftpad.TraceAnswer = {}));
     let TracedEvent;
     (function (TracedEvent) {
@@ -14067,38 +8118,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.role`,
-                                        value: raftpad.TracedRole.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.leader`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -14111,10 +8130,6 @@ export var raftpad;
                 return decodeMessage(buf, Role.codec(), opts);
             }
             Role.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Role.codec(), opts);
-            }
-            Role.stream = stream;
         })(Role = TracedEvent.Role || (TracedEvent.Role = {}));
         let Vote;
         (function (Vote) {
@@ -14173,45 +8188,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.candidate`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.granted`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.isPreVote`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -14224,10 +8200,6 @@ export var raftpad;
                 return decodeMessage(buf, Vote.codec(), opts);
             }
             Vote.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Vote.codec(), opts);
-            }
-            Vote.stream = stream;
         })(Vote = TracedEvent.Vote || (TracedEvent.Vote = {}));
         let Group;
         (function (Group) {
@@ -14305,65 +8277,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            voters: 0,
-                            votersOutgoing: 0,
-                            learners: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    if (opts.limits?.voters != null && obj.voters === opts.limits.voters) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "voters" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.voters[]`,
-                                        index: obj.voters,
-                                        value: reader.uint32()
-                                    };
-                                    obj.voters++;
-                                    break;
-                                }
-                                case 3: {
-                                    if (opts.limits?.votersOutgoing != null && obj.votersOutgoing === opts.limits.votersOutgoing) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "votersOutgoing" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.votersOutgoing[]`,
-                                        index: obj.votersOutgoing,
-                                        value: reader.uint32()
-                                    };
-                                    obj.votersOutgoing++;
-                                    break;
-                                }
-                                case 4: {
-                                    if (opts.limits?.learners != null && obj.learners === opts.limits.learners) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "learners" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.learners[]`,
-                                        index: obj.learners,
-                                        value: reader.uint32()
-                                    };
-                                    obj.learners++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -14376,10 +8289,6 @@ export var raftpad;
                 return decodeMessage(buf, Group.codec(), opts);
             }
             Group.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Group.codec(), opts);
-            }
-            Group.stream = stream;
         })(Group = TracedEvent.Group || (TracedEvent.Group = {}));
         let State;
         (function (State) {
@@ -14483,82 +8392,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            log: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield* raftpad.TracedEvent.Role.codec().stream(reader, reader.uint32(), `${prefix}.role`, {
-                                        limits: opts.limits?.role
-                                    });
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.votedFor`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.commitIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.lastIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    yield {
-                                        field: `${prefix}.durableIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 6: {
-                                    yield {
-                                        field: `${prefix}.snapshotIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 7: {
-                                    yield* raftpad.TracedEvent.Group.codec().stream(reader, reader.uint32(), `${prefix}.group`, {
-                                        limits: opts.limits?.group
-                                    });
-                                    break;
-                                }
-                                case 8: {
-                                    if (opts.limits?.log != null && obj.log === opts.limits.log) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "log" had too many elements');
-                                    }
-                                    for (const evt of raftpad.TracedEvent.Appended.codec().stream(reader, reader.uint32(), `${prefix}.log[]`, {
-                                        limits: opts.limits?.log$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.log
-                                        };
-                                    }
-                                    obj.log++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -14571,10 +8404,6 @@ export var raftpad;
                 return decodeMessage(buf, State.codec(), opts);
             }
             State.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, State.codec(), opts);
-            }
-            State.stream = stream;
         })(State = TracedEvent.State || (TracedEvent.State = {}));
         let Sent;
         (function (Sent) {
@@ -14641,52 +8470,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.to`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.kind`,
-                                        value: raftpad.TracedMessage.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -14699,10 +8482,6 @@ export var raftpad;
                 return decodeMessage(buf, Sent.codec(), opts);
             }
             Sent.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Sent.codec(), opts);
-            }
-            Sent.stream = stream;
         })(Sent = TracedEvent.Sent || (TracedEvent.Sent = {}));
         let Received;
         (function (Received) {
@@ -14745,31 +8524,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.from`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -14782,10 +8536,6 @@ export var raftpad;
                 return decodeMessage(buf, Received.codec(), opts);
             }
             Received.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Received.codec(), opts);
-            }
-            Received.stream = stream;
         })(Received = TracedEvent.Received || (TracedEvent.Received = {}));
         let Appended;
         (function (Appended) {
@@ -14844,45 +8594,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.from`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.to`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.kind`,
-                                        value: raftpad.TracedEntry.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -14895,10 +8606,6 @@ export var raftpad;
                 return decodeMessage(buf, Appended.codec(), opts);
             }
             Appended.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Appended.codec(), opts);
-            }
-            Appended.stream = stream;
         })(Appended = TracedEvent.Appended || (TracedEvent.Appended = {}));
         let Stored;
         (function (Stored) {
@@ -14941,31 +8648,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.tookMs`,
-                                        value: reader.double()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -14978,10 +8660,6 @@ export var raftpad;
                 return decodeMessage(buf, Stored.codec(), opts);
             }
             Stored.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Stored.codec(), opts);
-            }
-            Stored.stream = stream;
         })(Stored = TracedEvent.Stored || (TracedEvent.Stored = {}));
         let SnapshotSent;
         (function (SnapshotSent) {
@@ -15024,31 +8702,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.to`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -15061,10 +8714,6 @@ export var raftpad;
                 return decodeMessage(buf, SnapshotSent.codec(), opts);
             }
             SnapshotSent.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, SnapshotSent.codec(), opts);
-            }
-            SnapshotSent.stream = stream;
         })(SnapshotSent = TracedEvent.SnapshotSent || (TracedEvent.SnapshotSent = {}));
         let _codec;
         TracedEvent.codec = () => {
@@ -15072,279 +8721,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.steppedDown != null) {
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.snapshotSent != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.snapshotInstalled != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.snapshotTaken != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.transfer != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.group != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.committed != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.stored != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.truncated != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.appended != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.received != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.sent != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.heartbeat != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.vote != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.role != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.state != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
                     }
                     if (obj.atMs != null) {
                         w.uint32(9);
@@ -15515,400 +8891,40 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.steppedDown != null) {
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.snapshotSent != null) {
+                    let found = 0;
+                    if (obj.steppedDown != null && found++ > 0)
                         delete obj.steppedDown;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.snapshotInstalled != null) {
-                        delete obj.steppedDown;
+                    if (obj.snapshotSent != null && found++ > 0)
                         delete obj.snapshotSent;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.snapshotTaken != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
+                    if (obj.snapshotInstalled != null && found++ > 0)
                         delete obj.snapshotInstalled;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.transfer != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
+                    if (obj.snapshotTaken != null && found++ > 0)
                         delete obj.snapshotTaken;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.group != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
+                    if (obj.transfer != null && found++ > 0)
                         delete obj.transfer;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.committed != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
+                    if (obj.group != null && found++ > 0)
                         delete obj.group;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.stored != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
+                    if (obj.committed != null && found++ > 0)
                         delete obj.committed;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.truncated != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
+                    if (obj.stored != null && found++ > 0)
                         delete obj.stored;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.appended != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
+                    if (obj.truncated != null && found++ > 0)
                         delete obj.truncated;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.received != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
+                    if (obj.appended != null && found++ > 0)
                         delete obj.appended;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.sent != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
+                    if (obj.received != null && found++ > 0)
                         delete obj.received;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.heartbeat != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
+                    if (obj.sent != null && found++ > 0)
                         delete obj.sent;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.vote != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
+                    if (obj.heartbeat != null && found++ > 0)
                         delete obj.heartbeat;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.role != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
+                    if (obj.vote != null && found++ > 0)
                         delete obj.vote;
-                        delete obj.state;
-                    }
-                    if (obj.state != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
+                    if (obj.role != null && found++ > 0)
                         delete obj.role;
-                    }
+                    if (obj.state != null && found++ > 0)
+                        delete obj.state;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.double()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.TracedEvent.State.codec().stream(reader, reader.uint32(), `${prefix}.state`, {
-                                    limits: opts.limits?.state
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.TracedEvent.Role.codec().stream(reader, reader.uint32(), `${prefix}.role`, {
-                                    limits: opts.limits?.role
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.TracedEvent.Vote.codec().stream(reader, reader.uint32(), `${prefix}.vote`, {
-                                    limits: opts.limits?.vote
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.heartbeat`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.TracedEvent.Sent.codec().stream(reader, reader.uint32(), `${prefix}.sent`, {
-                                    limits: opts.limits?.sent
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.TracedEvent.Received.codec().stream(reader, reader.uint32(), `${prefix}.received`, {
-                                    limits: opts.limits?.received
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.TracedEvent.Appended.codec().stream(reader, reader.uint32(), `${prefix}.appended`, {
-                                    limits: opts.limits?.appended
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield {
-                                    field: `${prefix}.truncated`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.TracedEvent.Stored.codec().stream(reader, reader.uint32(), `${prefix}.stored`, {
-                                    limits: opts.limits?.stored
-                                });
-                                break;
-                            }
-                            case 11: {
-                                yield {
-                                    field: `${prefix}.committed`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 12: {
-                                yield* raftpad.TracedEvent.Group.codec().stream(reader, reader.uint32(), `${prefix}.group`, {
-                                    limits: opts.limits?.group
-                                });
-                                break;
-                            }
-                            case 13: {
-                                yield {
-                                    field: `${prefix}.transfer`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 14: {
-                                yield {
-                                    field: `${prefix}.snapshotTaken`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 15: {
-                                yield {
-                                    field: `${prefix}.snapshotInstalled`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 16: {
-                                yield* raftpad.TracedEvent.SnapshotSent.codec().stream(reader, reader.uint32(), `${prefix}.snapshotSent`, {
-                                    limits: opts.limits?.snapshotSent
-                                });
-                                break;
-                            }
-                            case 17: {
-                                yield {
-                                    field: `${prefix}.steppedDown`,
-                                    value: raftpad.TracedStepDown.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -15921,10 +8937,6 @@ export var raftpad;
             return decodeMessage(buf, TracedEvent.codec(), opts);
         }
         TracedEvent.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TracedEvent.codec(), opts);
-        }
-        TracedEvent.stream = stream;
     })(TracedEvent = raftpad.TracedEvent || (raftpad.TracedEvent = {}));
     let TracedRole;
     (function (TracedRole) {
@@ -16063,31 +9075,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.featureLevel`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.body`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -16100,10 +9087,6 @@ export var raftpad;
             return decodeMessage(buf, CommandEnvelope.codec(), opts);
         }
         CommandEnvelope.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CommandEnvelope.codec(), opts);
-        }
-        CommandEnvelope.stream = stream;
     })(CommandEnvelope = raftpad.CommandEnvelope || (raftpad.CommandEnvelope = {}));
     let Command;
     (function (Command) {
@@ -16113,607 +9096,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.recordThreads != null) {
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.reopenInvite != null) {
-                        obj.recordThreads = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.settleDoubt != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.withholdLines != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.updateLinks != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.mergeNote != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.beginRevision != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.pinNote != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.emptyBin != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.restoreNote != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.endInvite != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.claimInvite != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.createInvite != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.raiseFeatureLevel != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.digestReport != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.digestMark != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.nameCluster != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.introduceMember != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.compareAndSetRegister != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.setRegister != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.editNote != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.deleteNote != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.renameNote != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.createNote != null) {
-                        obj.recordThreads = undefined;
-                        obj.reopenInvite = undefined;
-                        obj.settleDoubt = undefined;
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
                     }
                     if (obj.createNote != null) {
                         w.uint32(10);
@@ -16970,762 +9352,56 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.recordThreads != null) {
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.reopenInvite != null) {
+                    let found = 0;
+                    if (obj.recordThreads != null && found++ > 0)
                         delete obj.recordThreads;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.settleDoubt != null) {
-                        delete obj.recordThreads;
+                    if (obj.reopenInvite != null && found++ > 0)
                         delete obj.reopenInvite;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.withholdLines != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
+                    if (obj.settleDoubt != null && found++ > 0)
                         delete obj.settleDoubt;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.updateLinks != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
+                    if (obj.withholdLines != null && found++ > 0)
                         delete obj.withholdLines;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.mergeNote != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
+                    if (obj.updateLinks != null && found++ > 0)
                         delete obj.updateLinks;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.beginRevision != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
+                    if (obj.mergeNote != null && found++ > 0)
                         delete obj.mergeNote;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.pinNote != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
+                    if (obj.beginRevision != null && found++ > 0)
                         delete obj.beginRevision;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.emptyBin != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
+                    if (obj.pinNote != null && found++ > 0)
                         delete obj.pinNote;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.restoreNote != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
+                    if (obj.emptyBin != null && found++ > 0)
                         delete obj.emptyBin;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.endInvite != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
+                    if (obj.restoreNote != null && found++ > 0)
                         delete obj.restoreNote;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.claimInvite != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
+                    if (obj.endInvite != null && found++ > 0)
                         delete obj.endInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.createInvite != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
+                    if (obj.claimInvite != null && found++ > 0)
                         delete obj.claimInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.raiseFeatureLevel != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
+                    if (obj.createInvite != null && found++ > 0)
                         delete obj.createInvite;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.digestReport != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
+                    if (obj.raiseFeatureLevel != null && found++ > 0)
                         delete obj.raiseFeatureLevel;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.digestMark != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
+                    if (obj.digestReport != null && found++ > 0)
                         delete obj.digestReport;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.nameCluster != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
+                    if (obj.digestMark != null && found++ > 0)
                         delete obj.digestMark;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.introduceMember != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
+                    if (obj.nameCluster != null && found++ > 0)
                         delete obj.nameCluster;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.compareAndSetRegister != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
+                    if (obj.introduceMember != null && found++ > 0)
                         delete obj.introduceMember;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.setRegister != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
+                    if (obj.compareAndSetRegister != null && found++ > 0)
                         delete obj.compareAndSetRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.editNote != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
+                    if (obj.setRegister != null && found++ > 0)
                         delete obj.setRegister;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.deleteNote != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
+                    if (obj.editNote != null && found++ > 0)
                         delete obj.editNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.renameNote != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
+                    if (obj.deleteNote != null && found++ > 0)
                         delete obj.deleteNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.createNote != null) {
-                        delete obj.recordThreads;
-                        delete obj.reopenInvite;
-                        delete obj.settleDoubt;
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
+                    if (obj.renameNote != null && found++ > 0)
                         delete obj.renameNote;
-                    }
+                    if (obj.createNote != null && found++ > 0)
+                        delete obj.createNote;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.CreateNote.codec().stream(reader, reader.uint32(), `${prefix}.createNote`, {
-                                    limits: opts.limits?.createNote
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.RenameNote.codec().stream(reader, reader.uint32(), `${prefix}.renameNote`, {
-                                    limits: opts.limits?.renameNote
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.DeleteNote.codec().stream(reader, reader.uint32(), `${prefix}.deleteNote`, {
-                                    limits: opts.limits?.deleteNote
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.EditNote.codec().stream(reader, reader.uint32(), `${prefix}.editNote`, {
-                                    limits: opts.limits?.editNote
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.SetRegister.codec().stream(reader, reader.uint32(), `${prefix}.setRegister`, {
-                                    limits: opts.limits?.setRegister
-                                });
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.CompareAndSetRegister.codec().stream(reader, reader.uint32(), `${prefix}.compareAndSetRegister`, {
-                                    limits: opts.limits?.compareAndSetRegister
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.IntroduceMember.codec().stream(reader, reader.uint32(), `${prefix}.introduceMember`, {
-                                    limits: opts.limits?.introduceMember
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.NameCluster.codec().stream(reader, reader.uint32(), `${prefix}.nameCluster`, {
-                                    limits: opts.limits?.nameCluster
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield* raftpad.DigestMark.codec().stream(reader, reader.uint32(), `${prefix}.digestMark`, {
-                                    limits: opts.limits?.digestMark
-                                });
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.DigestReport.codec().stream(reader, reader.uint32(), `${prefix}.digestReport`, {
-                                    limits: opts.limits?.digestReport
-                                });
-                                break;
-                            }
-                            case 11: {
-                                yield* raftpad.RaiseFeatureLevel.codec().stream(reader, reader.uint32(), `${prefix}.raiseFeatureLevel`, {
-                                    limits: opts.limits?.raiseFeatureLevel
-                                });
-                                break;
-                            }
-                            case 12: {
-                                yield* raftpad.CreateInvite.codec().stream(reader, reader.uint32(), `${prefix}.createInvite`, {
-                                    limits: opts.limits?.createInvite
-                                });
-                                break;
-                            }
-                            case 13: {
-                                yield* raftpad.ClaimInvite.codec().stream(reader, reader.uint32(), `${prefix}.claimInvite`, {
-                                    limits: opts.limits?.claimInvite
-                                });
-                                break;
-                            }
-                            case 14: {
-                                yield* raftpad.EndInvite.codec().stream(reader, reader.uint32(), `${prefix}.endInvite`, {
-                                    limits: opts.limits?.endInvite
-                                });
-                                break;
-                            }
-                            case 15: {
-                                yield* raftpad.RestoreNote.codec().stream(reader, reader.uint32(), `${prefix}.restoreNote`, {
-                                    limits: opts.limits?.restoreNote
-                                });
-                                break;
-                            }
-                            case 16: {
-                                yield* raftpad.EmptyBin.codec().stream(reader, reader.uint32(), `${prefix}.emptyBin`, {
-                                    limits: opts.limits?.emptyBin
-                                });
-                                break;
-                            }
-                            case 17: {
-                                yield* raftpad.PinNote.codec().stream(reader, reader.uint32(), `${prefix}.pinNote`, {
-                                    limits: opts.limits?.pinNote
-                                });
-                                break;
-                            }
-                            case 18: {
-                                yield* raftpad.BeginRevision.codec().stream(reader, reader.uint32(), `${prefix}.beginRevision`, {
-                                    limits: opts.limits?.beginRevision
-                                });
-                                break;
-                            }
-                            case 19: {
-                                yield* raftpad.MergeNote.codec().stream(reader, reader.uint32(), `${prefix}.mergeNote`, {
-                                    limits: opts.limits?.mergeNote
-                                });
-                                break;
-                            }
-                            case 20: {
-                                yield* raftpad.UpdateLinks.codec().stream(reader, reader.uint32(), `${prefix}.updateLinks`, {
-                                    limits: opts.limits?.updateLinks
-                                });
-                                break;
-                            }
-                            case 21: {
-                                yield* raftpad.WithholdLines.codec().stream(reader, reader.uint32(), `${prefix}.withholdLines`, {
-                                    limits: opts.limits?.withholdLines
-                                });
-                                break;
-                            }
-                            case 22: {
-                                yield* raftpad.SettleDoubt.codec().stream(reader, reader.uint32(), `${prefix}.settleDoubt`, {
-                                    limits: opts.limits?.settleDoubt
-                                });
-                                break;
-                            }
-                            case 23: {
-                                yield* raftpad.ReopenInvite.codec().stream(reader, reader.uint32(), `${prefix}.reopenInvite`, {
-                                    limits: opts.limits?.reopenInvite
-                                });
-                                break;
-                            }
-                            case 24: {
-                                yield* raftpad.RecordThreads.codec().stream(reader, reader.uint32(), `${prefix}.recordThreads`, {
-                                    limits: opts.limits?.recordThreads
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -17738,10 +9414,6 @@ export var raftpad;
             return decodeMessage(buf, Command.codec(), opts);
         }
         Command.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Command.codec(), opts);
-        }
-        Command.stream = stream;
     })(Command = raftpad.Command || (raftpad.Command = {}));
     let CreateNote;
     (function (CreateNote) {
@@ -17800,45 +9472,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.title`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.dated`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -17851,10 +9484,6 @@ export var raftpad;
             return decodeMessage(buf, CreateNote.codec(), opts);
         }
         CreateNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CreateNote.codec(), opts);
-        }
-        CreateNote.stream = stream;
     })(CreateNote = raftpad.CreateNote || (raftpad.CreateNote = {}));
     let RenameNote;
     (function (RenameNote) {
@@ -17913,45 +9542,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.title`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -17964,10 +9554,6 @@ export var raftpad;
             return decodeMessage(buf, RenameNote.codec(), opts);
         }
         RenameNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RenameNote.codec(), opts);
-        }
-        RenameNote.stream = stream;
     })(RenameNote = raftpad.RenameNote || (raftpad.RenameNote = {}));
     let DeleteNote;
     (function (DeleteNote) {
@@ -18034,52 +9620,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.base`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.moved`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -18092,10 +9632,6 @@ export var raftpad;
             return decodeMessage(buf, DeleteNote.codec(), opts);
         }
         DeleteNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DeleteNote.codec(), opts);
-        }
-        DeleteNote.stream = stream;
     })(DeleteNote = raftpad.DeleteNote || (raftpad.DeleteNote = {}));
     let RestoreNote;
     (function (RestoreNote) {
@@ -18146,38 +9682,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -18190,10 +9694,6 @@ export var raftpad;
             return decodeMessage(buf, RestoreNote.codec(), opts);
         }
         RestoreNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RestoreNote.codec(), opts);
-        }
-        RestoreNote.stream = stream;
     })(RestoreNote = raftpad.RestoreNote || (raftpad.RestoreNote = {}));
     let PinNote;
     (function (PinNote) {
@@ -18244,38 +9744,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.pinned`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -18288,10 +9756,6 @@ export var raftpad;
             return decodeMessage(buf, PinNote.codec(), opts);
         }
         PinNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, PinNote.codec(), opts);
-        }
-        PinNote.stream = stream;
     })(PinNote = raftpad.PinNote || (raftpad.PinNote = {}));
     let SettleDoubt;
     (function (SettleDoubt) {
@@ -18342,38 +9806,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.doubt`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -18386,10 +9818,6 @@ export var raftpad;
             return decodeMessage(buf, SettleDoubt.codec(), opts);
         }
         SettleDoubt.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SettleDoubt.codec(), opts);
-        }
-        SettleDoubt.stream = stream;
     })(SettleDoubt = raftpad.SettleDoubt || (raftpad.SettleDoubt = {}));
     let RecordThreads;
     (function (RecordThreads) {
@@ -18463,62 +9891,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        closed: 0,
-                        retracted: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.closed != null && obj.closed === opts.limits.closed) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "closed" had too many elements');
-                                }
-                                for (const evt of raftpad.ClosedThread.codec().stream(reader, reader.uint32(), `${prefix}.closed[]`, {
-                                    limits: opts.limits?.closed$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.closed
-                                    };
-                                }
-                                obj.closed++;
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.retracted != null && obj.retracted === opts.limits.retracted) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "retracted" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.retracted[]`,
-                                    index: obj.retracted,
-                                    value: reader.string()
-                                };
-                                obj.retracted++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -18531,10 +9903,6 @@ export var raftpad;
             return decodeMessage(buf, RecordThreads.codec(), opts);
         }
         RecordThreads.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RecordThreads.codec(), opts);
-        }
-        RecordThreads.stream = stream;
     })(RecordThreads = raftpad.RecordThreads || (raftpad.RecordThreads = {}));
     let ClosedThread;
     (function (ClosedThread) {
@@ -18640,88 +10008,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        comments: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.id`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.outcome`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.by`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.passage`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.prefix`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.suffix`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 8: {
-                                yield {
-                                    field: `${prefix}.line`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 9: {
-                                if (opts.limits?.comments != null && obj.comments === opts.limits.comments) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "comments" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.comments[]`,
-                                    index: obj.comments,
-                                    value: reader.string()
-                                };
-                                obj.comments++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -18734,10 +10020,6 @@ export var raftpad;
             return decodeMessage(buf, ClosedThread.codec(), opts);
         }
         ClosedThread.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ClosedThread.codec(), opts);
-        }
-        ClosedThread.stream = stream;
     })(ClosedThread = raftpad.ClosedThread || (raftpad.ClosedThread = {}));
     let BeginRevision;
     (function (BeginRevision) {
@@ -18796,45 +10078,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.visitor`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -18847,10 +10090,6 @@ export var raftpad;
             return decodeMessage(buf, BeginRevision.codec(), opts);
         }
         BeginRevision.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, BeginRevision.codec(), opts);
-        }
-        BeginRevision.stream = stream;
     })(BeginRevision = raftpad.BeginRevision || (raftpad.BeginRevision = {}));
     let MergeNote;
     (function (MergeNote) {
@@ -18933,66 +10172,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.delta`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.part`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.parts`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.data`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.onlyIfCovers`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19005,10 +10184,6 @@ export var raftpad;
             return decodeMessage(buf, MergeNote.codec(), opts);
         }
         MergeNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, MergeNote.codec(), opts);
-        }
-        MergeNote.stream = stream;
     })(MergeNote = raftpad.MergeNote || (raftpad.MergeNote = {}));
     let UpdateLinks;
     (function (UpdateLinks) {
@@ -19098,74 +10273,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        places: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.base`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.places != null && obj.places === opts.limits.places) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "places" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.places[]`,
-                                    index: obj.places,
-                                    value: reader.uint32()
-                                };
-                                obj.places++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.oldTitle`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.newTitle`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.target`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.titledIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19178,10 +10285,6 @@ export var raftpad;
             return decodeMessage(buf, UpdateLinks.codec(), opts);
         }
         UpdateLinks.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, UpdateLinks.codec(), opts);
-        }
-        UpdateLinks.stream = stream;
     })(UpdateLinks = raftpad.UpdateLinks || (raftpad.UpdateLinks = {}));
     let EmptyBin;
     (function (EmptyBin) {
@@ -19232,38 +10335,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.upTo`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.only`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.tombstone`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19276,10 +10347,6 @@ export var raftpad;
             return decodeMessage(buf, EmptyBin.codec(), opts);
         }
         EmptyBin.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, EmptyBin.codec(), opts);
-        }
-        EmptyBin.stream = stream;
     })(EmptyBin = raftpad.EmptyBin || (raftpad.EmptyBin = {}));
     let EditNote;
     (function (EditNote) {
@@ -19387,93 +10454,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        changes: 0,
-                        authors: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.base`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.changes != null && obj.changes === opts.limits.changes) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "changes" had too many elements');
-                                }
-                                for (const evt of raftpad.ChangePart.codec().stream(reader, reader.uint32(), `${prefix}.changes[]`, {
-                                    limits: opts.limits?.changes$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.changes
-                                    };
-                                }
-                                obj.changes++;
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.continues`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.afterBreak`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 8: {
-                                if (opts.limits?.authors != null && obj.authors === opts.limits.authors) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "authors" had too many elements');
-                                }
-                                for (const evt of raftpad.EditAuthor.codec().stream(reader, reader.uint32(), `${prefix}.authors[]`, {
-                                    limits: opts.limits?.authors$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.authors
-                                    };
-                                }
-                                obj.authors++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19486,10 +10466,6 @@ export var raftpad;
             return decodeMessage(buf, EditNote.codec(), opts);
         }
         EditNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, EditNote.codec(), opts);
-        }
-        EditNote.stream = stream;
     })(EditNote = raftpad.EditNote || (raftpad.EditNote = {}));
     let EditAuthor;
     (function (EditAuthor) {
@@ -19532,31 +10508,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.visitor`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.at`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19569,10 +10520,6 @@ export var raftpad;
             return decodeMessage(buf, EditAuthor.codec(), opts);
         }
         EditAuthor.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, EditAuthor.codec(), opts);
-        }
-        EditAuthor.stream = stream;
     })(EditAuthor = raftpad.EditAuthor || (raftpad.EditAuthor = {}));
     let ChangePart;
     (function (ChangePart) {
@@ -19582,13 +10529,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.replace != null) {
-                        obj.keep = undefined;
-                    }
-                    if (obj.keep != null) {
-                        obj.replace = undefined;
                     }
                     if (obj.keep != null) {
                         w.uint32(8);
@@ -19623,37 +10563,12 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.replace != null) {
-                        delete obj.keep;
-                    }
-                    if (obj.keep != null) {
+                    let found = 0;
+                    if (obj.replace != null && found++ > 0)
                         delete obj.replace;
-                    }
+                    if (obj.keep != null && found++ > 0)
+                        delete obj.keep;
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.keep`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.Replacement.codec().stream(reader, reader.uint32(), `${prefix}.replace`, {
-                                    limits: opts.limits?.replace
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19666,10 +10581,6 @@ export var raftpad;
             return decodeMessage(buf, ChangePart.codec(), opts);
         }
         ChangePart.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ChangePart.codec(), opts);
-        }
-        ChangePart.stream = stream;
     })(ChangePart = raftpad.ChangePart || (raftpad.ChangePart = {}));
     let Replacement;
     (function (Replacement) {
@@ -19719,39 +10630,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        insertedLines: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.deleted`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.insertedLines != null && obj.insertedLines === opts.limits.insertedLines) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "insertedLines" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.insertedLines[]`,
-                                    index: obj.insertedLines,
-                                    value: reader.string()
-                                };
-                                obj.insertedLines++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19764,10 +10642,6 @@ export var raftpad;
             return decodeMessage(buf, Replacement.codec(), opts);
         }
         Replacement.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Replacement.codec(), opts);
-        }
-        Replacement.stream = stream;
     })(Replacement = raftpad.Replacement || (raftpad.Replacement = {}));
     let SetRegister;
     (function (SetRegister) {
@@ -19810,31 +10684,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.value`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19847,10 +10696,6 @@ export var raftpad;
             return decodeMessage(buf, SetRegister.codec(), opts);
         }
         SetRegister.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SetRegister.codec(), opts);
-        }
-        SetRegister.stream = stream;
     })(SetRegister = raftpad.SetRegister || (raftpad.SetRegister = {}));
     let CompareAndSetRegister;
     (function (CompareAndSetRegister) {
@@ -19901,38 +10746,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.expected`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.value`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -19945,10 +10758,6 @@ export var raftpad;
             return decodeMessage(buf, CompareAndSetRegister.codec(), opts);
         }
         CompareAndSetRegister.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CompareAndSetRegister.codec(), opts);
-        }
-        CompareAndSetRegister.stream = stream;
     })(CompareAndSetRegister = raftpad.CompareAndSetRegister || (raftpad.CompareAndSetRegister = {}));
     let IntroduceMember;
     (function (IntroduceMember) {
@@ -20014,53 +10823,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.featureLevel`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20073,10 +10835,6 @@ export var raftpad;
             return decodeMessage(buf, IntroduceMember.codec(), opts);
         }
         IntroduceMember.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, IntroduceMember.codec(), opts);
-        }
-        IntroduceMember.stream = stream;
     })(IntroduceMember = raftpad.IntroduceMember || (raftpad.IntroduceMember = {}));
     let NameCluster;
     (function (NameCluster) {
@@ -20111,24 +10869,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20141,10 +10881,6 @@ export var raftpad;
             return decodeMessage(buf, NameCluster.codec(), opts);
         }
         NameCluster.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, NameCluster.codec(), opts);
-        }
-        NameCluster.stream = stream;
     })(NameCluster = raftpad.NameCluster || (raftpad.NameCluster = {}));
     let RaiseFeatureLevel;
     (function (RaiseFeatureLevel) {
@@ -20179,24 +10915,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.level`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20209,10 +10927,6 @@ export var raftpad;
             return decodeMessage(buf, RaiseFeatureLevel.codec(), opts);
         }
         RaiseFeatureLevel.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RaiseFeatureLevel.codec(), opts);
-        }
-        RaiseFeatureLevel.stream = stream;
     })(RaiseFeatureLevel = raftpad.RaiseFeatureLevel || (raftpad.RaiseFeatureLevel = {}));
     let CreateInvite;
     (function (CreateInvite) {
@@ -20263,38 +10977,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.invite`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.publicKey`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.durationMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20307,10 +10989,6 @@ export var raftpad;
             return decodeMessage(buf, CreateInvite.codec(), opts);
         }
         CreateInvite.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CreateInvite.codec(), opts);
-        }
-        CreateInvite.stream = stream;
     })(CreateInvite = raftpad.CreateInvite || (raftpad.CreateInvite = {}));
     let ClaimInvite;
     (function (ClaimInvite) {
@@ -20353,31 +11031,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.invite`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.newcomer`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20390,10 +11043,6 @@ export var raftpad;
             return decodeMessage(buf, ClaimInvite.codec(), opts);
         }
         ClaimInvite.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ClaimInvite.codec(), opts);
-        }
-        ClaimInvite.stream = stream;
     })(ClaimInvite = raftpad.ClaimInvite || (raftpad.ClaimInvite = {}));
     let EndInvite;
     (function (EndInvite) {
@@ -20436,31 +11085,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.invite`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.isExpired`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20473,10 +11097,6 @@ export var raftpad;
             return decodeMessage(buf, EndInvite.codec(), opts);
         }
         EndInvite.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, EndInvite.codec(), opts);
-        }
-        EndInvite.stream = stream;
     })(EndInvite = raftpad.EndInvite || (raftpad.EndInvite = {}));
     let ReopenInvite;
     (function (ReopenInvite) {
@@ -20511,24 +11131,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.invite`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20541,10 +11143,6 @@ export var raftpad;
             return decodeMessage(buf, ReopenInvite.codec(), opts);
         }
         ReopenInvite.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReopenInvite.codec(), opts);
-        }
-        ReopenInvite.stream = stream;
     })(ReopenInvite = raftpad.ReopenInvite || (raftpad.ReopenInvite = {}));
     let WithholdLines;
     (function (WithholdLines) {
@@ -20610,53 +11208,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        names: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.title`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.names != null && obj.names === opts.limits.names) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "names" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.names[]`,
-                                    index: obj.names,
-                                    value: reader.string()
-                                };
-                                obj.names++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.text`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20669,10 +11220,6 @@ export var raftpad;
             return decodeMessage(buf, WithholdLines.codec(), opts);
         }
         WithholdLines.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, WithholdLines.codec(), opts);
-        }
-        WithholdLines.stream = stream;
     })(WithholdLines = raftpad.WithholdLines || (raftpad.WithholdLines = {}));
     let DigestMark;
     (function (DigestMark) {
@@ -20699,17 +11246,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20722,10 +11258,6 @@ export var raftpad;
             return decodeMessage(buf, DigestMark.codec(), opts);
         }
         DigestMark.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DigestMark.codec(), opts);
-        }
-        DigestMark.stream = stream;
     })(DigestMark = raftpad.DigestMark || (raftpad.DigestMark = {}));
     let DigestReport;
     (function (DigestReport) {
@@ -20768,31 +11300,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.mark`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.digest`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -20805,10 +11312,6 @@ export var raftpad;
             return decodeMessage(buf, DigestReport.codec(), opts);
         }
         DigestReport.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DigestReport.codec(), opts);
-        }
-        DigestReport.stream = stream;
     })(DigestReport = raftpad.DigestReport || (raftpad.DigestReport = {}));
     let _codec;
     raftpad.codec = () => {
@@ -20833,17 +11336,6 @@ export var raftpad;
                     }
                 }
                 return obj;
-            }, function* (reader, length, prefix, opts = {}) {
-                const end = length == null ? reader.len : reader.pos + length;
-                while (reader.pos < end) {
-                    const tag = reader.uint32();
-                    switch (tag >>> 3) {
-                        default: {
-                            reader.skipType(tag & 7);
-                            break;
-                        }
-                    }
-                }
             });
         }
         return _codec;
@@ -20856,8 +11348,4 @@ export var raftpad;
         return decodeMessage(buf, raftpad.codec(), opts);
     }
     raftpad.decode = decode;
-    function stream(buf, opts) {
-        return streamMessage(buf, raftpad.codec(), opts);
-    }
-    raftpad.stream = stream;
 })(raftpad || (raftpad = {}));

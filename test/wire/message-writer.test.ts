@@ -1,0 +1,40 @@
+import fc from 'fast-check';
+import { encodeMessage as encodeWithProtons } from 'protons-runtime';
+import { expect, test } from 'vitest';
+import { raftpad } from '../../src/wire/generated/raftpad.js';
+
+/** Lengths around the places at which a length needs another byte, and at which a block ends. */
+const bytes = fc
+  .tuple(fc.constantFrom(0, 110, 16_360, 70_000), fc.nat(40), fc.nat(255))
+  .map(([base, more, byte]) => new Uint8Array(base + more).fill(byte));
+const anyCodeUnit = fc.nat(0xffff).map((code) => String.fromCharCode(code));
+const text = fc.oneof(
+  fc.string({ maxLength: 140, size: 'max' }),
+  fc.string({ unit: anyCodeUnit, maxLength: 60, size: 'max' }),
+);
+const number = fc.oneof(fc.nat(300), fc.maxSafeNat());
+const entry = fc.record({ index: number, term: number, command: fc.record({ sequence: number, payload: bytes }) });
+const entries = fc.record({ proposers: fc.array(text), entries: fc.array(entry, { maxLength: 4 }) });
+
+const hex = (encoded: Uint8Array): string => Buffer.from(encoded).toString('hex');
+
+test('messages have the bytes that protons writes, and keep them while later ones are written', () => {
+  fc.assert(
+    fc.property(fc.array(entries, { maxLength: 4 }), (messages) => {
+      const encoded = messages.map((message) => raftpad.Entries.encode(message));
+      expect(encoded.map(hex)).toEqual(messages.map((each) => hex(encodeWithProtons(each, raftpad.Entries.codec()))));
+    }),
+  );
+});
+
+test('an encoder that throws leaves nothing in the next message', () => {
+  const before = raftpad.Command.encode({ nameCluster: { name: 'Camp' } });
+  expect(() => raftpad.Command.encode({ emptyBin: { upTo: 2 ** 60 } })).toThrow(RangeError);
+  expect(raftpad.Command.encode({ nameCluster: { name: 'Camp' } })).toEqual(before);
+});
+
+test('of several fields of a oneof, a decoder keeps the last one of the schema, as all releases do', () => {
+  const commands = [{ nameCluster: { name: 'Camp' } }, { emptyBin: { upTo: 7 } }, { digestMark: {} }];
+  const joined = Buffer.concat(commands.map((command) => raftpad.Command.encode(command)));
+  expect(raftpad.Command.decode(joined)).toStrictEqual({ emptyBin: { upTo: 7 } });
+});
