@@ -49,8 +49,10 @@ export class UnansweredChanges {
   }
 
   isLate(session: NoteSession): boolean {
+    const sinceMs = this.#sinceMs.get(session);
+    if (sinceMs === undefined) return false;
     const nowMs = this.#host.now();
-    const waitedMs = Math.abs(nowMs - (this.#sinceMs.get(session) ?? nowMs));
+    const waitedMs = Math.abs(nowMs - sinceMs);
     const limitMs = session.draft?.awaitsSequencer === true ? editTiming.afterOfferMs : editTiming.lateAnswerMs;
     return waitedMs > limitMs && Math.abs(nowMs - this.#logAnsweredAtMs) > editTiming.lateAnswerMs;
   }
