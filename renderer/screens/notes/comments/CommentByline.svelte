@@ -26,8 +26,9 @@
   b {
     font-weight: 600;
   }
-  /* The time gives way before the name. */
+  /* The time only gets leftover space, because shrinking the name by even a fraction of a pixel would truncate it. */
   time {
-    flex-shrink: 100;
+    flex: 1 1 0;
+    max-width: max-content;
   }
 </style>
