@@ -93,6 +93,7 @@ describe('the places where a merge has guessed', () => {
       await focused().toBe('editor');
       await press('ControlOrMeta+z');
       await expect.poll(textOfBo).toContain('The gate may not be kept shut.');
+      expect(await ana.page.getByText('Replaced.').count()).toBe(0);
     });
 
     await step('a small window opens the card below the text, and the result can be kept', async () => {

@@ -41,7 +41,8 @@
     view.focus();
     await app.toasting(async () => {
       const isReplaced = await app.openNotes.sessionOf(note)?.undoable(call, () => undefined);
-      app.toast.show(isReplaced === true ? words.taken(shortcutName(editorKeys.undo)) : words.kept);
+      if (isReplaced === true) app.toast.showStep(words.taken(shortcutName(editorKeys.undo)));
+      else app.toast.show(words.kept);
     });
     isSettling = false;
   }
