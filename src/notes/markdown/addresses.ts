@@ -1,5 +1,6 @@
-/** Matches `plan.md#dates` and `trips/plan.md`, but not `example.com/plan.md`. */
-const markdownFile = /^(?!www\.)(?:[^/:?#]+|[^./:?#]+\/[^?#]+)\.md(?:[?#]|$)/i;
+/** Matches `plan.md#dates` and `trips/map.pdf`, but not `example.com/plan.md`. */
+const relativeFile =
+  /^(?!www\.)(?:[^/:?#]+|[^./:?#]+\/[^?#]+)\.(?:md|txt|csv|pdf|docx?|xlsx?|pptx?|od[tsp]|png|jpe?g|gif|svg|webp)(?:[?#]|$)/i;
 
 /** Adds the protocol that people leave out: `example.com` is a web page and `ana@example.com` a mailbox. */
 export function completeAddress(text: string): string {
@@ -7,7 +8,7 @@ export function completeAddress(text: string): string {
   if (/^(?:mailto:)?[^\s:/?#]+@[^\s:/?#]+$/i.test(address)) return address.replace(/^(?:mailto:)?/i, 'mailto:');
   // A port looks like a protocol: `localhost:3000`. Other addresses are places in the same text or folder.
   const isComplete = /^[a-z][a-z\d+.-]*:(?!\d)/i.test(address);
-  const isRelative = /^(?:[./?#]|attachments\/)/.test(address) || markdownFile.test(address);
+  const isRelative = /^(?:[./?#]|attachments\/)/.test(address) || relativeFile.test(address);
   return address === '' || isComplete || isRelative ? address : `https://${address}`;
 }
 

@@ -332,6 +332,9 @@ describe('the address of a link', () => {
     ['storage.md#x', 'storage.md#x'],
     ['notes/storage.md', 'notes/storage.md'],
     ['example.com/README.md', 'https://example.com/README.md'],
+    ['report.pdf#page=2', 'report.pdf#page=2'],
+    ['files/Budget.XLSX', 'files/Budget.XLSX'],
+    ['example.com/report.pdf', 'https://example.com/report.pdf'],
     ['www.example.md', 'https://www.example.md'],
     ['', ''],
   ])('“%s” becomes “%s”', (typed, expected) => {
