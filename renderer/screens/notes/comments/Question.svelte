@@ -136,9 +136,10 @@
   strong {
     background: var(--candidate-soft);
   }
-  /* The time gives way before the name. */
+  /* The time only gets the space that the name leaves. */
   time {
-    flex-shrink: 100;
+    flex: 1 1 0;
+    max-width: max-content;
   }
   .side .button {
     flex: none;
