@@ -38,12 +38,14 @@ export class ScriptError extends Error {
 
 /** Runs the main function of a script and sets the exit status. */
 export async function runScript(main: () => Promise<number>): Promise<void> {
+  let status = 1;
   try {
-    process.exitCode = await main();
+    status = await main();
   } catch (error) {
     console.error(error instanceof ScriptError ? `\n${error.message}` : error);
-    process.exitCode = 1;
   }
+  // Set the status as late as possible, because electron-builder's cleanup hook calls `process.exit(0)`.
+  if (status !== 0) process.once('exit', () => (process.exitCode = status));
 }
 
 /**
