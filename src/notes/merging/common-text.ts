@@ -31,12 +31,14 @@ export function commonText(theirs: StampedNote, own: StampedNote, arrived: reado
   const known = { present: [...firstLines, ...secondLines], earlier, order: orderOf(firstLines, earlier, secondLines) };
   const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp);
   const lines = linesAfter(known, isCommon);
+  // An edit that only added lines has replaced none, so its step is unknown.
+  const traceable = arrived.filter((edit) => stepOf(edit, own) !== undefined);
   // The other side has a copy of a repeated edit, which would be applied twice unless it is added to the common text
   // below.
   const hasCopy = (others: readonly StampedLine[], { repeated }: StampedNote): boolean =>
     others.some(
       (line) =>
-        isRepeated(repeated, line) && !isCommon(line.stamp) && !arrived.some((edit) => sameEdit(edit, line.edit)),
+        isRepeated(repeated, line) && !isCommon(line.stamp) && !traceable.some((edit) => sameEdit(edit, line.edit)),
     );
   if (lines === null || hasCopy(firstLines, second) || hasCopy(secondLines, first)) return null;
 
