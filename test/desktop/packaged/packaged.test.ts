@@ -1,6 +1,7 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { wordFileOf } from '../../../src/word/word-file.ts';
 import { countingServer } from '../support/counting-server.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
@@ -17,6 +18,21 @@ it('the packaged app creates a cluster and keeps text after a restart', async ()
   await app.start();
   await app.openNote('Field trip checklist');
   await app.untilText('Packaged and still typing.');
+});
+
+it('the packaged app imports a Word file, although its worker is inside the archive', async () => {
+  const app = await desktop.start('Word', '--no-mdns');
+  await app.createCluster('Field team', 'Ana’s laptop');
+  const notes = [{ note: 'plan', title: 'Plan', text: 'Bring **two** tents.' }];
+  const source = { title: 'Plan', notes, targets: notes, pictures: new Map(), diagrams: new Map(), hasComments: false };
+  const path = join(dirname(app.dataFolder), 'Plan.docx');
+  await writeFile(path, (await wordFileOf(source)).bytes);
+
+  const member = await app.connectToMember();
+  await member.call('notes.import', { path });
+  const listed = await member.call('notes.list', {});
+  const { text } = await member.call('notes.read', { note: listed.notes.find(({ title }) => title === 'Plan')!.note });
+  expect(text.trim()).toBe('Bring **two** tents.');
 });
 
 it('the main process and the member of the packaged app start from their code caches', async () => {
