@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { copyFile, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { rendererPid } from '../desktop/support/renderer-pid.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { step, story } from '../story.ts';
 import { Debian, InstalledApp, type Account } from './support/debian.ts';
@@ -97,10 +98,9 @@ describe.each(formats.filter(({ name }) => name in packages))('Raftpad from the 
     await step('starts for an ordinary person, with its sandbox', async () => {
       await app.start();
       await app.get('welcome').waitFor();
-      const window = processes().find((command) => command.includes('--type=renderer'));
+      expect(processes()).not.toEqual([]);
       expect(processes().filter((command) => command.includes('--no-sandbox'))).toEqual([]);
-      const pid = window?.split(' ')[0] ?? '';
-      const status = await readFile(`/proc/${pid}/status`, 'utf8');
+      const status = await readFile(`/proc/${await rendererPid(app.page)}/status`, 'utf8');
       // The page runs in another PID namespace, and may use only a few system calls.
       expect(/^NSpid:\s+\d+\s+\d+/m.test(status)).toBe(true);
       expect(/^Seccomp:\s+2$/m.test(status)).toBe(true);

@@ -9,6 +9,7 @@ import { appVersion } from '../../../build/project.ts';
 import { displayServer } from '../../../build/runtime/system-packages.ts';
 import { requireOwnNetwork } from '../../namespace.ts';
 import { step, story } from '../../story.ts';
+import { rendererPid } from '../support/renderer-pid.ts';
 import { ThrowawaySystem } from './support/throwaway-system.ts';
 import { UserSession } from './support/user-session.ts';
 
@@ -58,9 +59,7 @@ describe(`the installed .deb on ${displayServer}`, () => {
     await step('the first start opens a sandboxed window', async () => {
       await Promise.all([ana.start(), bo.start()]);
       for (const user of [ana, bo]) await expect.poll(() => user.focusedTitle()).toContain('Raftpad');
-      const devTools = await ana.page.context().browser()!.newBrowserCDPSession();
-      const { processInfo } = await devTools.send('SystemInfo.getProcessInfo');
-      const status = await ana.run('cat', `/proc/${processInfo.find(({ type }) => type === 'renderer')!.id}/status`);
+      const status = await ana.run('cat', `/proc/${await rendererPid(ana.page)}/status`);
       expect(status).toMatch(/^NSpid:\s+\d+\s+\d+/m);
       expect(status).toMatch(/^Seccomp:\s+2$/m);
     });
