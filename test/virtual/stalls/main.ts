@@ -24,6 +24,7 @@ for (const cut of chosenCuts) {
       row.gate += Number(isMended);
       row['longest unseen (ms)'] = Math.max(row['longest unseen (ms)'], unseenMs);
       if (text !== wanted) console.log(`${JSON.stringify(stall)} gives\n${text}instead of\n${wanted}`);
+      else if (isMarked) console.log(`${JSON.stringify(stall)} gives the right text, with a warning`);
     }
   table[cut] = row;
   if (row.wrong > 0) process.exitCode = 1;
