@@ -1,20 +1,15 @@
 /** The folders of each module, from top to bottom. A folder imports only folders below it, never its own level. */
 const layers = {
   'src/notes': [
-    ['laptop'],
-    ['session', 'search', 'history'],
-    ['drafts'],
-    ['merging'],
-    ['review'],
-    ['typing'],
-    ['markdown'],
+    ['history'],
     ['state'],
     ['stamps'],
     ['recent-edits', 'revisions'],
     ['text'],
     ['encoding'],
   ],
-  'src/notes/merging': [['gate'], ['doubts', 'structure'], ['lines'], ['passages'], ['places'], ['words']],
+  'src/sync': [['laptop'], ['session'], ['drafts']],
+  'src/merge': [['gate'], ['doubts', 'structure'], ['lines'], ['passages'], ['places'], ['words']],
   'src/storage': [['snapshot', 'log', 'identity'], ['files']],
   'src/network': [
     ['diagnosis', 'peers'],
@@ -32,7 +27,7 @@ const layers = {
     ['shared'],
   ],
   'src/check': [['play'], ['search'], ['scenes'], ['runs'], ['rules'], ['protocol']],
-  'src/command': [['check', 'notes', 'group'], ['members'], ['shared']],
+  'src/cli': [['check', 'notes', 'group'], ['members'], ['shared']],
   'src/member': [
     ['visitors'],
     ['server', 'files'],
@@ -64,6 +59,8 @@ const frozenText =
 /** The files at the root of a module that its folders may import. */
 const sharedFiles = 'types|errors|feature-levels|timing|app\\.css|synchronization';
 
+const textPackages = '@codemirror/state|diff/|@lezer/|yaml/|entities/';
+
 /** All modules may import the size of a small cluster. */
 const smallCluster = 'raft/small-cluster\\.ts$';
 
@@ -82,7 +79,11 @@ module.exports = {
       to: { pathNot: '^src/raft/' },
     },
     onlyImports('wire', { own: '^src/wire/', packages: 'protons-runtime|uint8arraylist' }),
-    onlyImports('notes', { own: '^src/notes/', packages: '@codemirror/state|diff/|@lezer/|yaml/|entities/' }),
+    onlyImports('notes', { own: '^src/notes/', packages: textPackages }),
+    onlyImports('markdown', { own: '^src/(markdown|notes)/', packages: textPackages }),
+    onlyImports('search', { own: '^src/(search|markdown|notes)/', packages: textPackages }),
+    onlyImports('merge', { own: '^src/(merge|markdown|notes)/', packages: textPackages }),
+    onlyImports('sync', { own: '^src/(sync|merge|markdown|notes)/', packages: textPackages }),
     onlyImports('storage', { own: '^src/(storage|system|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
     onlyImports('network', {
       own: `^src/(network/|wire/|system/logger\\.ts$|${smallCluster})`,
@@ -96,7 +97,7 @@ module.exports = {
       packages: 'zod',
     }),
     onlyImports('word', {
-      own: '^src/(word/|api/|notes/(markdown|text|typing|review)/|notes/(types|encoding/hash128)\\.ts$)',
+      own: '^src/(word/|api/|markdown/|notes/text/|notes/(types|encoding/hash128)\\.ts$)',
       packages: 'docx/|dingbat-to-unicode/|@rgrove/parse-xml/|katex/|@lezer/|@codemirror/state',
     }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
@@ -128,7 +129,7 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^(src|renderer|electron|build)/',
-        pathNot: '^(src/word/|src/command/notes/word-export\\.ts$|renderer/screens/files/export/word-worker\\.ts$)',
+        pathNot: '^(src/word/|src/cli/notes/word-export\\.ts$|renderer/screens/files/export/word-worker\\.ts$)',
       },
       to: { path: ['^src/word/(word-file\\.ts$|writer/)', '^node_modules/docx/'] },
     },
@@ -153,7 +154,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|visit/|word/|simulation/lab/|notes/(markdown|typing|review)/|notes/text/(common-ends|word-diff|finish|tokens|bare-text|splices|rebase|names|one-side|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|removed-threads|suggestions)\\.ts$)',
+          '^src/(api/|visit/|word/|simulation/lab/|markdown/|notes/text/(common-ends|word-diff|finish|tokens|bare-text|splices|rebase|names|one-side|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|removed-threads|suggestions)\\.ts$)',
           '^src/notes/(feature-levels|stamps/across-lines)\\.ts$',
           `^src/${smallCluster}`,
         ],
@@ -172,7 +173,7 @@ module.exports = {
       to: {
         path: '^(src|electron|renderer|test)/',
         pathNot:
-          '^src/(command/|api/(contract|shell/(app-usage|shell))\\.ts$|system/windows-firewall\\.ts$|wire/message-writer\\.ts$|simulation/(mutations/|lab/bugs\\.ts$))',
+          '^src/(cli/|api/(contract|shell/(app-usage|shell))\\.ts$|system/windows-firewall\\.ts$|wire/message-writer\\.ts$|simulation/(mutations/|lab/bugs\\.ts$))',
       },
     },
     {
@@ -237,7 +238,7 @@ function folderOrder(module, levels) {
 
 /** A module of src may import files in `own`, the type definitions in `types`, some packages, and Node unless it is pure. */
 function onlyImports(name, { own, types, packages }) {
-  const pure = ['wire', 'notes', 'api', 'visit', 'simulation', 'check', 'word'].includes(name);
+  const pure = !['storage', 'network'].includes(name);
   return {
     name: `${name}-imports`,
     comment: `src/${name} may import only ${own}${types === undefined ? '' : `, ${types}`} and its packages.`,

@@ -23,14 +23,14 @@ const withoutTypes = Object.fromEntries(
 );
 
 export default defineConfig({
-  ignorePatterns: ['**/*.svelte', '**/*.svelte.ts', 'src/wire/generated/', 'src/command/check/starters/raft.mjs'],
+  ignorePatterns: ['**/*.svelte', '**/*.svelte.ts', 'src/wire/generated/', 'src/cli/check/starters/raft.mjs'],
   options: { typeAware: true },
   plugins: ['typescript', 'oxc'],
   categories: { correctness: 'off' },
   rules,
   overrides: [
     {
-      files: ['src/{raft,notes,simulation}/**/*.ts'],
+      files: ['src/{raft,notes,markdown,search,merge,sync,simulation}/**/*.ts'],
       rules: {
         'no-undef': 'error',
         'no-restricted-globals': ['error', ...impure.map(([name, message]) => ({ name, message }))],
@@ -42,7 +42,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['src/{notes,simulation}/**/*.ts'],
+      files: ['src/{notes,markdown,search,merge,sync,simulation}/**/*.ts'],
       globals: { TextEncoder: 'readonly', TextDecoder: 'readonly' },
     },
     {
@@ -61,8 +61,8 @@ export default defineConfig({
       },
     },
     {
-      files: ['src/notes/**'],
-      excludeFiles: ['src/notes/{stamps,state}/**', 'src/notes/merging/gate/gate.ts'],
+      files: ['src/{notes,markdown,search,merge,sync}/**'],
+      excludeFiles: ['src/notes/{stamps,state}/**', 'src/merge/gate/gate.ts'],
       rules: {
         'no-restricted-imports': [
           'error',

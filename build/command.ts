@@ -5,9 +5,9 @@
  */
 import { createRequire } from 'node:module';
 import { appOptions, appUsage, intentOf } from '../src/api/shell/app-usage.ts';
-import { defaultDataDirectory } from '../src/command/members/data-directories.ts';
-import { exitStatus } from '../src/command/shared/failure.ts';
-import { subcommands } from '../src/command/subcommands.ts';
+import { defaultDataDirectory } from '../src/cli/members/data-directories.ts';
+import { exitStatus } from '../src/cli/shared/failure.ts';
+import { subcommands } from '../src/cli/subcommands.ts';
 
 const usage = `${appUsage}
        raftpad COMMAND [ARGUMENTS]      see raftpad COMMAND --help

@@ -1,7 +1,7 @@
 /** `raftpad demo`. Like the rest of the CLI, this folder must run on Node 20. */
-import { CommandFailure } from '../../src/command/shared/failure.ts';
-import { subcommand, type Subcommand } from '../../src/command/shared/subcommand.ts';
-import type { Terminal } from '../../src/command/shared/terminal.ts';
+import { CommandFailure } from '../../src/cli/shared/failure.ts';
+import { subcommand, type Subcommand } from '../../src/cli/shared/subcommand.ts';
+import type { Terminal } from '../../src/cli/shared/terminal.ts';
 import { ScriptError } from '../project.ts';
 import { hasDisplay, prepareApp } from '../runtime/open-app.ts';
 import { DemoCluster } from './cluster.ts';

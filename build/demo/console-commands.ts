@@ -1,4 +1,4 @@
-import { CommandFailure } from '../../src/command/shared/failure.ts';
+import { CommandFailure } from '../../src/cli/shared/failure.ts';
 import type { DemoCluster } from './cluster.ts';
 import type { DemoLaptop } from './laptop.ts';
 

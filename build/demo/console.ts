@@ -1,8 +1,8 @@
 /** The demo's prompt, with a live table of the laptops above it. */
 import { clearScreenDown, createInterface, cursorTo, moveCursor, type Interface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { CommandFailure } from '../../src/command/shared/failure.ts';
-import { Terminal } from '../../src/command/shared/terminal.ts';
+import { CommandFailure } from '../../src/cli/shared/failure.ts';
+import { Terminal } from '../../src/cli/shared/terminal.ts';
 import type { DemoCluster } from './cluster.ts';
 import { consoleHelp, runConsoleCommand } from './console-commands.ts';
 import { statusTable } from './status-table.ts';

@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Settings } from '../../src/api/shell/shell.ts';
-import { RunningMember } from '../../src/command/members/running-member.ts';
+import { RunningMember } from '../../src/cli/members/running-member.ts';
 import { ScriptError } from '../project.ts';
 
 export interface DemoProfile {

@@ -11,10 +11,10 @@ export const slowUnitPaths = [
   'test/check/command',
   'test/check/failures',
   'test/check/verdicts',
-  'test/command/demo',
-  'test/command/group',
-  'test/command/notes',
-  'test/command/share',
+  'test/cli/demo',
+  'test/cli/group',
+  'test/cli/notes',
+  'test/cli/share',
   'test/crash/',
   'test/docs/api-examples',
   'test/member/cluster/catalog/',
@@ -38,14 +38,14 @@ export const slowUnitPaths = [
   'test/member/visitors/',
   'test/network/peers/',
   'test/network/transport/cut-connections',
-  'test/notes/laptop/office-days',
-  'test/notes/merging/merge-finely',
-  'test/notes/merging/random/',
+  'test/sync/laptop/office-days',
+  'test/merge/merge-finely',
+  'test/merge/random/',
   'test/notes/revisions/deletions',
   'test/notes/revisions/replicas',
-  'test/notes/session/changes-apart',
-  'test/notes/session/convergence',
-  'test/notes/session/writing-together',
+  'test/sync/session/changes-apart',
+  'test/sync/session/convergence',
+  'test/sync/session/writing-together',
   'test/notes/stamps/weeks',
   'test/notes/state/snapshot',
   'test/renderer/lab/lessons/',
@@ -58,7 +58,7 @@ export const slowUnitPaths = [
   'test/virtual/',
 ];
 /** These test a benchmark and simulate 750 days of one note, which takes three CPU minutes. */
-export const thoroughUnitPaths = ['test/bench/bench', 'test/notes/laptop/years'];
+export const thoroughUnitPaths = ['test/bench/bench', 'test/sync/laptop/years'];
 /** Needs Firefox and WebKit, whose installation takes longer than the test. */
 export const otherBrowsersFile = 'test/desktop/visitor-browsers.test.ts';
 /** CI covers storage problems and network diagnosis without a window. Development mode is not part of the product. */

@@ -15,11 +15,11 @@ import {
 import type { Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import type { Command, KeyBinding } from '@codemirror/view';
-import { keepDetails } from '../../src/notes/typing/details-tags.ts';
-import { pairFences } from '../../src/notes/typing/fences.ts';
-import { dropHardBreaks } from '../../src/notes/typing/hard-breaks.ts';
-import { keepKinds } from '../../src/notes/typing/keep-kinds.ts';
-import { keepMarks } from '../../src/notes/typing/keep-marks.ts';
+import { keepDetails } from '../../src/markdown/typing/details-tags.ts';
+import { pairFences } from '../../src/markdown/typing/fences.ts';
+import { dropHardBreaks } from '../../src/markdown/typing/hard-breaks.ts';
+import { keepKinds } from '../../src/markdown/typing/keep-kinds.ts';
+import { keepMarks } from '../../src/markdown/typing/keep-marks.ts';
 import { formattingKeys } from './commands/formatting.ts';
 import { deleteFrame, deleteLineMark, enterKeys, enterPairs } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';

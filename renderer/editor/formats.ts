@@ -4,9 +4,9 @@
  */
 import type { EditorState } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
-import type { CalloutTone } from '../../src/notes/markdown/callouts.ts';
-import { lineMarksAt } from '../../src/notes/typing/line-marks.ts';
-import { cellAt } from '../../src/notes/typing/table-cells.ts';
+import type { CalloutTone } from '../../src/markdown/callouts.ts';
+import { lineMarksAt } from '../../src/markdown/typing/line-marks.ts';
+import { cellAt } from '../../src/markdown/typing/table-cells.ts';
 import type { Messages } from '../i18n/en/index.ts';
 import {
   editProperties,

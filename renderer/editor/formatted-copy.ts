@@ -1,7 +1,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
-import { boxNodes } from '../../src/notes/markdown/node-kinds.ts';
-import { nodeAround } from '../../src/notes/typing/nodes.ts';
+import { boxNodes } from '../../src/markdown/node-kinds.ts';
+import { nodeAround } from '../../src/markdown/typing/nodes.ts';
 import { readPassage } from './paste/references/copied-passage.ts';
 
 /** The longest text to format, in characters. More would block the window for a second. */

@@ -3,7 +3,7 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension, StateEffectType } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
-import type { SourceRange } from '../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../src/markdown/parsed-note.ts';
 
 export const showFoundText: StateEffectType<SourceRange> = StateEffect.define();
 

@@ -15,7 +15,7 @@ import type { Completion, CompletionSource } from '@codemirror/autocomplete';
 import { Prec, Transaction } from '@codemirror/state';
 import type { EditorState, Extension } from '@codemirror/state';
 import { keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
-import { lineMarksAt } from '../../src/notes/typing/line-marks.ts';
+import { lineMarksAt } from '../../src/markdown/typing/line-marks.ts';
 import { shortcutName } from '../ui/input/shortcuts.ts';
 import { asTyped, completionKeys, isOffered } from './commands/note-completion.ts';
 import { formatsFor, isCommonFormat, worksAt, type Format, type FormatWords } from './formats.ts';

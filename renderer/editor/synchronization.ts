@@ -10,7 +10,7 @@ import { rebaseAll } from '../../src/notes/text/rebase.ts';
 import type { Edit } from '../../src/notes/text/rebase.ts';
 import type { EditIntent } from '../../src/notes/text/removed-threads.ts';
 import { inMovedLine } from '../../src/notes/text/selections.ts';
-import { tableOf } from '../../src/notes/typing/table-cells.ts';
+import { tableOf } from '../../src/markdown/typing/table-cells.ts';
 import { intentOf, intentsInHistory } from './edit-intent.ts';
 import { holdOf, sharedChangesOf, sharedTextOf, showIncoming } from './suggesting/mode-state.ts';
 import { remoteInsertions } from './undo-once.ts';

@@ -1,5 +1,5 @@
 import '../network/transport/polyfills.ts';
-import { invite, status } from '../command/group/status.ts';
+import { invite, status } from '../cli/group/status.ts';
 import { listenNowhere } from '../network/transport/addresses.ts';
 import { configureLog, logger } from '../system/logger.ts';
 import { unblockTerminalOutput } from '../system/terminal-output.ts';

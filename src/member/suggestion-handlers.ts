@@ -1,7 +1,7 @@
 import type { ReviewResults, SuggestionLine, SuggestionResults } from '../api/contract.ts';
 import { Hasher, hashToHex } from '../notes/encoding/hash128.ts';
-import { commentedNote, differsOnlyInComments } from '../notes/markdown/only-comments.ts';
-import { acceptInSteps, bareNoteOf } from '../notes/review/acceptance.ts';
+import { commentedNote, differsOnlyInComments } from '../markdown/only-comments.ts';
+import { acceptInSteps, bareNoteOf } from '../markdown/review/acceptance.ts';
 import { replySplices, threadSplices } from '../notes/text/comment-threads.ts';
 import { withoutCriticMarks, writeComment, type NoteComment } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';

@@ -3,7 +3,7 @@ import { attachmentsIn, isImageName, typeOfAttachment } from '../api/attachments
 import type { ImageLine } from '../api/attachments/images.ts';
 import type { Method, Params, Results } from '../api/contract.ts';
 import { countDoubts, isUnsettled, type UnsettledNote } from '../api/import-export/open-questions.ts';
-import { openQuestionsIn } from '../notes/markdown/open-questions.ts';
+import { openQuestionsIn } from '../markdown/open-questions.ts';
 import { TooLargeForWordError, wordLimits, type WordNote, type WordPicture, type WordSource } from './types.ts';
 
 interface MemberWithNotes {

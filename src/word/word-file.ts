@@ -7,8 +7,8 @@
  * `review/plan-review.ts`.
  */
 import { Document, Packer, Paragraph, type ParagraphChild } from 'docx';
-import { directionOf } from '../notes/markdown/direction.ts';
-import { ParsedNote } from '../notes/markdown/parsed-note.ts';
+import { directionOf } from '../markdown/direction.ts';
+import { ParsedNote } from '../markdown/parsed-note.ts';
 import { fingerprintProperties } from './fingerprints.ts';
 import type { WordFile, WordLossKind, WordNote, WordSource } from './types.ts';
 import { DocumentAnnotations } from './writer/annotations.ts';

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import type { Command } from '../../src/notes/types.ts';
-import { commandBundle } from '../command/support/shell.ts';
+import { commandBundle } from '../cli/support/shell.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { Laptops } from '../member/support/harness.ts';
 import { median, rounded } from './figures.ts';

@@ -5,7 +5,7 @@ import type { InstallArgs, ProgramEvent, RaftProgram } from '../../src/check/pro
 import { ana, bo, chen, SceneDirector } from '../../src/check/scenes/director.ts';
 import { Trial } from '../../src/check/runs/trial.ts';
 import { checkProgram, type CheckVerdict } from '../../src/check/search/check-program.ts';
-import { csvRow, reportLines, stageLine } from '../../src/command/check/report.ts';
+import { csvRow, reportLines, stageLine } from '../../src/cli/check/report.ts';
 import { checkMistake, modelProgram } from './support/model-program.ts';
 
 const elections = { seed: 1, stages: ['elections'], runs: null } as const;

@@ -6,13 +6,13 @@ import { expect, it } from 'vitest';
 import { projectDirectory } from '../../build/project.ts';
 import { findingInChinese } from '../../src/api/checked-run/zh-CN/findings.ts';
 import { sentencesZhCN } from '../../src/api/checked-run/zh-CN/sentences.ts';
-import { languageOfLocale } from '../../src/command/check/words/report-words.ts';
+import { languageOfLocale } from '../../src/cli/check/words/report-words.ts';
 
 it('every sentence fragment in the checker appears in a translation pattern', () => {
   const sources = [
     'src/check/{rules,runs,protocol}/*.ts',
     'src/check/search/own-state.ts',
-    'src/command/check/program-process.ts',
+    'src/cli/check/program-process.ts',
   ];
   const pieces = new Set<string>();
   const visit = (node: ts.Node): void => {

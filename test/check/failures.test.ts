@@ -3,7 +3,7 @@ import { decodeRunLink } from '../../src/api/checked-run/run-link.ts';
 import type { DamageKind } from '../../src/api/checked-run/rules.ts';
 import type { ProgramEvent } from '../../src/check/protocol/protocol.ts';
 import { checkProgram } from '../../src/check/search/check-program.ts';
-import { linkTo, reportLines } from '../../src/command/check/report.ts';
+import { linkTo, reportLines } from '../../src/cli/check/report.ts';
 import { checkMistake, checkStyles, modelProgram } from './support/model-program.ts';
 import { stageOf, type Mistake } from './support/variations.ts';
 

@@ -3,7 +3,7 @@ import { request as httpRequest, type OutgoingHttpHeaders, type Server } from 'n
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runLimits } from '../../src/api/checked-run/checked-run.ts';
 import type { PlayRequest } from '../../src/api/checked-run/play.ts';
-import { servePlay } from '../../src/command/check/play/play-server.ts';
+import { servePlay } from '../../src/cli/check/play/play-server.ts';
 import { exampleRun } from '../api/checked-run/example-run.ts';
 
 const json = { 'Content-Type': 'application/json' };

@@ -6,7 +6,7 @@ import { parseCheckedRun, type CheckStage } from '../../src/api/checked-run/chec
 import { SceneLessons } from '../../src/check/play/scene-lessons.ts';
 import { ProgramEndedError, type RaftProgram } from '../../src/check/protocol/protocol.ts';
 import { reportedStore } from '../../src/check/protocol/reported-store.ts';
-import { codeVersion } from '../../src/command/check/play/code-version.ts';
+import { codeVersion } from '../../src/cli/check/play/code-version.ts';
 import { writeFolder } from '../member/support/folders.ts';
 import { modelProgram } from './support/model-program.ts';
 

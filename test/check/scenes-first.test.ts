@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { basicStages } from '../../src/api/checked-run/checked-run.ts';
 import { ProgramEndedError } from '../../src/check/protocol/protocol.ts';
 import { checkProgram } from '../../src/check/search/check-program.ts';
-import { checkOne } from '../../src/command/check/check-one.ts';
-import { reportEn } from '../../src/command/check/words/en.ts';
+import { checkOne } from '../../src/cli/check/check-one.ts';
+import { reportEn } from '../../src/cli/check/words/en.ts';
 import { modelProgram } from './support/model-program.ts';
 
 const plan = { seed: 1, stages: basicStages, runs: 2 };

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { chromium, type Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { buildIfNeeded } from '../../build/build.ts';
-import { DemoRun } from '../command/support/demo-run.ts';
-import { Shell } from '../command/support/shell.ts';
+import { DemoRun } from '../cli/support/demo-run.ts';
+import { Shell } from '../cli/support/shell.ts';
 import { step, story } from '../story.ts';
 import { patienceMs } from './support/desktop.ts';
 

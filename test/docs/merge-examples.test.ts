@@ -1,15 +1,15 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { planTagEdit, type TagEdit } from '../../src/notes/markdown/tags/tag-edits.ts';
-import { changeByWord } from '../../src/notes/merging/common-text.ts';
-import { mergeNotes } from '../../src/notes/merging/merge-notes.ts';
+import { planTagEdit, type TagEdit } from '../../src/markdown/tags/tag-edits.ts';
+import { changeByWord } from '../../src/merge/common-text.ts';
+import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence, type EditName } from '../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 import { finished } from '../../src/notes/state/state-digest.ts';
 import { isVersionHeading } from '../../src/notes/text/second-version.ts';
-import { boHeading, committed, log, sign } from '../notes/merging/apart.ts';
+import { boHeading, committed, log, sign } from '../merge/apart.ts';
 import { examplesInBlocks, examplesInTables } from './support/merge-page.ts';
 
 describe.each([

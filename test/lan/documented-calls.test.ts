@@ -96,7 +96,7 @@ async function callWithoutMember(): Promise<void> {
   expect(await shelf.run('raftpad')).toMatchObject(wantsWindow);
   expect(await shelf.output('raftpad --help')).toContain('--profile');
   expect(await shelf.run('raftpad check')).toMatchObject(failure(64, 'End with the command'));
-  // test/command/demo.test.ts plays the tour.
+  // test/cli/demo.test.ts plays the tour.
   expect(await shelf.output('raftpad demo --help')).toContain('--headless');
 }
 

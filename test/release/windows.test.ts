@@ -7,7 +7,7 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { commandBundle, Shell } from '../command/support/shell.ts';
+import { commandBundle, Shell } from '../cli/support/shell.ts';
 import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { appendText, notesOf, patiently, readText, writeNote } from '../member/support/notes.ts';
 import { step, story } from '../story.ts';

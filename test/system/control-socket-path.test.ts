@@ -10,7 +10,7 @@ import { createConnection, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { RunningMember } from '../../src/command/members/running-member.ts';
+import { RunningMember } from '../../src/cli/members/running-member.ts';
 import { serveControlSocket } from '../../src/member/server/control-socket.ts';
 import type { Handlers } from '../../src/member/server/rpc.ts';
 import { controlSocketPath } from '../../src/system/control-socket-path.ts';

@@ -1,6 +1,6 @@
 /**
  * Merge rules that need full members, because they involve the bin, note history or partitions. Variants are in
- * `test/notes/merging/`.
+ * `test/merge/`.
  */
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Method, Params, Results } from '../../src/api/contract.ts';

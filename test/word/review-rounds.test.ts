@@ -1,7 +1,7 @@
 /** A reviewer keeps working in one file, and sends it several times. */
 import { describe, expect, it } from 'vitest';
 import type { ClosedThreadLine } from '../../src/api/contract.ts';
-import { commentedNote } from '../../src/notes/markdown/only-comments.ts';
+import { commentedNote } from '../../src/markdown/only-comments.ts';
 import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
 import { finish } from '../../src/notes/text/finish.ts';
 import { planReview } from '../../src/word/review/plan-review.ts';

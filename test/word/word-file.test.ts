@@ -2,12 +2,12 @@ import { decodeHTML } from 'entities/decode';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { standaloneHtml } from '../../renderer/screens/files/export/note-markdown.ts';
-import { noteHtml } from '../../src/notes/markdown/html.ts';
-import { ParsedNote } from '../../src/notes/markdown/parsed-note.ts';
+import { noteHtml } from '../../src/markdown/html.ts';
+import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { TooLargeForWordError, wordLimits, type WordPicture } from '../../src/word/types.ts';
 import { png } from '../member/support/images.ts';
 import { latitude, withExif } from '../member/support/photos.ts';
-import { randomNote } from '../notes/markdown/support/random-notes.ts';
+import { randomNote } from '../markdown/support/random-notes.ts';
 import { comment, exported } from './support/exported.ts';
 import { elementsIn, paragraphsIn, picturesIn, textIn, valuesIn } from './support/word-parts.ts';
 

@@ -1,8 +1,8 @@
 /** Commands that change the block type of lines, or insert a block. */
 import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { frameAt } from '../../../src/notes/typing/frames.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import {
   blankLineOf,
   continuationOf,
@@ -10,8 +10,8 @@ import {
   lineMarksAt,
   linesBetween,
   type LineMarks,
-} from '../../../src/notes/typing/line-marks.ts';
-import { outsideOfPairs, pairsAround } from '../../../src/notes/typing/pairs.ts';
+} from '../../../src/markdown/typing/line-marks.ts';
+import { outsideOfPairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import { bold, inlineCode, italic, strikethrough, underline, type FormatSwitch } from './styles.ts';

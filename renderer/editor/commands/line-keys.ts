@@ -1,9 +1,9 @@
 /** Handles Enter and Backspace at list, quote and heading marks. See `keep-marks.ts` for inline marks. */
 import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
-import { itemsAndQuotes, underlinedHeadings } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { contentOf, frameAt, type Frame } from '../../../src/notes/typing/frames.ts';
+import { itemsAndQuotes, underlinedHeadings } from '../../../src/markdown/node-kinds.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { contentOf, frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
 import {
   asIndentation,
   blankLineOf,
@@ -13,10 +13,10 @@ import {
   lineMarksAt,
   nextItemOf,
   type LineMarks,
-} from '../../../src/notes/typing/line-marks.ts';
-import { isInCode, nodeAround } from '../../../src/notes/typing/nodes.ts';
-import { isSummary, outsideOfPairs, pairsAround, pairsAt, textOf } from '../../../src/notes/typing/pairs.ts';
-import { isJustTyped } from '../../../src/notes/typing/typing-state.ts';
+} from '../../../src/markdown/typing/line-marks.ts';
+import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import { isSummary, outsideOfPairs, pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
+import { isJustTyped } from '../../../src/markdown/typing/typing-state.ts';
 
 /**
  * Continues a list or quote on the next line, or ends it if the item is empty. With `isSoft`, the new line belongs to

@@ -3,11 +3,11 @@ import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
-import { escapeAddress, isAddress } from '../../../src/notes/markdown/addresses.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/notes/typing/inline-text.ts';
-import { isInCode } from '../../../src/notes/typing/nodes.ts';
-import { pairsAt } from '../../../src/notes/typing/pairs.ts';
+import { escapeAddress, isAddress } from '../../../src/markdown/addresses.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/markdown/typing/inline-text.ts';
+import { isInCode } from '../../../src/markdown/typing/nodes.ts';
+import { pairsAt } from '../../../src/markdown/typing/pairs.ts';
 
 /** Returns the selected link's URL, or the selection itself if it is a URL. */
 export function addressToEdit(state: EditorState): string {

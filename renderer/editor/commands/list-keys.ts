@@ -2,10 +2,10 @@
 import type { ChangeSpec, EditorState } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { frameAt } from '../../../src/notes/typing/frames.ts';
-import { isBlank, itemAround, lineMarksAt, linesBetween, neighbourOf } from '../../../src/notes/typing/line-marks.ts';
-import { isInCode, nodeAround } from '../../../src/notes/typing/nodes.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { frameAt } from '../../../src/markdown/typing/frames.ts';
+import { isBlank, itemAround, lineMarksAt, linesBetween, neighbourOf } from '../../../src/markdown/typing/line-marks.ts';
+import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 
 /** How to indent or outdent a list item. */

@@ -1,5 +1,5 @@
 import type { CompletionSource } from '@codemirror/autocomplete';
-import { suggestMentions } from '../../../src/notes/markdown/agenda/mentions.ts';
+import { suggestMentions } from '../../../src/markdown/agenda/mentions.ts';
 import type { LinkTargets } from '../preview/note-links.ts';
 import { isOffered } from './note-completion.ts';
 

@@ -5,10 +5,10 @@
 import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, underlinedHeadings, type NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { frameAt, type Frame } from '../../../src/notes/typing/frames.ts';
-import { endsWithHardBreak } from '../../../src/notes/typing/hard-breaks.ts';
+import { isAmong, underlinedHeadings, type NodeNames } from '../../../src/markdown/node-kinds.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
+import { endsWithHardBreak } from '../../../src/markdown/typing/hard-breaks.ts';
 import {
   asIndentation,
   blankLineOf,
@@ -16,9 +16,9 @@ import {
   itemAround,
   lineMarksAt,
   neighbourOf,
-} from '../../../src/notes/typing/line-marks.ts';
-import { contains, nodeAround } from '../../../src/notes/typing/nodes.ts';
-import { pairsAround } from '../../../src/notes/typing/pairs.ts';
+} from '../../../src/markdown/typing/line-marks.ts';
+import { contains, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import { pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { withFolds } from '../marks/folds.ts';
 

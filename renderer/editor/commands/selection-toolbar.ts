@@ -3,7 +3,7 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension, Transaction } from '@codemirror/state';
 import { Decoration, EditorView, keymap, showTooltip } from '@codemirror/view';
 import type { Command, Tooltip, TooltipView } from '@codemirror/view';
-import { completeAddress } from '../../../src/notes/markdown/addresses.ts';
+import { completeAddress } from '../../../src/markdown/addresses.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import { isPictureSelected } from '../preview/picture-size.ts';

@@ -1,9 +1,9 @@
 /** Inline formats, such as bold, code and subscript. */
 import type { EditorState, Text, TransactionSpec } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/notes/typing/inline-text.ts';
-import { contains, isInCode, without } from '../../../src/notes/typing/nodes.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/markdown/typing/inline-text.ts';
+import { contains, isInCode, without } from '../../../src/markdown/typing/nodes.ts';
 import {
   adjoiningPairsAt,
   marksOf,
@@ -12,10 +12,10 @@ import {
   pairsAt,
   styleOf,
   textOf,
-} from '../../../src/notes/typing/pairs.ts';
-import type { Pair } from '../../../src/notes/typing/pairs.ts';
-import { Rewrite } from '../../../src/notes/typing/rewrite.ts';
-import { setStyles, typingState } from '../../../src/notes/typing/typing-state.ts';
+} from '../../../src/markdown/typing/pairs.ts';
+import type { Pair } from '../../../src/markdown/typing/pairs.ts';
+import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
+import { setStyles, typingState } from '../../../src/markdown/typing/typing-state.ts';
 import { ignoringComments } from '../comments/bare-copy.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 

@@ -1,12 +1,12 @@
 /** Input rules: typed symbols that do more than insert themselves. See `keep-marks.ts` for the notation of the examples. */
 import { ChangeSet, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
 import type { ChangeSpec, Extension, TransactionSpec } from '@codemirror/state';
-import { frameAt } from '../../../src/notes/typing/frames.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/notes/typing/inline-text.ts';
-import { editOf, type KeyEdit } from '../../../src/notes/typing/key-edit.ts';
-import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { contains, isInCode, nodeAround } from '../../../src/notes/typing/nodes.ts';
-import { addressOf, pairsAt, textOf } from '../../../src/notes/typing/pairs.ts';
+import { frameAt } from '../../../src/markdown/typing/frames.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/markdown/typing/inline-text.ts';
+import { editOf, type KeyEdit } from '../../../src/markdown/typing/key-edit.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import { addressOf, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
 import { apart, plainParts, trimmed } from './styles.ts';
 
 /** The typing rules ignore this event, while autocompletion treats it as typing. */

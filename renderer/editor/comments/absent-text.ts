@@ -4,11 +4,11 @@
  */
 import type { EditorState, Line, Range } from '@codemirror/state';
 import { Decoration, WidgetType } from '@codemirror/view';
-import { columnsOf } from '../../../src/notes/markdown/table-columns.ts';
-import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { clamp } from '../../../src/notes/typing/nodes.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
-import { cellsOf, tableOf } from '../../../src/notes/typing/table-cells.ts';
+import { columnsOf } from '../../../src/markdown/table-columns.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { clamp } from '../../../src/markdown/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import { cellsOf, tableOf } from '../../../src/markdown/typing/table-cells.ts';
 import { gridColumnsOf } from '../syntax/table-grid.ts';
 import type { AbsentLine, AbsentText } from './line-comparison.ts';
 import type { StyledRun } from './readable-text.ts';

@@ -5,11 +5,11 @@
  */
 import { EditorSelection, findClusterBreak, Transaction } from '@codemirror/state';
 import type { ChangeSet, ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CriticMark } from '../../../src/notes/text/critic-marks.ts';
-import { without } from '../../../src/notes/typing/nodes.ts';
-import { passageIn } from '../../../src/notes/typing/passages.ts';
-import { betweenPassages, runsInLines, type MarkRun } from '../../../src/notes/typing/runs.ts';
+import { without } from '../../../src/markdown/typing/nodes.ts';
+import { passageIn } from '../../../src/markdown/typing/passages.ts';
+import { betweenPassages, runsInLines, type MarkRun } from '../../../src/markdown/typing/runs.ts';
 import { threadsIn } from './threads.ts';
 
 const copies = new WeakSet<EditorState>();

@@ -5,7 +5,7 @@
 import { isolateHistory } from '@codemirror/commands';
 import { Facet, type ChangeSpec, type EditorState, type TransactionSpec } from '@codemirror/state';
 import { EditorView, type Command } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { marksOfPlace, replySplices, threadSplices } from '../../../src/notes/text/comment-threads.ts';
 import {
   newThreadId,
@@ -14,8 +14,8 @@ import {
   type NoteComment,
 } from '../../../src/notes/text/critic-marks.ts';
 import { readRewording, writeRewording } from '../../../src/notes/text/suggestions.ts';
-import { passageIn, placeNear } from '../../../src/notes/typing/passages.ts';
-import { outsideOfMarks } from '../../../src/notes/typing/runs.ts';
+import { passageIn, placeNear } from '../../../src/markdown/typing/passages.ts';
+import { outsideOfMarks } from '../../../src/markdown/typing/runs.ts';
 import { collapseSelection } from '../marks/refusal.ts';
 import { onSharedText } from '../suggesting/mode-commands.ts';
 import { suggestedPassageIn, wordsAt } from '../suggesting/suggested-passages.ts';

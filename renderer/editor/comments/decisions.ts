@@ -1,9 +1,9 @@
 /** Commands that accept, reject and step through suggestions. */
 import type { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { acceptSuggestions } from '../../../src/notes/review/acceptance.ts';
+import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { acceptSuggestions } from '../../../src/markdown/review/acceptance.ts';
 import { threadsOf } from '../../../src/notes/text/comment-threads.ts';
 import {
   acceptableAmong,
@@ -11,7 +11,7 @@ import {
   suggestionsAmong,
   type Suggestion,
 } from '../../../src/notes/text/suggestions.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
 import { applyStep, commentStep, isReviewer, activateCard } from './commands.ts';
 import { readableComment } from './readable-text.ts';

@@ -1,7 +1,7 @@
 /** The open note's merge warnings ("doubts"). They aren't stored in the text, so the member supplies them. */
 import { StateEffect, StateField } from '@codemirror/state';
 import type { DoubtLine } from '../../../src/api/contract.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 
 /** A merge warning, with its range in the editor. */
 export interface DoubtCard extends SourceRange {

@@ -1,7 +1,7 @@
 /** Makes editing and cursor movement behave as if comment marks weren't there. */
 import { EditorSelection, EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
 import { Direction, keymap, type EditorView } from '@codemirror/view';
-import { outsideOfMarks, runAt, runsInLines } from '../../../src/notes/typing/runs.ts';
+import { outsideOfMarks, runAt, runsInLines } from '../../../src/markdown/typing/runs.ts';
 import { BareCopy, editsOf, isBareCopy } from './bare-copy.ts';
 import { threadsField } from './threads.ts';
 

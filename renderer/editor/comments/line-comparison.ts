@@ -1,5 +1,5 @@
 /** Splits the text that a difference adds into words within a line, and whole lines above or below it. */
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { ReadableLine, ReadableText, StyledRun } from './readable-text.ts';
 
 export interface AbsentLine extends Pick<ReadableLine, 'marker' | 'depth' | 'heading'> {

@@ -1,13 +1,13 @@
 /** Highlights passages and open questions, and notifies their cards of editor updates. */
 import { Prec, type EditorState, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type ViewUpdate } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import { suggestionOf } from '../../../src/notes/text/suggestions.ts';
-import { inlineTexts } from '../../../src/notes/typing/inline-text.ts';
-import { linesBetween } from '../../../src/notes/typing/line-marks.ts';
-import { within } from '../../../src/notes/typing/nodes.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
+import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
+import { within } from '../../../src/markdown/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
 import { doubtsField } from './doubts.ts';
 import { questionsOf } from './questions.ts';

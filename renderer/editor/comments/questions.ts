@@ -1,6 +1,6 @@
 /** Open questions are what a merge leaves for people to decide: merge warnings and conflicts. */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { doubtsField, type DoubtCard } from './doubts.ts';
 import { versionsField, type VersionsCard } from './two-versions.ts';
 

@@ -1,7 +1,7 @@
 /** Presents a fragment of Markdown without its syntax. A suggestion's wording may start and end in the middle of a list or a table. */
-import { nameOf, type NodeName } from '../../../src/notes/markdown/node-kinds.ts';
-import { ParsedNote, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { nameOf, type NodeName } from '../../../src/markdown/node-kinds.ts';
+import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
 import { readRewording, type SuggestedWording } from '../../../src/notes/text/suggestions.ts';
 
 export interface StyledRun {

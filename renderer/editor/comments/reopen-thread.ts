@@ -2,7 +2,7 @@ import type { EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { ClosedThreadLine } from '../../../src/api/contract.ts';
 import type { PassageEdge } from '../../../src/api/notes/unsent.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { readComment } from '../../../src/notes/text/critic-marks.ts';
 import { commentStep, newThread, resolveThread, activateCard } from './commands.ts';
 import { contextLength, findAmongMarks } from './kept-drafts.ts';

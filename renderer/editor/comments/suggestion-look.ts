@@ -1,15 +1,15 @@
 /** Shows suggestions in the text: old words are struck through, and new ones appear beside them. */
 import type { EditorState, Range } from '@codemirror/state';
 import { Decoration } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { BareText } from '../../../src/notes/text/bare-text.ts';
 import { commonTokenEnds } from '../../../src/notes/text/common-ends.ts';
 import type { Suggestion } from '../../../src/notes/text/suggestions.ts';
 import { wordDifferences, type Difference } from '../../../src/notes/text/word-diff.ts';
 import { tokensOf } from '../../../src/notes/text/tokens.ts';
-import { inlineTexts } from '../../../src/notes/typing/inline-text.ts';
-import { within } from '../../../src/notes/typing/nodes.ts';
-import { tableOf } from '../../../src/notes/typing/table-cells.ts';
+import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
+import { within } from '../../../src/markdown/typing/nodes.ts';
+import { tableOf } from '../../../src/markdown/typing/table-cells.ts';
 import type { HeldText } from '../suggesting/held-text.ts';
 import { drawAbsent } from './absent-text.ts';
 import { absentTexts, type AbsentText } from './line-comparison.ts';

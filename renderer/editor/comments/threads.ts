@@ -2,13 +2,13 @@
 import { syntaxTree } from '@codemirror/language';
 import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Text, Transaction } from '@codemirror/state';
-import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/notes/text/comment-threads.ts';
 import { mayHaveCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
 import { readRewording } from '../../../src/notes/text/suggestions.ts';
-import { isParsed } from '../../../src/notes/typing/nodes.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { isParsed } from '../../../src/markdown/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { heldThreads } from '../suggesting/held-threads.ts';
 import { heldTextOf, keepAsComment } from '../suggesting/mode-state.ts';
 import { questionAt, questionsOf, type QuestionCard } from './questions.ts';

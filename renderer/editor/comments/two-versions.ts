@@ -5,9 +5,9 @@
 import { isolateHistory } from '@codemirror/commands';
 import { StateField, type Text } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import { openVersionsIn } from '../../../src/notes/markdown/open-versions.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { keepPropertyVersion, propertyVersionsAt } from '../../../src/notes/markdown/property-versions.ts';
+import { openVersionsIn } from '../../../src/markdown/open-versions.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { keepPropertyVersion, propertyVersionsAt } from '../../../src/markdown/property-versions.ts';
 import { numbering } from '../../../src/notes/text/comment-threads.ts';
 import {
   keepVersion,

@@ -2,7 +2,7 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap, showPanel } from '@codemirror/view';
 import type { Panel } from '@codemirror/view';
 import { mount, unmount } from 'svelte';
-import { within } from '../../../src/notes/typing/nodes.ts';
+import { within } from '../../../src/markdown/typing/nodes.ts';
 import FindBar from './FindBar.svelte';
 import { findField, findKeys, queryOf, setOpen } from './find-commands.ts';
 import { hitsNear } from './hits.ts';

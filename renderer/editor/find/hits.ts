@@ -3,11 +3,11 @@ import type { SearchQuery } from '@codemirror/search';
 import { Text } from '@codemirror/state';
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { isParsed, nodeAround } from '../../../src/notes/typing/nodes.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { isParsed, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { wholeTree } from '../syntax/whole-tree.ts';
 

@@ -1,12 +1,12 @@
 /** Replaces the text of matches, preserving any marks within them. */
 import type { SearchQuery } from '@codemirror/search';
 import type { ChangeSet, EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { commonTokenEnds } from '../../../src/notes/text/common-ends.ts';
-import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { contains } from '../../../src/notes/typing/nodes.ts';
-import { addressOf, pairsAt, textOf } from '../../../src/notes/typing/pairs.ts';
-import { tableOf } from '../../../src/notes/typing/table-cells.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { contains } from '../../../src/markdown/typing/nodes.ts';
+import { addressOf, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
+import { tableOf } from '../../../src/markdown/typing/table-cells.ts';
 import { fullyParsed, type FindHit } from './hits.ts';
 
 interface Substitution extends SourceRange {

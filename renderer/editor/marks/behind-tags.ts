@@ -10,8 +10,8 @@
  */
 import { EditorState, StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
-import { isLineOfTags } from '../../../src/notes/markdown/tags/lines-of-tags.ts';
-import { isInCode, isTextKey } from '../../../src/notes/typing/nodes.ts';
+import { isLineOfTags } from '../../../src/markdown/tags/lines-of-tags.ts';
+import { isInCode, isTextKey } from '../../../src/markdown/typing/nodes.ts';
 
 const jump = StateEffect.define<'key' | 'click'>();
 

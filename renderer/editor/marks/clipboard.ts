@@ -1,12 +1,12 @@
 /** See `keep-marks.ts` for the terminology and the notation of the examples. */
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { frameAt } from '../../../src/notes/typing/frames.ts';
-import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { clamp, contains, without } from '../../../src/notes/typing/nodes.ts';
-import { marksOf, pairsAround, textOf, type Pair } from '../../../src/notes/typing/pairs.ts';
-import { Rewrite } from '../../../src/notes/typing/rewrite.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { frameAt } from '../../../src/markdown/typing/frames.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { clamp, contains, without } from '../../../src/markdown/typing/nodes.ts';
+import { marksOf, pairsAround, textOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
+import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
 
 /**
  * Returns the selection as standalone Markdown. A partly selected pair gets its missing mark, and a multi-line selection starts

@@ -8,7 +8,7 @@ import { ChangeSet, StateEffect, StateField, Transaction } from '@codemirror/sta
 import type { EditorState, Extension, Text, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { diffText } from '../../../src/notes/text/text-diff.ts';
-import { setStyles, typingState } from '../../../src/notes/typing/typing-state.ts';
+import { setStyles, typingState } from '../../../src/markdown/typing/typing-state.ts';
 
 interface Composition {
   readonly before: EditorState;

@@ -4,13 +4,13 @@ import { EditorSelection, EditorState, Transaction } from '@codemirror/state';
 import type { Extension, Line, SelectionRange } from '@codemirror/state';
 import { Direction } from '@codemirror/view';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
-import { frameAt, textsOfLine } from '../../../src/notes/typing/frames.ts';
-import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { clamp } from '../../../src/notes/typing/nodes.ts';
-import { cellsOf } from '../../../src/notes/typing/table-cells.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import { frameAt, textsOfLine } from '../../../src/markdown/typing/frames.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { clamp } from '../../../src/markdown/typing/nodes.ts';
+import { cellsOf } from '../../../src/markdown/typing/table-cells.ts';
 import { foldAfter, foldHiding, shownPosition } from './folds.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** Applies the typing rules to dropped text. */
 import { EditorState, Prec } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { isEvent } from '../../../src/notes/typing/key-edit.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { isEvent } from '../../../src/markdown/typing/key-edit.ts';
 import { shownPosition } from './folds.ts';
 
 interface Drop {

@@ -1,7 +1,7 @@
 /** A fold hides the text from the end of a line to the end of a later line. `outline/folding.ts` makes and opens folds. */
 import { foldedRanges } from '@codemirror/language';
 import type { EditorState, Line } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 
 /** Returns the outer folds first. */
 export function foldsTouching(state: EditorState, range: SourceRange): SourceRange[] {

@@ -18,14 +18,14 @@ import { EditorState, Prec, StateEffect, Transaction } from '@codemirror/state';
 import type { ChangeSet, Extension, StateEffectType } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
-import { diagramSourceOf } from '../../../src/notes/markdown/diagrams.ts';
-import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
-import { addressNodeOf, linkTextOf } from '../../../src/notes/markdown/parsed-note.ts';
-import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { contains } from '../../../src/notes/typing/nodes.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
-import { typingState } from '../../../src/notes/typing/typing-state.ts';
+import { diagramSourceOf } from '../../../src/markdown/diagrams.ts';
+import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
+import { addressNodeOf, linkTextOf } from '../../../src/markdown/parsed-note.ts';
+import type { ParsedNote, SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { contains } from '../../../src/markdown/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import { typingState } from '../../../src/markdown/typing/typing-state.ts';
 import { foldsTouching } from './folds.ts';
 
 export interface HiddenText extends SourceRange {

@@ -1,7 +1,7 @@
 import { EditorSelection } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { foldAfter, shownPosition } from './folds.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Line, Text } from '@codemirror/state';
 import type { Tree } from '@lezer/common';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 
 /**
  * Returns the range from a `<summary>` line to its `</details>`, or null if this line doesn't end in a summary or the

@@ -1,7 +1,7 @@
 import { codeFolding, foldedRanges, syntaxTree } from '@codemirror/language';
 import { Transaction, type Extension, type Line } from '@codemirror/state';
 import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view';
-import { contains } from '../../../src/notes/typing/nodes.ts';
+import { contains } from '../../../src/markdown/typing/nodes.ts';
 import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { foldAfter } from '../marks/folds.ts';
 import { toggleFoldOfLine } from './folding.ts';

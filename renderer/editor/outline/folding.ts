@@ -3,9 +3,9 @@ import { codeFolding, foldedRanges, foldEffect, unfoldAll, unfoldEffect } from '
 import { EditorState, Prec, Transaction } from '@codemirror/state';
 import type { Extension, Line, StateCommand, StateEffect, TransactionSpec } from '@codemirror/state';
 import { keymap, type EditorView } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { contains } from '../../../src/notes/typing/nodes.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { contains } from '../../../src/markdown/typing/nodes.ts';
 import { foldAfter, foldsTouching } from '../marks/folds.ts';
 import { movedFoldStart, revealFold } from '../marks/hidden-text.ts';
 import { wholeTree } from '../syntax/whole-tree.ts';

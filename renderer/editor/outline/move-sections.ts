@@ -1,9 +1,9 @@
 /** Alt+Up and Alt+Down on a folded heading swap its section with the adjacent one at the same level. */
 import type { EditorState } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
-import { isAmong, underlinedHeadings } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { clamp } from '../../../src/notes/typing/nodes.ts';
+import { isAmong, underlinedHeadings } from '../../../src/markdown/node-kinds.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { clamp } from '../../../src/markdown/typing/nodes.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { foldAfter } from '../marks/folds.ts';
 import { wholeTree } from '../syntax/whole-tree.ts';

@@ -1,8 +1,8 @@
 /** Finds a note's headings, and the text that belongs to a heading or list item. */
 import type { Line, Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
-import { kindOf } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { kindOf } from '../../../src/markdown/node-kinds.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { detailsBelow } from './details.ts';
 
 export interface Heading {

@@ -1,9 +1,9 @@
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { kindOf } from '../../../src/notes/markdown/node-kinds.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { outsideOfPairs } from '../../../src/notes/typing/pairs.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { kindOf } from '../../../src/markdown/node-kinds.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { outsideOfPairs } from '../../../src/markdown/typing/pairs.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { shownPosition } from '../marks/folds.ts';
 
 /** Chinese has no spaces, so a whole clause counts as one word. */

@@ -10,8 +10,8 @@ import {
   isImageName,
   savedFileName,
 } from '../../../src/api/attachments/attachments.ts';
-import { isAddress } from '../../../src/notes/markdown/addresses.ts';
-import { cellAt } from '../../../src/notes/typing/table-cells.ts';
+import { isAddress } from '../../../src/markdown/addresses.ts';
+import { cellAt } from '../../../src/markdown/typing/table-cells.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode } from '../../client/rpc.ts';
 import { collapseSelection } from '../marks/refusal.ts';

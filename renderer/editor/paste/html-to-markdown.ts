@@ -1,7 +1,7 @@
 /** Converts clipboard HTML to Markdown. */
-import type { Block, Content, Loss, Picture } from '../../../src/notes/markdown/writing/content.ts';
-import { openableAddress } from '../../../src/notes/markdown/writing/content.ts';
-import { writeCell, writeMarkdown } from '../../../src/notes/markdown/writing/write-markdown.ts';
+import type { Block, Content, Loss, Picture } from '../../../src/markdown/writing/content.ts';
+import { openableAddress } from '../../../src/markdown/writing/content.ts';
+import { writeCell, writeMarkdown } from '../../../src/markdown/writing/write-markdown.ts';
 import { readHtml } from './html/read-html.ts';
 
 export interface Pasted {

@@ -1,7 +1,7 @@
 /** Puts pasted and dropped text at the selection. */
 import type { EditorState } from '@codemirror/state';
-import { itemStart, lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { cellAt } from '../../../src/notes/typing/table-cells.ts';
+import { itemStart, lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { cellAt } from '../../../src/markdown/typing/table-cells.ts';
 import type { Pasted } from './html-to-markdown.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 import { pasteCells } from './pasted-cells.ts';

@@ -1,8 +1,8 @@
 /** Pastes cells into a table as a spreadsheet does, starting at the current cell and adding rows and columns as needed. */
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { continuationOf, lineMarksAt, linesBetween } from '../../../src/notes/typing/line-marks.ts';
-import { cellAt, cellsOf, type Place } from '../../../src/notes/typing/table-cells.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { continuationOf, lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
+import { cellAt, cellsOf, type Place } from '../../../src/markdown/typing/table-cells.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 
 type Cells = readonly (readonly string[])[];

@@ -1,13 +1,13 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { attachmentAddress } from '../../../src/api/attachments/attachments.ts';
-import { completeAddress, isAddress } from '../../../src/notes/markdown/addresses.ts';
-import { isLiteralAt } from '../../../src/notes/typing/nodes.ts';
+import { completeAddress, isAddress } from '../../../src/markdown/addresses.ts';
+import { isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
 import { canLink, linkTo } from '../commands/link-commands.ts';
 import { collapseSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
 import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
-import type { Content, Loss, Picture } from '../../../src/notes/markdown/writing/content.ts';
+import type { Content, Loss, Picture } from '../../../src/markdown/writing/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
 import { insertPasted, insertText } from './insertion.ts';
 import { PendingInsertion, pendingInsertions } from './kept-places.ts';

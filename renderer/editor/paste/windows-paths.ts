@@ -1,7 +1,7 @@
 /** Markdown reads the backslashes in `\\nas\team\_archive` as escapes. As inline code, a path is shown, found and copied unchanged. */
-import { allows } from '../../../src/notes/markdown/node-kinds.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { allows } from '../../../src/markdown/node-kinds.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
 
 const letter = String.raw`[^\s\\/:*?"<>|\x60，。；：“”]`;
 const word = String.raw`[\p{L}\p{N}_.$-]{1,255}`;

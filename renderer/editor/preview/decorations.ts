@@ -1,8 +1,8 @@
 /** The decorations for each kind of Markdown node. */
 import { Decoration } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
-import { nameOf, nodeTest, type NodeName } from '../../../src/notes/markdown/node-kinds.ts';
-import { isFirstBlock } from '../../../src/notes/markdown/parsed-note.ts';
+import { nameOf, nodeTest, type NodeName } from '../../../src/markdown/node-kinds.ts';
+import { isFirstBlock } from '../../../src/markdown/parsed-note.ts';
 import { highlightCode } from './code-highlighting.ts';
 import { decorateDiagram } from './diagrams.ts';
 import { foldProperties } from './folded-properties.ts';

@@ -1,5 +1,5 @@
 import { Decoration, type WidgetType } from '@codemirror/view';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { Preview } from './preview.ts';
 
 const collapsed = Decoration.line({ class: 'cm-collapsed', attributes: { 'aria-hidden': 'true' } });

@@ -7,7 +7,7 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { directionControls } from '../../../src/notes/markdown/direction.ts';
+import { directionControls } from '../../../src/markdown/direction.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { attachmentAtCursor, attachmentHost, attachmentOf, AttachmentWidget, type FileAction } from './attachments.ts';
 import type { Preview } from './preview.ts';

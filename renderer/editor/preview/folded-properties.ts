@@ -2,9 +2,9 @@
 import type { Text } from '@codemirror/state';
 import { EditorView, WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
-import { frontMatterOf, maxFrontMatterLength } from '../../../src/notes/markdown/grammar/front-matter.ts';
+import { frontMatterOf, maxFrontMatterLength } from '../../../src/markdown/grammar/front-matter.ts';
 import { quotedProperty } from '../../../src/notes/text/second-version.ts';
-import { frameAt } from '../../../src/notes/typing/frames.ts';
+import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { drawInsteadOf } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';

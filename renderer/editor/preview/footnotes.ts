@@ -1,8 +1,8 @@
 /** Numbers footnotes in reading order. The source label is revealed at the cursor. */
 import { Decoration } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
-import { footnoteNumberOf } from '../../../src/notes/markdown/footnote-numbers.ts';
-import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
+import { footnoteNumberOf } from '../../../src/markdown/footnote-numbers.ts';
+import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
 import type { Preview } from './preview.ts';
 import { textInPlace } from './text-in-place.ts';
 

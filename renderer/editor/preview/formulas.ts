@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view';
 import { WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import type { KatexOptions } from 'katex';
-import { drawableTex, katexOptions } from '../../../src/notes/markdown/formulas.ts';
+import { drawableTex, katexOptions } from '../../../src/markdown/formulas.ts';
 import { drawInsteadOf } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 

@@ -1,7 +1,7 @@
 /** Decorations for the HTML tags that the grammar supports. */
 import { Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
-import { elementOfTag } from '../../../src/notes/markdown/grammar/html-tags.ts';
+import { elementOfTag } from '../../../src/markdown/grammar/html-tags.ts';
 import type { Preview } from './preview.ts';
 
 const detailsStart = Decoration.line({ class: 'cm-details-edge' });

@@ -4,7 +4,7 @@
  */
 import { Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { isFileName } from '../../../src/notes/markdown/captions.ts';
+import { isFileName } from '../../../src/markdown/captions.ts';
 import { attachmentOf, AttachmentWidget } from './attachments.ts';
 import type { Preview } from './preview.ts';
 

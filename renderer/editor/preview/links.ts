@@ -1,9 +1,9 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { completeAddress, isOpenable } from '../../../src/notes/markdown/addresses.ts';
-import { imageNodes, isAmong } from '../../../src/notes/markdown/node-kinds.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { completeAddress, isOpenable } from '../../../src/markdown/addresses.ts';
+import { imageNodes, isAmong } from '../../../src/markdown/node-kinds.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isMiddleClick } from '../../ui/input/middle-clicks.ts';
 import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';

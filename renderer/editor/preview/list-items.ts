@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
 import { Decoration, WidgetType } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
+import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
 import type { Nesting } from './nesting.ts';
 import type { Preview } from './preview.ts';
 import { textInPlace } from './text-in-place.ts';

@@ -11,7 +11,7 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet, ViewUpdate } from '@codemirror/view';
 import type { SyntaxNodeRef, Tree } from '@lezer/common';
-import { isAmong, referenceNodes } from '../../../src/notes/markdown/node-kinds.ts';
+import { isAmong, referenceNodes } from '../../../src/markdown/node-kinds.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { decorate } from './decorations.ts';
 import { Nesting } from './nesting.ts';

@@ -5,9 +5,9 @@
 import { syntaxTree } from '@codemirror/language';
 import { StateEffect, type EditorState, type Extension, type Transaction } from '@codemirror/state';
 import { Decoration, ViewPlugin, type DecorationSet, type EditorView, type ViewUpdate } from '@codemirror/view';
-import { hasMentionSign, type GroupNames, type PersonMention } from '../../../src/notes/markdown/agenda/mentions.ts';
-import { allows } from '../../../src/notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { hasMentionSign, type GroupNames, type PersonMention } from '../../../src/markdown/agenda/mentions.ts';
+import { allows } from '../../../src/markdown/node-kinds.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { LinkTargets } from './note-links.ts';
 
 /** Someone has joined or left the group, or has changed their name. */

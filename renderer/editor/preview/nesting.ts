@@ -2,7 +2,7 @@
 import type { Line } from '@codemirror/state';
 import { Decoration } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { calloutToneOf, type CalloutTone } from '../../../src/notes/markdown/callouts.ts';
+import { calloutToneOf, type CalloutTone } from '../../../src/markdown/callouts.ts';
 import type { Preview } from './preview.ts';
 
 /** In pixels. */

@@ -2,11 +2,11 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import type { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
-import { isTag } from '../../../src/notes/markdown/parsed-note.ts';
-import { placeInAddress } from '../../../src/notes/markdown/places.ts';
+import type { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
+import { isTag } from '../../../src/markdown/parsed-note.ts';
+import { placeInAddress } from '../../../src/markdown/places.ts';
 import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { opensToSide, hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { nodesAt } from './links.ts';

@@ -3,10 +3,10 @@ import type { Line, Range, RangeValue, SelectionRange, Text } from '@codemirror/
 import { Decoration, EditorView } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
-import { hasRightToLeft } from '../../../src/notes/markdown/direction.ts';
-import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
-import type { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { hasRightToLeft } from '../../../src/markdown/direction.ts';
+import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
+import type { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { textInPlace } from './text-in-place.ts';
 
 const hidden = Decoration.replace({});

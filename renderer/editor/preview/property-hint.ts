@@ -1,9 +1,9 @@
 /** Shows an unobtrusive hint on the property line that is not valid YAML, unless the cursor is on that line. */
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
-import { frontMatterOf, withoutVariables, type FrontMatter } from '../../../src/notes/markdown/grammar/front-matter.ts';
-import { parseYaml, propertiesInYaml } from '../../../src/notes/markdown/grammar/properties.ts';
-import { frameAt } from '../../../src/notes/typing/frames.ts';
+import { frontMatterOf, withoutVariables, type FrontMatter } from '../../../src/markdown/grammar/front-matter.ts';
+import { parseYaml, propertiesInYaml } from '../../../src/markdown/grammar/properties.ts';
+import { frameAt } from '../../../src/markdown/typing/frames.ts';
 
 /** Limits the work, since each property is parsed separately. */
 const maxProperties = 200;

@@ -5,9 +5,9 @@
 import { Prec, type Extension } from '@codemirror/state';
 import { BlockWrapper, Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { directionOf, type Direction } from '../../../src/notes/markdown/direction.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { columnsOf, type Alignment } from '../../../src/notes/markdown/table-columns.ts';
+import { directionOf, type Direction } from '../../../src/markdown/direction.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { columnsOf, type Alignment } from '../../../src/markdown/table-columns.ts';
 import { gridColumnsOf } from '../syntax/table-grid.ts';
 import type { Preview } from './preview.ts';
 

@@ -1,9 +1,9 @@
 /** Decides which words of a note are checked. A word is what a reader sees: `**b**old` is one. */
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
-import { kindOf, permits } from '../../../src/notes/markdown/node-kinds.ts';
-import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { kindOf, permits } from '../../../src/markdown/node-kinds.ts';
+import type { ParsedNote, SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
 
 export interface WrittenWord extends SourceRange {
   readonly text: string;

@@ -9,7 +9,7 @@ import { syntaxTree } from '@codemirror/language';
 import { Transaction, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/view';
 import type { DecorationSet, ViewUpdate } from '@codemirror/view';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isMac } from '../../ui/input/shortcuts.ts';
 import { hasNewNames } from '../preview/mentions.ts';
 import type { Dictionary } from './dictionary.ts';

@@ -1,6 +1,6 @@
 /** Finds the user's suggestions that an incoming edit has invalidated, but whose words should stay in the editor and be published again. */
 import { ChangeSet, Text } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { wordsOf } from '../../../src/notes/text/tokens.ts';

@@ -1,4 +1,4 @@
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CommentThread, CommentThreads, ThreadPlace } from '../../../src/notes/text/comment-threads.ts';
 import type { HeldText } from './held-text.ts';
 import { mapInwards, mapOutwards } from './text-changes.ts';

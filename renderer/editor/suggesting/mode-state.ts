@@ -9,7 +9,7 @@ import {
   Transaction,
   type Text,
 } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CommentSignature } from '../../../src/notes/text/critic-marks.ts';
 import { afterIncoming, afterTyping, type HeldText } from './held-text.ts';
 import { withIncoming, type SharedHistory } from './shared-history.ts';

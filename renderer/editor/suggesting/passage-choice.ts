@@ -1,14 +1,14 @@
 /** Chooses the passages for a typed change. Each difference gets its own if possible, so that it can be decided separately. */
 import type { EditorState, Text } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { typeChanges, widened } from '../../../src/notes/review/typed-changes.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { typeChanges, widened } from '../../../src/markdown/review/typed-changes.ts';
 import { finish } from '../../../src/notes/text/finish.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { changeAt, type SuggestedChange } from '../../../src/notes/text/suggestions.ts';
 import { hasWords, tokensOf, wordsOf } from '../../../src/notes/text/tokens.ts';
-import { contains, isInCode } from '../../../src/notes/typing/nodes.ts';
-import { passageIn, placeNear } from '../../../src/notes/typing/passages.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { contains, isInCode } from '../../../src/markdown/typing/nodes.ts';
+import { passageIn, placeNear } from '../../../src/markdown/typing/passages.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { suggestedPassageIn, wordsAt } from './suggested-passages.ts';
 import { blocksAround, changedLines, changedWords, spanOf, withoutBlanks } from './text-changes.ts';
 

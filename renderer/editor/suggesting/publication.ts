@@ -1,7 +1,7 @@
 /** Turns typed text into the marks of ordinary suggestions. */
 import { ChangeSet, Text } from '@codemirror/state';
-import { differsOnlyInComments } from '../../../src/notes/markdown/only-comments.ts';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { differsOnlyInComments } from '../../../src/markdown/only-comments.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { marksOfPlace, threadSplices, type CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import { mayHaveCriticMarks, writeComment, type CommentSignature } from '../../../src/notes/text/critic-marks.ts';
 import { finish } from '../../../src/notes/text/finish.ts';

@@ -1,12 +1,12 @@
 import { ChangeSet, type EditorState, type Text } from '@codemirror/state';
-import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
-import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
+import type { ParsedNote, SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { BareText } from '../../../src/notes/text/bare-text.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/notes/text/comment-threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { suggestionsAmong } from '../../../src/notes/text/suggestions.ts';
-import { headlessEditor } from '../../../src/notes/typing/headless-editor.ts';
-import { parsedNoteOf } from '../../../src/notes/typing/syntax.ts';
+import { headlessEditor } from '../../../src/markdown/typing/headless-editor.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 
 /** A suggestion as a replacement of its passage in `SharedNote.base`. */
 export interface PlacedSuggestion extends Splice {

@@ -1,10 +1,10 @@
 /** Adjusts a suggestion's passage so that accepting it can't break formatting or a table. */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { contains, within } from '../../../src/notes/typing/nodes.ts';
-import { pairsAt, textOf, type Pair } from '../../../src/notes/typing/pairs.ts';
-import { passageIn } from '../../../src/notes/typing/passages.ts';
+import { contains, within } from '../../../src/markdown/typing/nodes.ts';
+import { pairsAt, textOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
+import { passageIn } from '../../../src/markdown/typing/passages.ts';
 
 export const wordsAt = (state: EditorState, { from, to }: SourceRange): string =>
   withoutCriticMarks(state.sliceDoc(from, to));

@@ -1,6 +1,6 @@
 /** Diffs and range arithmetic for suggesting mode. */
 import { ChangeSet, type ChangeDesc, type Text } from '@codemirror/state';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { wordSplices } from '../../../src/notes/text/word-diff.ts';
 

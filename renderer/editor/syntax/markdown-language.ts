@@ -10,9 +10,9 @@ import {
 import type { Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
 import { styleTags, tags } from '@lezer/highlight';
-import { bodyParser } from '../../../src/notes/markdown/grammar/note-parser.ts';
-import { SectionedParser } from '../../../src/notes/markdown/grammar/sectioned-parser.ts';
-import { treeSource } from '../../../src/notes/typing/syntax.ts';
+import { bodyParser } from '../../../src/markdown/grammar/note-parser.ts';
+import { SectionedParser } from '../../../src/markdown/grammar/sectioned-parser.ts';
+import { treeSource } from '../../../src/markdown/typing/syntax.ts';
 
 const styledParser = bodyParser.configure({
   props: [

@@ -1,4 +1,4 @@
-import type { columnsOf } from '../../../src/notes/markdown/table-columns.ts';
+import type { columnsOf } from '../../../src/markdown/table-columns.ts';
 
 /** In em, including the gap to the next column. */
 const cellPadding = 1.5;

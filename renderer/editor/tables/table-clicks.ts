@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { cellAt, tableOf } from '../../../src/notes/typing/table-cells.ts';
+import { cellAt, tableOf } from '../../../src/markdown/typing/table-cells.ts';
 import { isMainClick, isMenuClick } from '../../ui/input/shortcuts.ts';
 import { moveTo, writeBelow } from './table-edges.ts';
 

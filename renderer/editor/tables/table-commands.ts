@@ -1,8 +1,8 @@
 /** Adds and removes rows and columns. The other cells stay untouched, so that the edits and cursors of others stay in them. */
 import type { ChangeSpec, EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import { continuationOf, lineMarksAt, linesBetween } from '../../../src/notes/typing/line-marks.ts';
-import { cellAt, cellsOf, tableOf, type Place } from '../../../src/notes/typing/table-cells.ts';
+import { continuationOf, lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
+import { cellAt, cellsOf, tableOf, type Place } from '../../../src/markdown/typing/table-cells.ts';
 import { insertBlock } from '../commands/formatting.ts';
 import { hasLostCell } from './lost-cell.ts';
 

@@ -2,7 +2,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView, showTooltip } from '@codemirror/view';
 import type { Rect, TooltipView } from '@codemirror/view';
-import { tableOf } from '../../../src/notes/typing/table-cells.ts';
+import { tableOf } from '../../../src/markdown/typing/table-cells.ts';
 import { toolbarButton } from '../commands/toolbar-button.ts';
 import { hasLostCell } from './lost-cell.ts';
 import { runTableCommand, tableCommandsAt, type TableCommand } from './table-commands.ts';

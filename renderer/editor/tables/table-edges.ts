@@ -5,8 +5,8 @@ import { EditorSelection, EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension } from '@codemirror/state';
 import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { blankLineOf, isBlank, lineMarksAt } from '../../../src/notes/typing/line-marks.ts';
-import { cellAt, tableOf } from '../../../src/notes/typing/table-cells.ts';
+import { blankLineOf, isBlank, lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { cellAt, tableOf } from '../../../src/markdown/typing/table-cells.ts';
 
 export function moveTo(view: EditorView, position: number): boolean {
   // In `|a|b|`, the end of a cell is also the start of the next one.

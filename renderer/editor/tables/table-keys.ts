@@ -1,6 +1,6 @@
 /** The keys that move between the cells of a table. */
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
-import { cellAt, type Cell, type Place } from '../../../src/notes/typing/table-cells.ts';
+import { cellAt, type Cell, type Place } from '../../../src/markdown/typing/table-cells.ts';
 import { addRow } from './table-commands.ts';
 import { moveTo, writeAbove, writeBelow } from './table-edges.ts';
 

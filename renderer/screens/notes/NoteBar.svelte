@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import type { Snippet } from 'svelte';
-  import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+  import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { isOwnChange } from '../../state/notes/own-change.ts';

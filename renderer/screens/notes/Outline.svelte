@@ -1,8 +1,8 @@
 <!-- The headings of the open note as a menu. The heading above the first visible line is marked. -->
 <script lang="ts">
   import { EditorView } from '@codemirror/view';
-  import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-  import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+  import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+  import { ShownText } from '../../../src/markdown/shown-text.ts';
   import { headingsOf } from '../../editor/outline/sections.ts';
   import { wholeTree } from '../../editor/syntax/whole-tree.ts';
   import { describePlace, firstVisiblePosition, positionOf, type Place } from '../../editor/reading-place.ts';

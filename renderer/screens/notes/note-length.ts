@@ -1,6 +1,6 @@
-import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
 
 // prettier-ignore
 const uncounted: NodeNames = [

@@ -1,8 +1,8 @@
-import { directionControls } from '../../../src/notes/markdown/direction.ts';
-import { hiddenTagPattern } from '../../../src/notes/markdown/grammar/html-tags.ts';
-import type { NodeNames } from '../../../src/notes/markdown/node-kinds.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { directionControls } from '../../../src/markdown/direction.ts';
+import { hiddenTagPattern } from '../../../src/markdown/grammar/html-tags.ts';
+import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
 
 const omitted: NodeNames = ['FrontMatter', 'Comment', 'CodeInfo', 'ListMark', 'BlockId', 'FootnoteReference'];
 

@@ -1,6 +1,6 @@
 import type { ClusterStatus, MemberStatus, NearbyStatus, NewcomerLine } from '../../../src/api/contract.ts';
 import type { MemberProcessState, Shell } from '../../../src/api/shell/shell.ts';
-import { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
+import { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
 import { DeliveryWatch, noDelivery, type Delivery } from './delivery.ts';
 import { distinctInitials } from '../../ui/people/initials.ts';
 import { inOrder, type Person } from '../../ui/people/person.ts';

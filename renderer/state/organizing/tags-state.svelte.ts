@@ -1,7 +1,7 @@
 import { SvelteSet } from 'svelte/reactivity';
 import type { Results, SharingStep, TagBranch, TagChange, TagProgress } from '../../../src/api/contract.ts';
-import type { TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
-import { isWithin, nestedTag, renamedTag } from '../../../src/notes/markdown/tags/tag-names.ts';
+import type { TagEdit } from '../../../src/markdown/tags/tag-edits.ts';
+import { isWithin, nestedTag, renamedTag } from '../../../src/markdown/tags/tag-names.ts';
 import { withParentTags, tagKey } from '../../../src/notes/text/tags-and-links.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { MemberConnection } from '../../client/rpc.ts';

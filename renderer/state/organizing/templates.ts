@@ -1,10 +1,10 @@
 /** Creates a new note's text from a template, supporting Obsidian's template variables. */
 import { Text } from '@codemirror/state';
-import { filledText } from '../../../src/notes/markdown/filled-text.ts';
-import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
-import { isLineOfTags } from '../../../src/notes/markdown/tags/lines-of-tags.ts';
-import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
-import { isWritableTag } from '../../../src/notes/markdown/tags/tag-names.ts';
+import { filledText } from '../../../src/markdown/filled-text.ts';
+import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+import { isLineOfTags } from '../../../src/markdown/tags/lines-of-tags.ts';
+import { tagChanges, type TagEdit } from '../../../src/markdown/tags/tag-edits.ts';
+import { isWritableTag } from '../../../src/markdown/tags/tag-names.ts';
 import { formatDate } from './date-format.ts';
 
 export interface TemplateValues {

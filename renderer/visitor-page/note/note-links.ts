@@ -1,11 +1,11 @@
 /** Opens links on tap. Links to other notes only work if those are shared too. */
 import { EditorView } from '@codemirror/view';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { findPlace, placesOf } from '../../../src/notes/markdown/places.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { findPlace, placesOf } from '../../../src/markdown/places.ts';
 import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 import { linkAt } from '../../editor/preview/links.ts';
 import type { LinkTargets } from '../../editor/preview/note-links.ts';
-import { isOpenable } from '../../../src/notes/markdown/addresses.ts';
+import { isOpenable } from '../../../src/markdown/addresses.ts';
 import { sharedTextOf } from '../../editor/suggesting/mode-state.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { revealRange, type Range } from '../../state/sync/editor-positions.ts';

@@ -3,8 +3,8 @@
  * own commit index is written in parallel with the outbox, and a crash can lose it. Each outbox write therefore begins with this mark.
  * Ordering the two writes instead would make a keystroke 23 to 40 % slower.
  */
-import { isCount, isRecord } from '../../notes/session/listed-commands.ts';
-import { appliedKey, decodeJson, type OutboxEntries } from '../../notes/session/outbox-records.ts';
+import { isCount, isRecord } from '../../sync/session/listed-commands.ts';
+import { appliedKey, decodeJson, type OutboxEntries } from '../../sync/session/outbox-records.ts';
 import type { LogContents } from '../../storage/types.ts';
 
 /**

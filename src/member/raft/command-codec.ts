@@ -6,7 +6,7 @@
  * structure. The state machine enforces its own limits, identically on every member.
  */
 import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
-import { maxWithheldLength, type WithheldLines } from '../../notes/laptop/host.ts';
+import { maxWithheldLength, type WithheldLines } from '../../sync/laptop/host.ts';
 import { moveMark } from '../../notes/state/bin.ts';
 import { isThreadChanges } from '../../notes/state/closed-threads.ts';
 import { validAuthors, type WithAuthors } from '../../notes/text/edit-authors.ts';

@@ -13,7 +13,7 @@ import type {
 import { visitWarningMs } from '../../api/visits/visitor.ts';
 import { visitDurationsMs } from '../../api/visits/visits.ts';
 import { listenNowhere, parseListenAddress } from '../../network/transport/addresses.ts';
-import { isTagName } from '../../notes/markdown/grammar/tag-spelling.ts';
+import { isTagName } from '../../markdown/grammar/tag-spelling.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';
 import type { Timer } from '../../system/clock.ts';
 import { Lifetime, Stopwatch, timeToSave } from '../../system/durations.ts';

@@ -1,7 +1,7 @@
 /** Reads the paragraphs and tables of the body or a footnote. */
-import { tableLimits } from '../../notes/markdown/grammar/tables.ts';
-import { slugOf } from '../../notes/markdown/places.ts';
-import type { ColumnAlignment } from '../../notes/markdown/writing/content.ts';
+import { tableLimits } from '../../markdown/grammar/tables.ts';
+import { slugOf } from '../../markdown/places.ts';
+import type { ColumnAlignment } from '../../markdown/writing/content.ts';
 import { isBlankRun, isOriginal, plainRun, textOfSpans, withTracking } from './document.ts';
 import type { ParagraphRole, Tracking, WordBlock, WordParagraph, WordRow, WordSpan, WordTable } from './document.ts';
 import { isMarker, isWrapper } from './markup.ts';

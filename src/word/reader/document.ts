@@ -1,6 +1,6 @@
 /** A Word file, reduced to what a note can show. Its *original* text is the text with all tracked changes rejected. */
 import type { WordSimplification } from '../../api/import-export/word-import.ts';
-import type { ColumnAlignment, Item, Picture, Run } from '../../notes/markdown/writing/content.ts';
+import type { ColumnAlignment, Item, Picture, Run } from '../../markdown/writing/content.ts';
 import type { PendingPicture } from '../pending-pictures.ts';
 import type { WordElement } from './xml.ts';
 

@@ -1,5 +1,5 @@
-import { nestItems, type Block, type Run } from '../../notes/markdown/writing/content.ts';
-import { writeMarkdown } from '../../notes/markdown/writing/write-markdown.ts';
+import { nestItems, type Block, type Run } from '../../markdown/writing/content.ts';
+import { writeMarkdown } from '../../markdown/writing/write-markdown.ts';
 import { isBlankRun, isOriginal, plainRun } from './document.ts';
 import type { WordBlock, WordDocument, WordParagraph, WordSpan, WordTable } from './document.ts';
 

@@ -1,5 +1,5 @@
 /** Reads the parts of a Word file. Every target is looked up in the archive, so a file cannot refer to anything outside it. */
-import { decodedAddress } from '../../notes/markdown/places.ts';
+import { decodedAddress } from '../../markdown/places.ts';
 import { limits } from '../../notes/types.ts';
 import { findAll, readXml, type WordElement } from './xml.ts';
 

@@ -1,4 +1,4 @@
-import { writeCell } from '../../notes/markdown/writing/write-markdown.ts';
+import { writeCell } from '../../markdown/writing/write-markdown.ts';
 import { fingerprintProperty } from '../fingerprints.ts';
 import { BlockReader, flattened, withoutTrackedSplits } from './blocks.ts';
 import { bodyTextAmongHeadings } from './body-text.ts';

@@ -1,6 +1,6 @@
 /** Reads the content of paragraphs. */
 import type { WordSimplification } from '../../api/import-export/word-import.ts';
-import { openableAddress, type Picture, type Run } from '../../notes/markdown/writing/content.ts';
+import { openableAddress, type Picture, type Run } from '../../markdown/writing/content.ts';
 import { isCroppable, pendingAddress, type PendingPicture } from '../pending-pictures.ts';
 import { attributionOf, isBlankRun, withTracking, type RunSpan, type Tracking, type WordSpan } from './document.ts';
 import { drawingParts, type DrawnPicture } from './drawings.ts';

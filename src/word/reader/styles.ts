@@ -1,5 +1,5 @@
 /** Resolves the formatting of paragraphs and runs. Built-in styles have English names in every language of Word. */
-import type { Mark } from '../../notes/markdown/writing/content.ts';
+import type { Mark } from '../../markdown/writing/content.ts';
 import type { ParagraphRole } from './document.ts';
 import { childAt, findAll, indexBy, isOn, valueAt, type WordElement } from './xml.ts';
 

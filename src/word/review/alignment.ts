@@ -1,4 +1,4 @@
-import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { wordDifferences } from '../../notes/text/word-diff.ts';
 import type { FileText } from './file-text.ts';
 import type { NoteText } from './note-text.ts';

@@ -1,7 +1,7 @@
 /** A review can have thousands of changes, so each is tried on the few lines around it instead of on the whole note. */
 import type { SyntaxNode, Tree } from '@lezer/common';
-import { isAmong, kindOf } from '../../notes/markdown/node-kinds.ts';
-import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
+import { isAmong, kindOf } from '../../markdown/node-kinds.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import type { NoteText } from './note-text.ts';
 

@@ -1,6 +1,6 @@
 /** The original plain text of a Word file, with the positions of its tracked changes and comments. See `plain-text.ts`. */
-import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
-import type { Run } from '../../notes/markdown/writing/content.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { Run } from '../../markdown/writing/content.ts';
 import type { Attribution, ParagraphRole, WordDocument } from '../reader/document.ts';
 import { plainOf } from './plain-text.ts';
 import { segmentsOf, type LineRole, type Segment } from './segments.ts';

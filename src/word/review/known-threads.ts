@@ -1,6 +1,6 @@
 import type { ClosedThreadLine } from '../../api/notes/threads.ts';
-import type { CommentedNote } from '../../notes/markdown/only-comments.ts';
-import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
+import type { CommentedNote } from '../../markdown/only-comments.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { BareText } from '../../notes/text/bare-text.ts';
 import type { CommentThread } from '../../notes/text/comment-threads.ts';
 import { readComment, type NoteComment } from '../../notes/text/critic-marks.ts';

@@ -1,6 +1,6 @@
 /** Writes the text that a reviewer has inserted as Markdown that fits into a note. */
-import type { Run } from '../../notes/markdown/writing/content.ts';
-import { writeRuns, type PictureAddresses } from '../../notes/markdown/writing/write-runs.ts';
+import type { Run } from '../../markdown/writing/content.ts';
+import { writeRuns, type PictureAddresses } from '../../markdown/writing/write-runs.ts';
 import { plainRun } from '../reader/document.ts';
 import { plainOf } from './plain-text.ts';
 import type { LineRole, Segment } from './segments.ts';

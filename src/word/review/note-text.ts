@@ -1,8 +1,8 @@
 import type { SyntaxNode } from '@lezer/common';
-import { diagramSourceOf } from '../../notes/markdown/diagrams.ts';
-import { imageNodes, isAmong, kindOf, type NodeNames } from '../../notes/markdown/node-kinds.ts';
-import { linkTextOf, ParsedNote, type SourceRange } from '../../notes/markdown/parsed-note.ts';
-import { ShownText } from '../../notes/markdown/shown-text.ts';
+import { diagramSourceOf } from '../../markdown/diagrams.ts';
+import { imageNodes, isAmong, kindOf, type NodeNames } from '../../markdown/node-kinds.ts';
+import { linkTextOf, ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
+import { ShownText } from '../../markdown/shown-text.ts';
 import { objectPlaceholder } from './plain-text.ts';
 
 export interface NoteCharacter extends SourceRange {

@@ -1,13 +1,13 @@
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { threadSplices } from '../../notes/text/comment-threads.ts';
 import { writeComment } from '../../notes/text/critic-marks.ts';
 import { finish } from '../../notes/text/finish.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { changeAt, readRewording, writeRewording } from '../../notes/text/suggestions.ts';
 import { isWellFormed } from '../../notes/text/unicode.ts';
-import { headlessEditor } from '../../notes/typing/headless-editor.ts';
-import { passageIn, placeNear } from '../../notes/typing/passages.ts';
+import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
+import { passageIn, placeNear } from '../../markdown/typing/passages.ts';
 import { excerptAround } from './excerpts.ts';
 import type { NoteText } from './note-text.ts';
 import { addsOnlyComments } from './review-edit.ts';

@@ -7,8 +7,8 @@
  */
 import type { ReviewSummary } from '../../api/import-export/word-import.ts';
 import type { ClosedThreadLine } from '../../api/notes/threads.ts';
-import { commentedNote } from '../../notes/markdown/only-comments.ts';
-import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
+import { commentedNote } from '../../markdown/only-comments.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { BareText } from '../../notes/text/bare-text.ts';
 import { numbering, replySplices } from '../../notes/text/comment-threads.ts';
 import { writeComment } from '../../notes/text/critic-marks.ts';

@@ -1,6 +1,6 @@
 /** Quotes tracked changes in comments. Curly quotation marks keep such a comment from being read as a suggestion. */
-import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
-import type { PictureAddresses } from '../../notes/markdown/writing/write-runs.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { PictureAddresses } from '../../markdown/writing/write-runs.ts';
 import type { Attribution } from '../reader/document.ts';
 import { replacementOf, type TrackedChange } from './file-text.ts';
 import { marksOfRole, splitIntoLines, writeFragment } from './new-text.ts';

@@ -1,6 +1,6 @@
 /** Guarantees that importing a review never changes the text of a note. The functions yield, so that a member stays responsive. */
 import { ChangeSet, Text } from '@codemirror/state';
-import { differsOnlyInComments } from '../../notes/markdown/only-comments.ts';
+import { differsOnlyInComments } from '../../markdown/only-comments.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { diffText } from '../../notes/text/text-diff.ts';

@@ -1,5 +1,5 @@
 /** Writes the marks of new threads and replies into a note that may already have others. */
-import type { SourceRange } from '../../notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { BareText } from '../../notes/text/bare-text.ts';
 import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';

@@ -4,13 +4,13 @@
  */
 import type { SyntaxNode } from '@lezer/common';
 import { CheckBox, Paragraph, type IParagraphOptions, type ParagraphChild, type Table } from 'docx';
-import { calloutToneOf, type CalloutTone } from '../../notes/markdown/callouts.ts';
-import { diagramSourceOf } from '../../notes/markdown/diagrams.ts';
-import { directionOf, type Direction } from '../../notes/markdown/direction.ts';
-import { codeOf, directedTextOf, showsProperties, usedDefinitionsOf } from '../../notes/markdown/exported-parts.ts';
-import { isPlacedAt, nameOf, nodeKinds, type NodeNameAt } from '../../notes/markdown/node-kinds.ts';
-import { isFirstBlock } from '../../notes/markdown/parsed-note.ts';
-import { ShownText } from '../../notes/markdown/shown-text.ts';
+import { calloutToneOf, type CalloutTone } from '../../markdown/callouts.ts';
+import { diagramSourceOf } from '../../markdown/diagrams.ts';
+import { directionOf, type Direction } from '../../markdown/direction.ts';
+import { codeOf, directedTextOf, showsProperties, usedDefinitionsOf } from '../../markdown/exported-parts.ts';
+import { isPlacedAt, nameOf, nodeKinds, type NodeNameAt } from '../../markdown/node-kinds.ts';
+import { isFirstBlock } from '../../markdown/parsed-note.ts';
+import { ShownText } from '../../markdown/shown-text.ts';
 import type { TextSetting } from './inline-text.ts';
 import { deepestLevel, type ListNumbering } from './lists.ts';
 import type { NoteScope } from './note-scope.ts';

@@ -7,10 +7,10 @@ import {
   type ICommentOptions,
   type XmlComponent,
 } from 'docx';
-import { directionOf } from '../../notes/markdown/direction.ts';
-import { isAmong } from '../../notes/markdown/node-kinds.ts';
-import { isCriticMark, partsOfComment } from '../../notes/markdown/note-comments.ts';
-import type { ParsedNote } from '../../notes/markdown/parsed-note.ts';
+import { directionOf } from '../../markdown/direction.ts';
+import { isAmong } from '../../markdown/node-kinds.ts';
+import { isCriticMark, partsOfComment } from '../../markdown/note-comments.ts';
+import type { ParsedNote } from '../../markdown/parsed-note.ts';
 import { threadsOf } from '../../notes/text/comment-threads.ts';
 import { criticMarkAt, type CriticMark, type NoteComment } from '../../notes/text/critic-marks.ts';
 import { suggestionsAmong } from '../../notes/text/suggestions.ts';

@@ -3,8 +3,8 @@
  * any footnote creates one. A definition without such a reference is left in place in the text.
  */
 import { Paragraph, type NoteContent, type Table } from 'docx';
-import { isAmong, type NodeNames } from '../../notes/markdown/node-kinds.ts';
-import type { ParsedNote } from '../../notes/markdown/parsed-note.ts';
+import { isAmong, type NodeNames } from '../../markdown/node-kinds.ts';
+import type { ParsedNote } from '../../markdown/parsed-note.ts';
 
 export const footnoteNodes: NodeNames = ['FootnoteDefinition', 'InlineFootnote'];
 

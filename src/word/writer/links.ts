@@ -1,8 +1,8 @@
 import { Bookmark } from 'docx';
-import { completeAddress, isOpenable } from '../../notes/markdown/addresses.ts';
-import { maxTotalAddressLength } from '../../notes/markdown/exported-parts.ts';
-import type { ParsedNote } from '../../notes/markdown/parsed-note.ts';
-import { findPlace, placesOf, type LinkPlace } from '../../notes/markdown/places.ts';
+import { completeAddress, isOpenable } from '../../markdown/addresses.ts';
+import { maxTotalAddressLength } from '../../markdown/exported-parts.ts';
+import type { ParsedNote } from '../../markdown/parsed-note.ts';
+import { findPlace, placesOf, type LinkPlace } from '../../markdown/places.ts';
 import { titleKey, type NoteLink } from '../../notes/text/tags-and-links.ts';
 import type { WordSource } from '../types.ts';
 import type { HyperlinkTarget } from './runs.ts';

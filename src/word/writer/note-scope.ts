@@ -1,4 +1,4 @@
-import type { ParsedNote } from '../../notes/markdown/parsed-note.ts';
+import type { ParsedNote } from '../../markdown/parsed-note.ts';
 import type { WordLossKind } from '../types.ts';
 import type { DocumentAnnotations } from './annotations.ts';
 import type { CommentAnchors } from './comments.ts';

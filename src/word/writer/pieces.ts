@@ -1,6 +1,6 @@
 /** The content of a paragraph as plain data, so that two wordings can be compared before they become runs. */
 import { ImportedXmlComponent, type ParagraphChild, type XmlComponent } from 'docx';
-import type { Direction } from '../../notes/markdown/direction.ts';
+import type { Direction } from '../../markdown/direction.ts';
 import type { CommentSignature } from '../../notes/text/critic-marks.ts';
 import { objectPlaceholder } from '../review/plain-text.ts';
 import type { NoteScope } from './note-scope.ts';

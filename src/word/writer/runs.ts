@@ -8,7 +8,7 @@ import {
   type IRunPropertiesOptions,
   type ParagraphChild,
 } from 'docx';
-import { hasRightToLeft, directionalRunsOf, type Direction } from '../../notes/markdown/direction.ts';
+import { hasRightToLeft, directionalRunsOf, type Direction } from '../../markdown/direction.ts';
 
 export type RunFormat = IRunPropertiesOptions;
 export type HyperlinkTarget = { readonly address: string } | { readonly bookmark: string };

@@ -3,7 +3,7 @@
  * theme.
  */
 import type { IBorderOptions, IShadingAttributesProperties, IStylesOptions } from 'docx';
-import type { CalloutTone } from '../../notes/markdown/callouts.ts';
+import type { CalloutTone } from '../../markdown/callouts.ts';
 
 /** A4 with margins of 20 mm. Word measures in twips, which are 1/20 of a point. */
 export const page = {

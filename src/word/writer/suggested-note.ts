@@ -4,10 +4,10 @@
  */
 import { ChangeSet, Text } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, isPlacedAt, nameOf } from '../../notes/markdown/node-kinds.ts';
-import { ParsedNote, type SourceRange } from '../../notes/markdown/parsed-note.ts';
-import { ShownText } from '../../notes/markdown/shown-text.ts';
-import { acceptSuggestions } from '../../notes/review/acceptance.ts';
+import { isAmong, isPlacedAt, nameOf } from '../../markdown/node-kinds.ts';
+import { ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
+import { ShownText } from '../../markdown/shown-text.ts';
+import { acceptSuggestions } from '../../markdown/review/acceptance.ts';
 import type { CommentThread } from '../../notes/text/comment-threads.ts';
 import { acceptableAmong, type Suggestion } from '../../notes/text/suggestions.ts';
 

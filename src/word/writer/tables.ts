@@ -1,7 +1,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { Paragraph, Table, TableCell, TableRow, type IParagraphOptions } from 'docx';
-import type { Direction } from '../../notes/markdown/direction.ts';
-import { columnsOf, type Alignment, type TableColumn } from '../../notes/markdown/table-columns.ts';
+import type { Direction } from '../../markdown/direction.ts';
+import { columnsOf, type Alignment, type TableColumn } from '../../markdown/table-columns.ts';
 import type { NoteScope } from './note-scope.ts';
 import { colours, hairline, shadingOf, styleIds, tableFontPoints, textWidthTwips } from './styles.ts';
 

@@ -1,6 +1,6 @@
 /** Writes the text of a block with its suggestions as tracked changes. */
 import type { SyntaxNode } from '@lezer/common';
-import type { ShownText } from '../../notes/markdown/shown-text.ts';
+import type { ShownText } from '../../markdown/shown-text.ts';
 import type { CommentSignature } from '../../notes/text/critic-marks.ts';
 import type { Suggestion } from '../../notes/text/suggestions.ts';
 import { wordDifferences, type Difference } from '../../notes/text/word-diff.ts';

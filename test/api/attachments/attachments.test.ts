@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { attachmentsIn, fileMarkdown, savedFileName, typeOfFile } from '../../../src/api/attachments/attachments.ts';
 import { isProgram, shownTypeOf } from '../../../src/api/attachments/file-kinds.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 
 const named = (type: string): string => `${'0'.repeat(64)}.${type}`;
 

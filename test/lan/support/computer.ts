@@ -6,7 +6,7 @@ import path from 'node:path';
 import { expect } from 'vitest';
 import { onPath, outputDirectory } from '../../../build/project.ts';
 import { findProgram, powerShell } from '../../../build/runtime/test-programs.ts';
-import type { Ended } from '../../command/support/shell.ts';
+import type { Ended } from '../../cli/support/shell.ts';
 import { memberNode } from '../../member/support/harness.ts';
 import { sessionLoops, ShellSession } from './shell-session.ts';
 import type { Machine } from './virtual-network.ts';

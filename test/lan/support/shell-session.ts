@@ -2,7 +2,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import type { Ended } from '../../command/support/shell.ts';
+import type { Ended } from '../../cli/support/shell.ts';
 
 /**
  * The loops that a shell runs for a `ShellSession`. Command lines arrive on file descriptor 3, so that no command can

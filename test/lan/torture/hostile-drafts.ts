@@ -1,9 +1,9 @@
 import { Text } from '@codemirror/state';
 import { decodeDraftMessage, encodeDraftMessage } from '../../../src/member/cluster/drafts/draft-codec.ts';
 import type { PeerFrame } from '../../../src/network/types.ts';
-import { DraftLink } from '../../../src/notes/drafts/link.ts';
-import { groupCount, type DraftEdit, type DraftMessage } from '../../../src/notes/drafts/messages.ts';
-import { versionId } from '../../../src/notes/drafts/version-id.ts';
+import { DraftLink } from '../../../src/sync/drafts/link.ts';
+import { groupCount, type DraftEdit, type DraftMessage } from '../../../src/sync/drafts/messages.ts';
+import { versionId } from '../../../src/sync/drafts/version-id.ts';
 import { logWriter, type VersionVector, type Stamp } from '../../../src/notes/stamps/version-vector.ts';
 import { stampWhole, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';

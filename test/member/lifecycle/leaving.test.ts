@@ -12,7 +12,7 @@ import { DiskWait } from '../../../src/member/disk/disk-wait.ts';
 import { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import { defaultSnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import type { JoinAnswer } from '../../../src/network/types.ts';
-import { NoteSession } from '../../../src/notes/session/note-session.ts';
+import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asMemberId, asSequence, asTerm } from '../../../src/raft/types.ts';

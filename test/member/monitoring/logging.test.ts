@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { Shell } from '../../command/support/shell.ts';
+import { Shell } from '../../cli/support/shell.ts';
 import { Laptops } from '../support/harness.ts';
 import { writeNote } from '../support/notes.ts';
 

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { attachmentsIn } from '../../../src/api/attachments/attachments.ts';
 import { reviewEdit, type EditReview } from '../../../src/member/visitors/rights/edit-review.ts';
-import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
-import { isWithin } from '../../../src/notes/markdown/tags/tag-names.ts';
-import { TagReader } from '../../../src/notes/markdown/tags/tag-reader.ts';
+import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+import { isWithin } from '../../../src/markdown/tags/tag-names.ts';
+import { TagReader } from '../../../src/markdown/tags/tag-reader.ts';
 import { keepsSurrogatePairs } from '../../../src/notes/text/unicode.ts';
 import { limits } from '../../../src/notes/types.ts';
 

@@ -3,17 +3,17 @@ import { expect, it } from 'vitest';
 import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
 import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
 import { commentHashes } from '../../../src/member/cluster/catalog/comment-hashes.ts';
-import { withSpelledOutComments } from '../../../src/notes/markdown/note-comments.ts';
-import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { placesOf } from '../../../src/notes/markdown/places.ts';
-import { SearchedText } from '../../../src/notes/search/searched-text.ts';
-import { sieveParts, WordSieve } from '../../../src/notes/search/word-sieve.ts';
+import { withSpelledOutComments } from '../../../src/markdown/note-comments.ts';
+import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { placesOf } from '../../../src/markdown/places.ts';
+import { SearchedText } from '../../../src/search/searched-text.ts';
+import { sieveParts, WordSieve } from '../../../src/search/word-sieve.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
 import { previewOf } from '../../../src/notes/state/note.ts';
 import { criticMarksIn, writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { diffText } from '../../../src/notes/text/text-diff.ts';
-import { editorText } from '../markdown/support/seen-text.ts';
+import { editorText } from '../../markdown/support/seen-text.ts';
 
 const by = (name: string, text: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);

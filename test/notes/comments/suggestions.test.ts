@@ -1,8 +1,8 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { acceptSuggestions } from '../../../src/notes/review/acceptance.ts';
+import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { acceptSuggestions } from '../../../src/markdown/review/acceptance.ts';
 import { threadsOf } from '../../../src/notes/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { rebaseOver } from '../../../src/notes/text/rebase.ts';

@@ -4,9 +4,9 @@ import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { begin, cardTexts, edit, remove, resolve, say } from '../../renderer/editor/support/commenting.ts';
 import { Keyboard, stopTheClock } from '../../renderer/editor/support/keyboard.ts';
-import { Office } from '../laptop/support/office.ts';
-import type { TestLaptop } from '../laptop/support/test-laptop.ts';
-import { editorText } from '../markdown/support/seen-text.ts';
+import { Office } from '../../sync/laptop/support/office.ts';
+import type { TestLaptop } from '../../sync/laptop/support/test-laptop.ts';
+import { editorText } from '../../markdown/support/seen-text.ts';
 import { note } from '../support/commands.ts';
 
 stopTheClock();

@@ -1,6 +1,6 @@
 /** Prints the bytes retained per edit. Needs a fresh process with `--expose-gc`. */
 import { ChangeSet, Text } from '@codemirror/state';
-import { LocalDocument } from '../../../src/notes/session/local-document.ts';
+import { LocalDocument } from '../../../src/sync/session/local-document.ts';
 import { machineWithNote } from '../support/commands.ts';
 
 // The text stays one character long, so any growth is due to the edits.

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { rulesOf, supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
-import { NoteSession } from '../../../src/notes/session/note-session.ts';
+import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { stepsBack } from '../../../src/notes/revisions/versions.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';

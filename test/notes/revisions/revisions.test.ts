@@ -1,11 +1,11 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { NoteSession } from '../../../src/notes/session/note-session.ts';
+import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { describeRevision } from '../../../src/notes/history/describe-revision.ts';
 import { stepsBack } from '../../../src/notes/revisions/versions.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { comment } from '../review/support/reports.ts';
+import { comment } from '../../markdown/review/support/reports.ts';
 import { type Machine, machineWithNote, note } from '../support/commands.ts';
 
 const startMs = Date.UTC(2026, 0);

@@ -4,7 +4,7 @@ import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
-import { changesOf, editBy, type Change } from '../merging/apart.ts';
+import { changesOf, editBy, type Change } from '../../merge/apart.ts';
 import { machineWithNote, note, type Machine } from '../support/commands.ts';
 
 function bring(machine: Machine, change: Change, kind: 'writing' | 'retag'): void {

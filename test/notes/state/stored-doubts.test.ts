@@ -3,7 +3,7 @@ import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import type { Outcome } from '../../../src/notes/types.ts';
-import { edited, merge } from '../merging/apart.ts';
+import { edited, merge } from '../../merge/apart.ts';
 import { machineWithNote, note, type Machine } from '../support/commands.ts';
 
 /** Proposes a merge of two drafts that has one merge warning. `alter` simulates a modified app. */

@@ -1,9 +1,9 @@
 import { ChangeSet, EditorState } from '@codemirror/state';
 import type { ChangeSpec, Text } from '@codemirror/state';
 import { confirmOwn, progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
-import { NoteSession } from '../../../src/notes/session/note-session.ts';
-import type { DocumentChange } from '../../../src/notes/session/document-change.ts';
-import type { LostEdits } from '../../../src/notes/session/saved-session.ts';
+import { NoteSession } from '../../../src/sync/session/note-session.ts';
+import type { DocumentChange } from '../../../src/sync/session/document-change.ts';
+import type { LostEdits } from '../../../src/sync/session/saved-session.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import type { Random } from './random.ts';

@@ -2,8 +2,8 @@ import { Text } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fold, unfoldRange } from '../../../src/notes/text/fold.ts';
-import { FoldedText } from '../../../src/notes/search/folded-text.ts';
-import { SearchCache } from '../../../src/notes/search/search-cache.ts';
+import { FoldedText } from '../../../src/search/folded-text.ts';
+import { SearchCache } from '../../../src/search/search-cache.ts';
 import { finished } from '../../../src/notes/state/state-digest.ts';
 
 /** The part of a text that a word matches. */

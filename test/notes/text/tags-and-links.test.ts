@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { noteLinkAt, titleInLink, titleKey, withParentTags } from '../../../src/notes/text/tags-and-links.ts';
 
 it.each([

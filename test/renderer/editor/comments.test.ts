@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { reopenThread } from '../../../renderer/editor/comments/reopen-thread.ts';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
-import { partsOfComment } from '../../../src/notes/markdown/note-comments.ts';
+import { partsOfComment } from '../../../src/markdown/note-comments.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { randomNote } from '../../notes/markdown/support/random-notes.ts';
-import { editorText } from '../../notes/markdown/support/seen-text.ts';
+import { randomNote } from '../../markdown/support/random-notes.ts';
+import { editorText } from '../../markdown/support/seen-text.ts';
 import {
   begin,
   cardTexts,

@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { rangeBelow } from '../../../renderer/editor/outline/sections.ts';
-import { noteParser } from '../../../src/notes/markdown/grammar/note-parser.ts';
+import { noteParser } from '../../../src/markdown/grammar/note-parser.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
 stopTheClock();

@@ -1,4 +1,4 @@
-/** Runs the examples in the editor's comments. `src/notes/typing/keep-marks.ts` explains their format. */
+/** Runs the examples in the editor's comments. `src/markdown/typing/keep-marks.ts` explains their format. */
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -9,7 +9,7 @@ stopTheClock();
 const folder = path.join(import.meta.dirname, '../../..');
 
 /** Collect every line with a cursor and an arrow, so that a malformed example fails instead of being skipped. */
-const examples = globSync('{renderer/editor,src/notes/typing}/**/*.ts', { cwd: folder }).flatMap((file) =>
+const examples = globSync('{renderer/editor,src/markdown/typing}/**/*.ts', { cwd: folder }).flatMap((file) =>
   readFileSync(path.join(folder, file), 'utf8')
     .split('\n')
     .filter((line) => line.includes('‸') && line.includes('→'))

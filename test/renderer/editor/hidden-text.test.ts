@@ -4,7 +4,7 @@ import { foldedRanges } from '@codemirror/language';
 import { Transaction } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import { expect, it } from 'vitest';
-import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { fixedSeed } from '../../seeded-random.ts';
 import { commands, FullKeyboard } from './support/every-command.ts';
 import type { Sight } from './support/hidden-text-faults.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Content } from '../../../src/notes/markdown/writing/content.ts';
+import type { Content } from '../../../src/markdown/writing/content.ts';
 import { pictureFiles } from '../../../renderer/editor/paste/html/picture-files.ts';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
 

@@ -5,7 +5,7 @@ import { insertBlock, quote } from '../../../renderer/editor/commands/formatting
 import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
 import { beginComposition } from '../../../renderer/editor/marks/composition.ts';
 import { progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
-import { completeAddress } from '../../../src/notes/markdown/addresses.ts';
+import { completeAddress } from '../../../src/markdown/addresses.ts';
 import { hasLostCell } from '../../../renderer/editor/tables/lost-cell.ts';
 import { runTableCommand, tableCommandsAt } from '../../../renderer/editor/tables/table-commands.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';

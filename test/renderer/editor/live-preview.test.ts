@@ -2,7 +2,7 @@ import { EditorState, RangeSet } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
-import { decorationsOf } from '../../notes/markdown/support/seen-text.ts';
+import { decorationsOf } from '../../markdown/support/seen-text.ts';
 
 const stateOf = (doc: string, cursor = 0): EditorState =>
   EditorState.create({ doc, selection: { anchor: cursor }, extensions: noteLanguage() });

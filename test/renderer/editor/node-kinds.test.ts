@@ -3,14 +3,14 @@ import { CompletionContext, type CompletionSource } from '@codemirror/autocomple
 import { describe, expect, it } from 'vitest';
 import { misspellingsIn } from '../../../renderer/editor/spelling/misspellings.ts';
 import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
-import { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
-import { agendaInSteps } from '../../../src/notes/markdown/agenda/note-agenda.ts';
-import { bodyParser } from '../../../src/notes/markdown/grammar/note-parser.ts';
-import { nodeKinds, type NodeName } from '../../../src/notes/markdown/node-kinds.ts';
-import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
+import { agendaInSteps } from '../../../src/markdown/agenda/note-agenda.ts';
+import { bodyParser } from '../../../src/markdown/grammar/note-parser.ts';
+import { nodeKinds, type NodeName } from '../../../src/markdown/node-kinds.ts';
+import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { finished } from '../../../src/notes/state/state-digest.ts';
-import { isLiteralAt } from '../../../src/notes/typing/nodes.ts';
+import { isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
 stopTheClock();
@@ -125,7 +125,7 @@ it.each([
 
 it('the code names only nodes that exist, and matches none with a pattern', () => {
   const files = globSync([
-    'src/notes/{markdown,search}/**/*.ts',
+    'src/{markdown,search}/**/*.ts',
     'src/member/files/**/*.ts',
     'renderer/editor/**/*.ts',
   ]);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Content } from '../../../src/notes/markdown/writing/content.ts';
+import type { Content } from '../../../src/markdown/writing/content.ts';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
 import { dropPosition } from '../../../renderer/editor/paste/drop-position.ts';
 import { insertPasted } from '../../../renderer/editor/paste/insertion.ts';

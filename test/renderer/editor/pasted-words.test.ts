@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
 import { fixedSeed, seededRandom } from '../../seeded-random.ts';
 
 const firstSeed = fixedSeed(1);

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { ChangesOfOthers } from '../../../renderer/screens/shared/differences/changes-of-others.ts';
 import { wordDifferences } from '../../../src/notes/text/word-diff.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { randomlyEdited, randomReport, withThreads } from '../../notes/review/support/reports.ts';
+import { randomlyEdited, randomReport, withThreads } from '../../markdown/review/support/reports.ts';
 import { seeds } from '../../seeded-random.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { readWordLists } from '../../../build/bundles/word-lists.ts';
 import { Dictionary } from '../../../renderer/editor/spelling/dictionary.ts';
 import { misspellingsIn } from '../../../renderer/editor/spelling/misspellings.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 
 const dictionary = new Dictionary(await readWordLists());
 

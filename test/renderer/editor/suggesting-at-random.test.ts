@@ -1,8 +1,8 @@
 /** Sends the same random keys to an editor that edits and to one that suggests. */
 import { expect, it } from 'vitest';
 import { publish } from '../../../renderer/editor/suggesting/mode-commands.ts';
-import { ParsedNote, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/markdown/shown-text.ts';
 import { BareText } from '../../../src/notes/text/bare-text.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';

@@ -6,7 +6,7 @@ import { activeField, cardsOf } from '../../../renderer/editor/comments/threads.
 import type { UnsentComment } from '../../../src/api/notes/unsent.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { randomlyEdited, randomReport } from '../../notes/review/support/reports.ts';
+import { randomlyEdited, randomReport } from '../../markdown/review/support/reports.ts';
 import { seeds } from '../../seeded-random.ts';
 import { begin, cardTexts, say, send, write } from './support/commenting.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';

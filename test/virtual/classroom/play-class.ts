@@ -1,5 +1,5 @@
 import assert from 'node:assert';
-import type { NoteSession } from '../../../src/notes/session/note-session.ts';
+import type { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { languages, ProseTypist } from '../stalls/prose-typist.ts';
 import type { Laptop } from '../support/laptop.ts';

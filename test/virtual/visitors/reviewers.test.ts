@@ -1,14 +1,14 @@
 import { ChangeSet, Text, type ChangeSpec } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import type { Change, VisitAccess } from '../../../src/api/contract.ts';
-import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
-import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
-import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
+import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { BareText } from '../../../src/notes/text/bare-text.ts';
 import { marksOfPlace, threadSplices, threadsOf } from '../../../src/notes/text/comment-threads.ts';
 import { newThreadId, withoutCriticMarks, writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
-import { editorText } from '../../notes/markdown/support/seen-text.ts';
+import { editorText } from '../../markdown/support/seen-text.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
 import { sharedWork } from './scene.ts';
 

@@ -1,5 +1,5 @@
-import { commentedNote } from '../../../src/notes/markdown/only-comments.ts';
-import { acceptSuggestions } from '../../../src/notes/review/acceptance.ts';
+import { commentedNote } from '../../../src/markdown/only-comments.ts';
+import { acceptSuggestions } from '../../../src/markdown/review/acceptance.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { finish } from '../../../src/notes/text/finish.ts';
 import { suggestionsAmong } from '../../../src/notes/text/suggestions.ts';

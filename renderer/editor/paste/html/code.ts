@@ -1,5 +1,5 @@
 /** Reads a block of code, without the buttons, titles and line numbers that pages put around it. */
-import type { Block } from '../../../../src/notes/markdown/writing/content.ts';
+import type { Block } from '../../../../src/markdown/writing/content.ts';
 import { attribute, childrenOf, classesOf, find, isElement, textOf, type HtmlElement } from './elements.ts';
 
 export function codeOf(frame: HtmlElement): Block {

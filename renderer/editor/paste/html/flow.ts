@@ -1,4 +1,4 @@
-import { lineBreak, type Block, type Look, type Run } from '../../../../src/notes/markdown/writing/content.ts';
+import { lineBreak, type Block, type Look, type Run } from '../../../../src/markdown/writing/content.ts';
 
 /** Email clients write each line as a `div`. Consecutive lines form one paragraph. */
 export type Border = 'paragraph' | 'line';

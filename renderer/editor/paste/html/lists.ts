@@ -1,5 +1,5 @@
 /** Reads list markers, which every app encodes differently. */
-import type { Item } from '../../../../src/notes/markdown/writing/content.ts';
+import type { Item } from '../../../../src/markdown/writing/content.ts';
 import { attribute, childrenOf, classesOf, find, integer, textOf, type HtmlElement } from './elements.ts';
 import type { Style } from './styles.ts';
 

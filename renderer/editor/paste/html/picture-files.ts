@@ -1,5 +1,5 @@
 /** Extracts the data of pasted images. The app never fetches a URL or reads a path that the clipboard names. */
-import type { Picture } from '../../../../src/notes/markdown/writing/content.ts';
+import type { Picture } from '../../../../src/markdown/writing/content.ts';
 
 /** Word's HTML refers to temporary files, whose contents appear in the same order in its RTF. */
 export function pictureFiles(pictures: readonly Picture[], rtf: string): Map<Picture, Uint8Array<ArrayBuffer>> {

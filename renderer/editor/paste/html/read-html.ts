@@ -1,8 +1,8 @@
 /** Interprets clipboard HTML as a browser would display it. */
 import { followsReference, hasWriterComments, isFootnoteNumber, isOfficeComment } from './annotations.ts';
 import { codeOf } from './code.ts';
-import type { Block, Content, Look, Loss, Picture, Run } from '../../../../src/notes/markdown/writing/content.ts';
-import { nestItems, openableAddress } from '../../../../src/notes/markdown/writing/content.ts';
+import type { Block, Content, Look, Loss, Picture, Run } from '../../../../src/markdown/writing/content.ts';
+import { nestItems, openableAddress } from '../../../../src/markdown/writing/content.ts';
 import { attribute, childrenOf, classesOf, integer, isElement, parseHtml, textOf } from './elements.ts';
 import type { HtmlElement, HtmlNode } from './elements.ts';
 import { Flow, type Border } from './flow.ts';

@@ -1,5 +1,5 @@
 /** Reads text formatting from tags and CSS. Google Docs uses only inline styles, while Excel and Pages use classes. */
-import type { Mark } from '../../../../src/notes/markdown/writing/content.ts';
+import type { Mark } from '../../../../src/markdown/writing/content.ts';
 import { attribute, childrenOf, classesOf, textOf, type HtmlElement } from './elements.ts';
 
 export type Style = ReadonlyMap<string, string>;

@@ -2,8 +2,8 @@
  * Lays out a table's cells in a grid. Markdown has no merged cells, so a merged cell's content goes in its top-left
  * slot.
  */
-import { tableLimits } from '../../../../src/notes/markdown/grammar/tables.ts';
-import type { ColumnAlignment, Block, CellContent, Table } from '../../../../src/notes/markdown/writing/content.ts';
+import { tableLimits } from '../../../../src/markdown/grammar/tables.ts';
+import type { ColumnAlignment, Block, CellContent, Table } from '../../../../src/markdown/writing/content.ts';
 import { attribute, childrenOf, find, integer, type HtmlElement } from './elements.ts';
 
 export interface CellReader {

@@ -14,10 +14,10 @@ import {
 } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { attachmentsIn } from '../../../../src/api/attachments/attachments.ts';
-import { labelsOf } from '../../../../src/notes/markdown/labels.ts';
-import { ParsedNote, type SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
+import { labelsOf } from '../../../../src/markdown/labels.ts';
+import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
 import { editsOf, isBareCopy } from '../../comments/bare-copy.ts';
-import { contains } from '../../../../src/notes/typing/nodes.ts';
+import { contains } from '../../../../src/markdown/typing/nodes.ts';
 import { wholeTree } from '../../syntax/whole-tree.ts';
 import { readPassage, recordCopy, type ClipboardData, type CopiedPassage, type NoteOrigin } from './copied-passage.ts';
 import { linksToSource } from './heading-links.ts';

@@ -1,10 +1,10 @@
 /** Records what copied text refers to elsewhere in its note. The plain text on the clipboard remains exactly the selection. */
 import type { EditorState } from '@codemirror/state';
 import { attachmentsIn } from '../../../../src/api/attachments/attachments.ts';
-import { definitionsByKey, definitionsNeededBy, labelsOf } from '../../../../src/notes/markdown/labels.ts';
-import { ParsedNote, type SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
+import { definitionsByKey, definitionsNeededBy, labelsOf } from '../../../../src/markdown/labels.ts';
+import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-import { contains } from '../../../../src/notes/typing/nodes.ts';
+import { contains } from '../../../../src/markdown/typing/nodes.ts';
 import { wholeTree } from '../../syntax/whole-tree.ts';
 import { mayHaveHeadingLinks } from './heading-links.ts';
 

@@ -1,8 +1,8 @@
 /** Links to a heading or block of the same note: `[[#Costs]]` and `[the costs](#costs)`. */
 import type { ChangeSpec } from '@codemirror/state';
-import { linkTextOf, type ParsedNote, type SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
-import { findPlace, placeInAddress, placesOf } from '../../../../src/notes/markdown/places.ts';
-import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
+import { linkTextOf, type ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { findPlace, placeInAddress, placesOf } from '../../../../src/markdown/places.ts';
+import { ShownText } from '../../../../src/markdown/shown-text.ts';
 import { mayHaveCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { titleInLink } from '../../../../src/notes/text/tags-and-links.ts';
 

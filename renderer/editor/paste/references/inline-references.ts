@@ -1,6 +1,6 @@
 import { ChangeSet, Text, type ChangeSpec } from '@codemirror/state';
-import { definitionsByKey, isFootnoteLabel, labelsOf } from '../../../../src/notes/markdown/labels.ts';
-import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { definitionsByKey, isFootnoteLabel, labelsOf } from '../../../../src/markdown/labels.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 
 /** Footnotes can refer to each other in a cycle. */
 const maxDepth = 2;

@@ -8,8 +8,8 @@ import {
   type DefinitionsByKey,
   type Label,
   type LabelDefinition,
-} from '../../../../src/notes/markdown/labels.ts';
-import { ParsedNote, type SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
+} from '../../../../src/markdown/labels.ts';
+import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
 
 interface PastedText {
   isPasted(range: SourceRange): boolean;

@@ -1,15 +1,15 @@
-import { escapeHtml } from '../../../../src/notes/markdown/html.ts';
+import { escapeHtml } from '../../../../src/markdown/html.ts';
 import {
   criticMarksOf,
   partsOfComment,
   passageText,
   type CommentPart,
-} from '../../../../src/notes/markdown/note-comments.ts';
-import type { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
+} from '../../../../src/markdown/note-comments.ts';
+import type { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../../src/markdown/shown-text.ts';
 import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
 import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
-import { completeAddress } from '../../../../src/notes/markdown/addresses.ts';
+import { completeAddress } from '../../../../src/markdown/addresses.ts';
 
 export interface CommentWords {
   readonly heading: string;

@@ -1,6 +1,6 @@
 /** Exports and prints the chosen notes, or all notes if `chosen` is null. */
 import { countDoubts, isUnsettled, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
-import { openQuestionsIn } from '../../../../src/notes/markdown/open-questions.ts';
+import { openQuestionsIn } from '../../../../src/markdown/open-questions.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';

@@ -1,6 +1,6 @@
-import { diagramSourcesIn } from '../../../../src/notes/markdown/diagrams.ts';
-import { escapeHtml } from '../../../../src/notes/markdown/html.ts';
-import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { diagramSourcesIn } from '../../../../src/markdown/diagrams.ts';
+import { escapeHtml } from '../../../../src/markdown/html.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { descriptionOf, problemSentence, type DiagramWords } from '../../../editor/diagrams/diagram-words.ts';
 import type { Drawing } from '../../../editor/diagrams/drawing.ts';
 import type { DiagramPainter } from '../../../editor/diagrams/painter.ts';

@@ -2,7 +2,7 @@
 import katex from 'katex';
 import 'katex/dist/katex.css';
 import rules from 'katex/dist/katex.min.css?raw';
-import { katexOptions } from '../../../../src/notes/markdown/formulas.ts';
+import { katexOptions } from '../../../../src/markdown/formulas.ts';
 
 const folder = '../../../../node_modules/katex/dist/';
 const fonts = import.meta.glob<string>('../../../../node_modules/katex/dist/fonts/*.woff2', {

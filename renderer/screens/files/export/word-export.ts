@@ -1,8 +1,8 @@
 /** Builds a Word file in the renderer, which can draw diagrams and convert pictures. Only load this file for an export. */
 import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
 import { diagramAddress } from '../../../../src/api/shell/diagram-address.ts';
-import { diagramSourcesIn } from '../../../../src/notes/markdown/diagrams.ts';
-import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { diagramSourcesIn } from '../../../../src/markdown/diagrams.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { readNotes, readPictures } from '../../../../src/word/read-source.ts';
 import {
   TooLargeForWordError,

@@ -1,7 +1,7 @@
 import english from '../../../../docs/guide.md?raw';
 import chinese from '../../../../docs/guide.zh-CN.md?raw';
-import { noteHtml, type HtmlTarget } from '../../../../src/notes/markdown/html.ts';
-import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { noteHtml, type HtmlTarget } from '../../../../src/markdown/html.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { standaloneHtml } from '../../files/export/note-markdown.ts';
 
 const guides = { en: english, 'zh-CN': chinese };

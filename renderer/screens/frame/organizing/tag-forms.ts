@@ -1,6 +1,6 @@
 /** The wording, validation and action of a tag dialog. */
 import type { TagBranch } from '../../../../src/api/contract.ts';
-import { isWithin, isWritableTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
+import { isWithin, isWritableTag } from '../../../../src/markdown/tags/tag-names.ts';
 import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { TagQuestion, TagsState } from '../../../state/organizing/tags-state.svelte.ts';

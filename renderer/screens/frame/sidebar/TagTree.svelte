@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { TagBranch } from '../../../../src/api/contract.ts';
-  import { isWithin, nestedTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
+  import { isWithin, nestedTag } from '../../../../src/markdown/tags/tag-names.ts';
   import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';

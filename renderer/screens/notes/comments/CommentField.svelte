@@ -1,6 +1,6 @@
 <!-- An auto-growing comment field and its buttons. Enter sends, and Shift+Enter inserts a line break. -->
 <script lang="ts">
-  import { suggestMentions } from '../../../../src/notes/markdown/agenda/mentions.ts';
+  import { suggestMentions } from '../../../../src/markdown/agenda/mentions.ts';
   import { pasteIntoField } from '../../../editor/paste/field-paste.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';

@@ -1,7 +1,7 @@
 <!-- A comment's plain text, with clickable URLs and highlighted mentions. -->
 <script lang="ts">
-  import { partsOfComment } from '../../../../src/notes/markdown/note-comments.ts';
-  import { completeAddress } from '../../../../src/notes/markdown/addresses.ts';
+  import { partsOfComment } from '../../../../src/markdown/note-comments.ts';
+  import { completeAddress } from '../../../../src/markdown/addresses.ts';
   import { useCommentHost } from './comment-host.ts';
 
   let { text, isShortened }: { text: string; isShortened: boolean } = $props();

@@ -1,6 +1,6 @@
 import { createContext } from 'svelte';
 import type { ClosedThreadLine } from '../../../../src/api/contract.ts';
-import type { GroupNames } from '../../../../src/notes/markdown/agenda/mentions.ts';
+import type { GroupNames } from '../../../../src/markdown/agenda/mentions.ts';
 import type { CommentSignature } from '../../../../src/notes/text/critic-marks.ts';
 import type { Person } from '../../../ui/people/person.ts';
 

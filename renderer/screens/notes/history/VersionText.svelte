@@ -2,7 +2,7 @@
 <script lang="ts">
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
-  import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
+  import { withSpelledOutComments } from '../../../../src/markdown/note-comments.ts';
   import type { Difference } from '../../../../src/notes/text/word-diff.ts';
   import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';

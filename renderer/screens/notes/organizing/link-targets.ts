@@ -1,5 +1,5 @@
-import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
-import { findPlace, placesOf } from '../../../../src/notes/markdown/places.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
+import { findPlace, placesOf } from '../../../../src/markdown/places.ts';
 import { titleKey, type NoteLink } from '../../../../src/notes/text/tags-and-links.ts';
 import type { LinkTargets } from '../../../editor/preview/note-links.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';

@@ -1,12 +1,12 @@
 /** Tracks other people's changes to an open note, and restores the earlier text on request. */
 import { isolateHistory } from '@codemirror/commands';
 import { ChangeSet, Transaction, type Text, type TransactionSpec } from '@codemirror/state';
-import { aroundComments } from '../../../../src/notes/review/around-comments.ts';
+import { aroundComments } from '../../../../src/markdown/review/around-comments.ts';
 import { BareText } from '../../../../src/notes/text/bare-text.ts';
 import { mayHaveCriticMarks, withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import { wordDifferences, wordSplices, type Difference } from '../../../../src/notes/text/word-diff.ts';
-import { headlessEditor } from '../../../../src/notes/typing/headless-editor.ts';
+import { headlessEditor } from '../../../../src/markdown/typing/headless-editor.ts';
 import { restoreEvent } from '../../../editor/marks/hidden-text.ts';
 import { bareChanges, bareLines } from './bare-changes.ts';
 import { afterOwnEdit } from './own-edits.ts';

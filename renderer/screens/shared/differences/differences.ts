@@ -1,14 +1,14 @@
 import { Prec } from '@codemirror/state';
 import type { EditorState, Extension, Range, Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
-import type { SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
+import type { SourceRange } from '../../../../src/markdown/parsed-note.ts';
 import { hasWords } from '../../../../src/notes/text/tokens.ts';
 import { wordDifferences, type Difference } from '../../../../src/notes/text/word-diff.ts';
-import { frameAt } from '../../../../src/notes/typing/frames.ts';
-import { headlessEditor } from '../../../../src/notes/typing/headless-editor.ts';
-import { inlineTexts } from '../../../../src/notes/typing/inline-text.ts';
-import { contains } from '../../../../src/notes/typing/nodes.ts';
-import { pairsAround } from '../../../../src/notes/typing/pairs.ts';
+import { frameAt } from '../../../../src/markdown/typing/frames.ts';
+import { headlessEditor } from '../../../../src/markdown/typing/headless-editor.ts';
+import { inlineTexts } from '../../../../src/markdown/typing/inline-text.ts';
+import { contains } from '../../../../src/markdown/typing/nodes.ts';
+import { pairsAround } from '../../../../src/markdown/typing/pairs.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 
 const added = Decoration.mark({ tagName: 'ins' });

@@ -4,7 +4,7 @@ import { compareTasks } from '../../../api/notes/inbox-order.ts';
 import type { AddressedLine } from '../../../api/notes/inbox.ts';
 import type { MatchRange } from '../../../api/notes/notes.ts';
 import { Hasher, hashToHex } from '../../../notes/encoding/hash128.ts';
-import { GroupNames } from '../../../notes/markdown/agenda/mentions.ts';
+import { GroupNames } from '../../../markdown/agenda/mentions.ts';
 import {
   agendaInSteps,
   emptyAgenda,
@@ -12,8 +12,8 @@ import {
   type AgendaReader,
   type NoteAgenda,
   type NoteTask,
-} from '../../../notes/markdown/agenda/note-agenda.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+} from '../../../markdown/agenda/note-agenda.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { numbering } from '../../../notes/text/comment-threads.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';

@@ -1,8 +1,8 @@
 import type { LineOrigin } from '../../../api/notes/inbox.ts';
 import type { NoteLine } from '../../../api/notes/notes.ts';
 import type { NewMention } from '../../../api/shell/member-summary.ts';
-import type { AgendaReader } from '../../../notes/markdown/agenda/note-agenda.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { AgendaReader } from '../../../markdown/agenda/note-agenda.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';

@@ -1,4 +1,4 @@
-import { isReplaced } from '../../../notes/merging/words/likeness.ts';
+import { isReplaced } from '../../../merge/words/likeness.ts';
 
 export interface ComparedLine {
   /** Equal for lines with the same words and the same signature. */

@@ -2,8 +2,8 @@
 import type { Text } from '@codemirror/state';
 import crc32 from 'crc-32';
 import type { AddressedLine, ClosedThreadLine } from '../../../api/contract.ts';
-import type { AgendaReader } from '../../../notes/markdown/agenda/note-agenda.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { AgendaReader } from '../../../markdown/agenda/note-agenda.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import { lengthOfThreads } from '../../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { readComment } from '../../../notes/text/critic-marks.ts';

@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
-import { mayHaveMentionsOrComments } from '../../../notes/markdown/agenda/note-agenda.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { mayHaveMentionsOrComments } from '../../../markdown/agenda/note-agenda.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import { withoutCriticMarks } from '../../../notes/text/critic-marks.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { OwnLine } from './agenda.ts';

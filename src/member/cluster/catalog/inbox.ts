@@ -1,6 +1,6 @@
 import { compareMentions, compareTasks, inboxRows } from '../../../api/notes/inbox-order.ts';
 import type { InboxMention, InboxResults, InboxTask, LineOrigin, PartialList } from '../../../api/notes/inbox.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';

@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Documents } from '../editing/documents.ts';
 

@@ -1,6 +1,6 @@
 import { Text } from '@codemirror/state';
-import { hasMentionSign } from '../../../notes/markdown/agenda/mentions.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { hasMentionSign } from '../../../markdown/agenda/mentions.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import { noClosedThreads } from '../../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { criticMarksIn } from '../../../notes/text/critic-marks.ts';

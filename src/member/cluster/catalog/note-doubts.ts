@@ -1,5 +1,5 @@
 import type { DoubtLine, DoubtResults, DoubtSideLine } from '../../../api/notes/doubts.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import { carryDoubts, unseenDoubts } from '../../../notes/stamps/draft-doubts.ts';
 import { newNote } from '../../../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../../../notes/text/apply-changes.ts';

@@ -1,9 +1,9 @@
 import type { Text } from '@codemirror/state';
 import type { Backlink, MatchRange } from '../../../api/notes/notes.ts';
 import type { TagBranch, TagCount, TagResults } from '../../../api/notes/tags.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
-import { tagsAndLinksInSteps } from '../../../notes/markdown/note-contents.ts';
-import { hasTag } from '../../../notes/markdown/tags/tag-names.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
+import { tagsAndLinksInSteps } from '../../../markdown/note-contents.ts';
+import { hasTag } from '../../../markdown/tags/tag-names.ts';
 import { tagKey, titleKey, withParentTags } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';

@@ -1,7 +1,7 @@
 import type { Backlink } from '../../../api/notes/notes.ts';
-import { linkTitlesIn } from '../../../notes/markdown/link-titles.ts';
-import { tagsAndLinksInSteps, tagsAndLinksOf } from '../../../notes/markdown/note-contents.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { linkTitlesIn } from '../../../markdown/link-titles.ts';
+import { tagsAndLinksInSteps, tagsAndLinksOf } from '../../../markdown/note-contents.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { Applied } from '../../../notes/state/applied.ts';
 import { isByPerson, type LinksCommand } from '../../../notes/state/link-update.ts';
 import type { NoteDocument } from '../../../notes/state/notebook.ts';

@@ -1,9 +1,9 @@
 import type { SearchHit } from '../../../api/contract.ts';
-import { hasTag } from '../../../notes/markdown/tags/tag-names.ts';
-import { isEmptyQuery, plainQuery, queryWithOperators, type SearchQuery } from '../../../notes/search/query.ts';
-import { SearchCache } from '../../../notes/search/search-cache.ts';
-import { prepareSearch, searchNotes, type SearchableNote } from '../../../notes/search/search-notes.ts';
-import { wordRanges } from '../../../notes/search/words.ts';
+import { hasTag } from '../../../markdown/tags/tag-names.ts';
+import { isEmptyQuery, plainQuery, queryWithOperators, type SearchQuery } from '../../../search/query.ts';
+import { SearchCache } from '../../../search/search-cache.ts';
+import { prepareSearch, searchNotes, type SearchableNote } from '../../../search/search-notes.ts';
+import { wordRanges } from '../../../search/words.ts';
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Agenda } from './agenda.ts';

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { MatchRange, VersionLine } from '../../../api/contract.ts';
 import type { AuthorLine, LineAuthors } from '../../../api/notes/history.ts';
-import { restoredVersion } from '../../../notes/review/restored-version.ts';
+import { restoredVersion } from '../../../markdown/review/restored-version.ts';
 import { describeRevision } from '../../../notes/history/describe-revision.ts';
 import { Restorations } from '../../../notes/history/restorations.ts';
 import { canKeep } from '../../../notes/revisions/revisions.ts';

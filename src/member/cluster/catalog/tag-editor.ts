@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import type { TagChange, TagProgress } from '../../../api/notes/tags.ts';
-import { planTagEdit, type TagEdit } from '../../../notes/markdown/tags/tag-edits.ts';
-import { isWritableTag } from '../../../notes/markdown/tags/tag-names.ts';
+import { planTagEdit, type TagEdit } from '../../../markdown/tags/tag-edits.ts';
+import { isWritableTag } from '../../../markdown/tags/tag-names.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { lateSplices } from '../../../notes/text/late-changes.ts';
 import type { Splice } from '../../../notes/text/splices.ts';

@@ -1,4 +1,4 @@
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 
 /**

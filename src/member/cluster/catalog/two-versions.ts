@@ -1,7 +1,7 @@
 /** Lists the conflicts in the local texts. See `doubts.versions`. */
 import type { DoubtResults, TwoVersionsLine } from '../../../api/notes/doubts.ts';
-import { openVersionsIn } from '../../../notes/markdown/open-versions.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { openVersionsIn } from '../../../markdown/open-versions.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import { withoutCriticMarks, withoutCutComment } from '../../../notes/text/critic-marks.ts';
 import { versionAuthorOf } from '../../../notes/text/second-version.ts';
 import { wholePairsLength } from '../../../notes/text/unicode.ts';

@@ -1,6 +1,6 @@
 /** Encodes and decodes draft messages. Only their structure is validated here; the sync layer checks their meaning. */
 import { maxMembers, memberId } from '../../../network/codec/entry-codec.ts';
-import { groupCount, type DraftEdit, type DraftMessage, type NoteMessage } from '../../../notes/drafts/messages.ts';
+import { groupCount, type DraftEdit, type DraftMessage, type NoteMessage } from '../../../sync/drafts/messages.ts';
 import { stepRulesIn } from '../../../notes/stamps/steps.ts';
 import { isWriter } from '../../../notes/stamps/version-vector.ts';
 import { limits } from '../../../notes/types.ts';

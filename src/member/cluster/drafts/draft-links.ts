@@ -1,5 +1,5 @@
 import type { Network } from '../../../network/network.ts';
-import type { DraftMessage } from '../../../notes/drafts/messages.ts';
+import type { DraftMessage } from '../../../sync/drafts/messages.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { DecodeError } from '../../../wire/checks.ts';
 import type { LaptopClock } from '../../../system/clock.ts';

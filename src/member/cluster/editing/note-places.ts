@@ -1,7 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import type { NoteSelection } from '../../../api/contract.ts';
 import type { NotePlace } from '../../../network/types.ts';
-import { versionId } from '../../../notes/drafts/version-id.ts';
+import { versionId } from '../../../sync/drafts/version-id.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { mapSelection, type TextSelection } from '../../../notes/text/selections.ts';
 import type { MemberId } from '../../../raft/types.ts';

@@ -1,9 +1,9 @@
 /** Records the threads that an edit on this laptop closes. The records wait in the outbox with the edit, so this works offline. */
 import { ChangeSet, type Text } from '@codemirror/state';
 import { Hasher, hashToHex } from '../../../notes/encoding/hash128.ts';
-import type { DocumentChange } from '../../../notes/session/document-change.ts';
-import type { NoteSession } from '../../../notes/session/note-session.ts';
-import { pieceLength } from '../../../notes/session/waiting-commands.ts';
+import type { DocumentChange } from '../../../sync/session/document-change.ts';
+import type { NoteSession } from '../../../sync/session/note-session.ts';
+import { pieceLength } from '../../../sync/session/waiting-commands.ts';
 import { applyThreadChanges, lengthOfThreads } from '../../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { BareText } from '../../../notes/text/bare-text.ts';

@@ -1,6 +1,6 @@
-import type { LocalWrite } from '../../../notes/laptop/host.ts';
-import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
-import { appliedKey, encodeJson } from '../../../notes/session/outbox-records.ts';
+import type { LocalWrite } from '../../../sync/laptop/host.ts';
+import type { LocalNotes } from '../../../sync/laptop/local-notes.ts';
+import { appliedKey, encodeJson } from '../../../sync/session/outbox-records.ts';
 import type { EditOutbox } from '../../../storage/types.ts';
 import { diskAdvice, type Disk } from '../../disk/disk.ts';
 import { ApiError, messageOf } from '../../errors.ts';

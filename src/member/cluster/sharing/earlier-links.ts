@@ -1,5 +1,5 @@
 import type { Text } from '@codemirror/state';
-import { hadTagBefore } from '../../../notes/markdown/tags/earlier-reading.ts';
+import { hadTagBefore } from '../../../markdown/tags/earlier-reading.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';

@@ -1,6 +1,6 @@
 import { rulesOf } from '../../../notes/feature-levels.ts';
-import { asHeldId, heldPrefix } from '../../../notes/drafts/held-rescue.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { asHeldId, heldPrefix } from '../../../sync/drafts/held-rescue.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';

@@ -1,5 +1,5 @@
 import type { SharingReport } from '../../../network/types.ts';
-import { isAtTag } from '../../../notes/markdown/tags/tag-at-cursor.ts';
+import { isAtTag } from '../../../markdown/tags/tag-at-cursor.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { Documents } from '../editing/documents.ts';

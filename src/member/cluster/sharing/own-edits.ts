@@ -1,7 +1,7 @@
 import { ChangeSet, type Text } from '@codemirror/state';
-import { isAtTag } from '../../../notes/markdown/tags/tag-at-cursor.ts';
-import { isWithin } from '../../../notes/markdown/tags/tag-names.ts';
-import { writtenTags, type WrittenTag } from '../../../notes/markdown/tags/written-tags.ts';
+import { isAtTag } from '../../../markdown/tags/tag-at-cursor.ts';
+import { isWithin } from '../../../markdown/tags/tag-names.ts';
+import { writtenTags, type WrittenTag } from '../../../markdown/tags/written-tags.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { Emitter } from '../../shared/emitter.ts';

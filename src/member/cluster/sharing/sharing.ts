@@ -1,4 +1,4 @@
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';

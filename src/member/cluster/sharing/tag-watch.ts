@@ -1,5 +1,5 @@
 import type { Text } from '@codemirror/state';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { Timer } from '../../../system/clock.ts';
 import { Throttle } from '../../shared/emitter.ts';

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
-import { hasTag } from '../../../notes/markdown/tags/tag-names.ts';
-import { TagReader } from '../../../notes/markdown/tags/tag-reader.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { hasTag } from '../../../markdown/tags/tag-names.ts';
+import { TagReader } from '../../../markdown/tags/tag-reader.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';

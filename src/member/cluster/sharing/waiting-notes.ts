@@ -1,9 +1,9 @@
 import type { Text } from '@codemirror/state';
 import { tagQuietMs } from '../../../api/visits/visits.ts';
-import { isAtTag } from '../../../notes/markdown/tags/tag-at-cursor.ts';
-import { isWithin } from '../../../notes/markdown/tags/tag-names.ts';
-import { writtenTags } from '../../../notes/markdown/tags/written-tags.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { isAtTag } from '../../../markdown/tags/tag-at-cursor.ts';
+import { isWithin } from '../../../markdown/tags/tag-names.ts';
+import { writtenTags } from '../../../markdown/tags/written-tags.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';

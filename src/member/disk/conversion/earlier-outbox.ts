@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import type { ChangeSet } from '@codemirror/state';
 import { z } from 'zod';
-import type { PendingCommandsJson } from '../../../notes/session/listed-commands.ts';
-import { lostEdits } from '../../../notes/session/saved-session.ts';
-import { WaitingCommands } from '../../../notes/session/waiting-commands.ts';
+import type { PendingCommandsJson } from '../../../sync/session/listed-commands.ts';
+import { lostEdits } from '../../../sync/session/saved-session.ts';
+import { WaitingCommands } from '../../../sync/session/waiting-commands.ts';
 import { parseChangesOfAnyLength, sameChanges } from '../../../notes/text/change-json.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { exists } from '../../../storage/archive.ts';

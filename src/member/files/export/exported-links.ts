@@ -1,4 +1,4 @@
-import { ParsedNote } from '../../../notes/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../markdown/parsed-note.ts';
 import { systemClock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { referencesIn, type FileReference } from '../shared/references.ts';

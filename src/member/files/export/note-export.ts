@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import type { Results } from '../../../api/contract.ts';
 import { numbered } from '../../../api/files/file-names.ts';
 import { isUnsettled, type UnsettledNote } from '../../../api/import-export/open-questions.ts';
-import { openQuestionsIn } from '../../../notes/markdown/open-questions.ts';
+import { openQuestionsIn } from '../../../markdown/open-questions.ts';
 import { mayHaveCriticMarks } from '../../../notes/text/critic-marks.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { errorCode } from '../../../storage/errors.ts';

@@ -6,7 +6,7 @@
 import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
-import { signInWord } from '../../../notes/markdown/grammar/tag-spelling.ts';
+import { signInWord } from '../../../markdown/grammar/tag-spelling.ts';
 import { withSuffix } from '../../../notes/text/names.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { isNotionTable, withoutNotionIds } from './apps/notion.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { decodedAddress } from '../../../notes/markdown/places.ts';
+import { decodedAddress } from '../../../markdown/places.ts';
 
 const dataUrl = /\bdata:\w{1,20}\/(\w{1,12})[\w+.;=-]{0,100}(?:;base64,[\w+/=%-]+|,[^\s()"<>]+)/gi;
 const placeholders = /embedded\/[0-9a-f]{32}\/\w+\.\w+/g;

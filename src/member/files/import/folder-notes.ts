@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ImportPreview, ImportReport } from '../../../api/contract.ts';
 import { safeFileName } from '../../../api/files/file-names.ts';
-import { ParsedNote } from '../../../notes/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../markdown/parsed-note.ts';
 import { withSuffix } from '../../../notes/text/names.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { limits } from '../../../notes/types.ts';

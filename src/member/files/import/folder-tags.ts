@@ -1,6 +1,6 @@
 /** Raftpad has no folders, so an import can turn them into nested tags. */
-import { signInWord, tagAt } from '../../../notes/markdown/grammar/tag-spelling.ts';
-import { tagParagraph } from '../../../notes/markdown/tags/tag-edits.ts';
+import { signInWord, tagAt } from '../../../markdown/grammar/tag-spelling.ts';
+import { tagParagraph } from '../../../markdown/tags/tag-edits.ts';
 import { finished } from '../../../notes/state/state-digest.ts';
 
 const maxTagLength = 99;

@@ -6,8 +6,8 @@ import {
   fileMarkdown,
   isImageName,
 } from '../../../api/attachments/attachments.ts';
-import { ParsedNote, type SourceRange } from '../../../notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../notes/markdown/shown-text.ts';
+import { ParsedNote, type SourceRange } from '../../../markdown/parsed-note.ts';
+import { ShownText } from '../../../markdown/shown-text.ts';
 import { titleInLink, titleKey } from '../../../notes/text/tags-and-links.ts';
 import type { FileReference } from '../shared/references.ts';
 

@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';
 import type { ImportRemark } from '../../../api/contract.ts';
 import { detectText } from '../../../api/files/text-encoding.ts';
-import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
+import { frontMatterOf } from '../../../markdown/grammar/front-matter.ts';
 import { limits } from '../../../notes/types.ts';
 import { maxNoteBytes } from '../shared/user-files.ts';
 import { firstHeading, lettersOf, type AppPage } from './apps/app-page.ts';

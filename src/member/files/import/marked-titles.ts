@@ -1,5 +1,5 @@
 /** If an imported note's title is taken, a mark is appended to it, and links are updated to match. */
-import { tagsAndLinksOf } from '../../../notes/markdown/note-contents.ts';
+import { tagsAndLinksOf } from '../../../markdown/note-contents.ts';
 import { withSuffix } from '../../../notes/text/names.ts';
 import { titleInLink, titleKey } from '../../../notes/text/tags-and-links.ts';
 

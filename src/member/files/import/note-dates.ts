@@ -1,5 +1,5 @@
 /** Chooses the date of an imported note. */
-import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
+import { frontMatterOf } from '../../../markdown/grammar/front-matter.ts';
 
 export interface NoteTimes {
   readonly updatedMs: number | null;

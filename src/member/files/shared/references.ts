@@ -1,11 +1,11 @@
 /** Finds the places where a Markdown file refers to other files. */
 import type { SyntaxNode } from '@lezer/common';
 import { decodeHTMLAttribute } from 'entities/decode';
-import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
-import { isInTable } from '../../../notes/markdown/hidden-marks.ts';
-import { headingNodes, isAmong } from '../../../notes/markdown/node-kinds.ts';
-import { addressNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../../notes/markdown/parsed-note.ts';
-import { decodedAddress } from '../../../notes/markdown/places.ts';
+import { frontMatterOf } from '../../../markdown/grammar/front-matter.ts';
+import { isInTable } from '../../../markdown/hidden-marks.ts';
+import { headingNodes, isAmong } from '../../../markdown/node-kinds.ts';
+import { addressNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../../markdown/parsed-note.ts';
+import { decodedAddress } from '../../../markdown/places.ts';
 
 export interface FileReference extends SourceRange {
   /**

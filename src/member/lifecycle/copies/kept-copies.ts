@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { CopyLine, CopyState } from '../../../api/notes/copies.ts';
-import { NoteSession } from '../../../notes/session/note-session.ts';
-import { unsentText } from '../../../notes/session/saved-session.ts';
+import { NoteSession } from '../../../sync/session/note-session.ts';
+import { unsentText } from '../../../sync/session/saved-session.ts';
 import { previewOf } from '../../../notes/state/note.ts';
 import type { NoteId, NoteSummary } from '../../../notes/types.ts';
 import { asMemberId } from '../../../raft/types.ts';
@@ -22,7 +22,7 @@ import type { MemberRecord } from '../../shared/member-record.ts';
 import type { SerialQueue } from '../../shared/serial-queue.ts';
 import { noteLine } from '../../cluster/catalog/note-list.ts';
 import { readNotes, type ReadableNotes } from '../../disk/salvage-notes.ts';
-import { savedSessions } from '../../../notes/session/outbox-records.ts';
+import { savedSessions } from '../../../sync/session/outbox-records.ts';
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
 
 export interface KeptCopiesOptions {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { savedSessions } from '../../../notes/session/outbox-records.ts';
+import { savedSessions } from '../../../sync/session/outbox-records.ts';
 import type { Writer } from '../../../notes/stamps/version-vector.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';

@@ -5,9 +5,9 @@ import {
   withMergeBase,
   withoutLinkUpdates,
   withoutProposals,
-} from '../../../notes/drafts/abandoned-version.ts';
-import { OwnWriter } from '../../../notes/drafts/own-writer.ts';
-import { NoteSession } from '../../../notes/session/note-session.ts';
+} from '../../../sync/drafts/abandoned-version.ts';
+import { OwnWriter } from '../../../sync/drafts/own-writer.ts';
+import { NoteSession } from '../../../sync/session/note-session.ts';
 import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import { withFormerTitles } from '../../../notes/stamps/former-titles.ts';
 import { derivedId, mechanicalSequence } from '../../../notes/stamps/lines.ts';

@@ -1,5 +1,5 @@
-import { heldVersion } from '../../../notes/drafts/held-rescue.ts';
-import { rescuedVersion } from '../../../notes/drafts/rescued-version.ts';
+import { heldVersion } from '../../../sync/drafts/held-rescue.ts';
+import { rescuedVersion } from '../../../sync/drafts/rescued-version.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';

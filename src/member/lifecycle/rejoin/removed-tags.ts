@@ -1,4 +1,4 @@
-import { taggedLines } from '../../../notes/markdown/tags/tagged-lines.ts';
+import { taggedLines } from '../../../markdown/tags/tagged-lines.ts';
 import { stepsBack } from '../../../notes/revisions/versions.ts';
 import { linesOf } from '../../../notes/stamps/stamped-note.ts';
 import { hasSeen } from '../../../notes/stamps/version-vector.ts';

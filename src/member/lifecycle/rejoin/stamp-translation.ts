@@ -8,7 +8,7 @@ import {
   withBackdatedLines,
   withForkedWriter,
   withRestoredWriter,
-} from '../../../notes/drafts/abandoned-version.ts';
+} from '../../../sync/drafts/abandoned-version.ts';
 import { derivedId } from '../../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { hasSeen, type VersionVector, type Writer } from '../../../notes/stamps/version-vector.ts';

@@ -1,5 +1,5 @@
 import type { GroupVisitLine, VisitContents } from '../../../api/contract.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { asTagLink, type GroupLink } from '../../cluster/sharing/group-links.ts';
 import type { Sharing } from '../../cluster/sharing/sharing.ts';

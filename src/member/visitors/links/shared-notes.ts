@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { SharedScope } from '../../../api/contract.ts';
-import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { sliceMs } from '../../cluster/catalog/local-texts.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';

@@ -1,8 +1,8 @@
 /** Previews which notes a step would expose to any member's visitors. */
 import type { Text } from '@codemirror/state';
 import type { GroupVisitLine, SharingPreview, SharingStep } from '../../../api/contract.ts';
-import { tagsAndLinksInSteps } from '../../../notes/markdown/note-contents.ts';
-import { hasTag, isWithin, renamedTag } from '../../../notes/markdown/tags/tag-names.ts';
+import { tagsAndLinksInSteps } from '../../../markdown/note-contents.ts';
+import { hasTag, isWithin, renamedTag } from '../../../markdown/tags/tag-names.ts';
 import { tagKey } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { systemStorage } from '../../../storage/data-directory.ts';

@@ -2,9 +2,9 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { NoteResults } from '../../../api/contract.ts';
-import { differsOnlyInComments } from '../../../notes/markdown/only-comments.ts';
-import { preserveGuardedTags } from '../../../notes/markdown/tags/guarded-tags.ts';
-import type { TagReader } from '../../../notes/markdown/tags/tag-reader.ts';
+import { differsOnlyInComments } from '../../../markdown/only-comments.ts';
+import { preserveGuardedTags } from '../../../markdown/tags/guarded-tags.ts';
+import type { TagReader } from '../../../markdown/tags/tag-reader.ts';
 import { allowedPart, splicesOf } from '../../../notes/text/allowed-part.ts';
 import { mayHaveCriticMarks, type NoteComment } from '../../../notes/text/critic-marks.ts';
 import { limits } from '../../../notes/types.ts';

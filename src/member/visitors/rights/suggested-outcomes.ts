@@ -4,9 +4,9 @@
  */
 import { ChangeSet, Text } from '@codemirror/state';
 import { visitLimits, visitorMarks } from '../../../api/visits/visitor.ts';
-import { commentedNote, type CommentedNote } from '../../../notes/markdown/only-comments.ts';
-import type { ParsedNote } from '../../../notes/markdown/parsed-note.ts';
-import { acceptInSteps, bareNoteOf } from '../../../notes/review/acceptance.ts';
+import { commentedNote, type CommentedNote } from '../../../markdown/only-comments.ts';
+import type { ParsedNote } from '../../../markdown/parsed-note.ts';
+import { acceptInSteps, bareNoteOf } from '../../../markdown/review/acceptance.ts';
 import { applyChanges } from '../../../notes/text/apply-changes.ts';
 import { mayHaveCriticMarks } from '../../../notes/text/critic-marks.ts';
 import type { Splice } from '../../../notes/text/splices.ts';

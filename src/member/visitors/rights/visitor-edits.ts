@@ -1,8 +1,8 @@
 import type { Text } from '@codemirror/state';
 import type { NoteResults } from '../../../api/contract.ts';
 import { visitLimits } from '../../../api/visits/visitor.ts';
-import { templateTag } from '../../../notes/markdown/tags/tag-names.ts';
-import { refusedEdit } from '../../../notes/session/document-change.ts';
+import { templateTag } from '../../../markdown/tags/tag-names.ts';
+import { refusedEdit } from '../../../sync/session/document-change.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { logger } from '../../../system/logger.ts';
 import { sliceMs } from '../../cluster/catalog/local-texts.ts';

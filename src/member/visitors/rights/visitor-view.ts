@@ -1,6 +1,6 @@
 import type { DocumentState, EventTopic, NoteLine, NoteSelection } from '../../../api/contract.ts';
 import { visitLimits } from '../../../api/visits/visitor.ts';
-import { visitorPrefix } from '../../../notes/session/client-ids.ts';
+import { visitorPrefix } from '../../../sync/session/client-ids.ts';
 import { previewOf } from '../../../notes/state/note.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';

@@ -1,6 +1,6 @@
 /** Parses TeX with the editor's parser, so that Word gets the same formulas that the editor renders. */
 import katex from 'katex';
-import { drawableTex, katexOptions } from '../../../notes/markdown/formulas.ts';
+import { drawableTex, katexOptions } from '../../../markdown/formulas.ts';
 
 /** A MathML element, with either children or text. */
 export interface MathNode {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeDraftMessage, encodeDraftMessage } from '../../../../src/member/cluster/drafts/draft-codec.ts';
 import { DraftLinks } from '../../../../src/member/cluster/drafts/draft-links.ts';
 import { networkLimits, type PeerFrame } from '../../../../src/network/types.ts';
-import type { DraftMessage } from '../../../../src/notes/drafts/messages.ts';
+import type { DraftMessage } from '../../../../src/sync/drafts/messages.ts';
 import { asMemberId } from '../../../../src/raft/types.ts';
 import { DecodeError } from '../../../../src/wire/checks.ts';
 import { systemClock } from '../../../../src/system/clock.ts';

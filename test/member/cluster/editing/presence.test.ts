@@ -5,7 +5,7 @@ import { Presence } from '../../../../src/member/cluster/editing/presence.ts';
 import { ConnectedPeers } from '../../../../src/member/cluster/membership/peers/connected-peers.ts';
 import { MemberEvents } from '../../../../src/member/shared/member-events.ts';
 import type { NotePlace, PeerFrame } from '../../../../src/network/types.ts';
-import { NoteSession } from '../../../../src/notes/session/note-session.ts';
+import { NoteSession } from '../../../../src/sync/session/note-session.ts';
 import { asMemberId, type MemberId } from '../../../../src/raft/types.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { machineWithNote, note } from '../../../notes/support/commands.ts';

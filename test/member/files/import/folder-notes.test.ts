@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ApiError } from '../../../../src/member/errors.ts';
 import { referencesIn } from '../../../../src/member/files/shared/references.ts';
-import { tagsAndLinksOf } from '../../../../src/notes/markdown/note-contents.ts';
+import { tagsAndLinksOf } from '../../../../src/markdown/note-contents.ts';
 import { convertedNotes } from '../../support/converted-notes.ts';
 import { icon, iconAddress, writeFolder, type FolderContents } from '../../support/folders.ts';
 

@@ -2,8 +2,8 @@
  * These checks are independent of the editor's rules. They track each URL, file and comment by its unique text, and
  * each fold by its letters.
  */
-import { ParsedNote, type SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
+import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../../src/markdown/shown-text.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 
 export interface Sight {

@@ -1,8 +1,8 @@
 /**
  * A person folds, selects, presses keys, composes words and replaces text in a random note, while a colleague writes.
  */
-import { ParsedNote, type SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
-import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
+import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { ShownText } from '../../../../src/markdown/shown-text.ts';
 import { quoteVersion } from '../../../../src/notes/text/second-version.ts';
 import { seededRandom } from '../../../seeded-random.ts';
 import { faultOf, hiddenTextsOf, pictureOf, type Sight } from './hidden-text-faults.ts';

@@ -9,9 +9,9 @@ import {
 } from '../../../../renderer/editor/suggesting/mode-state.ts';
 import { suggesting } from '../../../../renderer/editor/suggesting/suggesting.ts';
 import { confirmOwn, progressOf, receive, synchronization } from '../../../../renderer/editor/synchronization.ts';
-import { commentedNote, differsOnlyInComments } from '../../../../src/notes/markdown/only-comments.ts';
-import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
-import { acceptSuggestions } from '../../../../src/notes/review/acceptance.ts';
+import { commentedNote, differsOnlyInComments } from '../../../../src/markdown/only-comments.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
+import { acceptSuggestions } from '../../../../src/markdown/review/acceptance.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { finish } from '../../../../src/notes/text/finish.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';

@@ -8,7 +8,7 @@ import {
   textUnderTag,
   titleFromTemplate,
 } from '../../../../renderer/state/organizing/templates.ts';
-import { tagsAndLinksOf } from '../../../../src/notes/markdown/note-contents.ts';
+import { tagsAndLinksOf } from '../../../../src/markdown/note-contents.ts';
 
 const values = { title: 'Costs $& {{date}}', now: new Date(2027, 0, 2, 15, 4, 5), language: 'en' };
 

@@ -6,8 +6,8 @@ import { MemberError } from '../../../../renderer/client/rpc.ts';
 import { DocumentSession } from '../../../../renderer/state/sync/document-session.ts';
 import type { Range } from '../../../../renderer/state/sync/editor-positions.ts';
 import type { Editor, SessionState, SessionView } from '../../../../renderer/state/sync/session-view.ts';
-import { LocalDocument as MemberText } from '../../../../src/notes/session/local-document.ts';
-import type { LocalUpdate } from '../../../../src/notes/session/local-document.ts';
+import { LocalDocument as MemberText } from '../../../../src/sync/session/local-document.ts';
+import type { LocalUpdate } from '../../../../src/sync/session/local-document.ts';
 
 export const note = 'a'.repeat(32);
 

@@ -1,6 +1,6 @@
 /** Checks comments, suggestions, merge warnings and the version history. */
-import { criticMarksOf } from '../../../../src/notes/markdown/note-comments.ts';
-import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { criticMarksOf } from '../../../../src/markdown/note-comments.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { BareText } from '../../../../src/notes/text/bare-text.ts';
 import { marksOfPlace, threadsOf } from '../../../../src/notes/text/comment-threads.ts';
 import type { Laptop } from '../../support/laptop.ts';

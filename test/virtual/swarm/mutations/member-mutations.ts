@@ -12,7 +12,7 @@ export interface MemberMutation extends Omit<Mutation, 'votes'> {
 const sync: readonly MemberMutation[] = [
   {
     name: 'A draft ends before the log contains it',
-    file: 'notes/laptop/draft-keeper.ts',
+    file: 'sync/laptop/draft-keeper.ts',
     snippet: 'if (!covers(committed.clock, draft.version.clock)) return;',
     replacement: '',
     foundBy: { swarmWith: ['writing'] },
@@ -26,7 +26,7 @@ const sync: readonly MemberMutation[] = [
   },
   {
     name: 'The outbox keeps only the first version of a draft',
-    file: 'notes/laptop/outbox-writer.ts',
+    file: 'sync/laptop/outbox-writer.ts',
     snippet: '} else if (version === previous.version) {',
     replacement: '} else if (true) {',
     foundBy: { swarmWith: ['writing', 'kill', 'powerCut', 'quit'] },
@@ -47,7 +47,7 @@ const sync: readonly MemberMutation[] = [
   },
   {
     name: 'Editors are not told about a merge',
-    file: 'notes/laptop/draft-keeper.ts',
+    file: 'sync/laptop/draft-keeper.ts',
     snippet: 'this.#inUse.emit(open, open.session.drafting.show(edit));',
     replacement: 'open.session.drafting.show(edit);',
     foundBy: { swarmWith: ['writing', 'typing'] },
@@ -64,17 +64,17 @@ const sync: readonly MemberMutation[] = [
 const purge: readonly MemberMutation[] = [
   {
     name: 'Unsent changes to a purged note are not rescued',
-    file: 'notes/laptop/draft-keeper.ts',
+    file: 'sync/laptop/draft-keeper.ts',
     snippet: 'this.#wasCommitted(openDraft)',
     replacement: 'true',
     foundBy: { swarmWith: ['writing', 'purging'] },
   },
   {
     name: 'Each laptop rescues a note separately',
-    file: 'notes/laptop/draft-keeper.ts',
+    file: 'sync/laptop/draft-keeper.ts',
     snippet: 'host.derivedId(note)',
     replacement: 'host.derivedId(note + this.#parts.self)',
-    foundBy: { test: 'test/notes/laptop/returns.test.ts' },
+    foundBy: { test: 'test/sync/laptop/returns.test.ts' },
   },
   {
     name: 'A purge keeps the old log',

@@ -1,8 +1,8 @@
 /** Bear writes a folder `<title>.textbundle` for each note, with `text.md`, `info.json` and `assets/`. */
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { frontMatterOf } from '../../../../notes/markdown/grammar/front-matter.ts';
-import { ParsedNote } from '../../../../notes/markdown/parsed-note.ts';
+import { frontMatterOf } from '../../../../markdown/grammar/front-matter.ts';
+import { ParsedNote } from '../../../../markdown/parsed-note.ts';
 import { tagNameOf } from '../folder-tags.ts';
 import type { SourceFiles } from '../sources/source-files.ts';
 import { firstHeading, type AppPage } from './app-page.ts';

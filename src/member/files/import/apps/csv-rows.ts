@@ -5,7 +5,7 @@
 import { pipeline } from 'node:stream/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { parse } from 'csv-parse';
-import { tableLimits } from '../../../../notes/markdown/grammar/tables.ts';
+import { tableLimits } from '../../../../markdown/grammar/tables.ts';
 import { limits } from '../../../../notes/types.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Joplin's "Markdown + Front Matter" export keeps a note's full title and its to-do state in the front matter. */
-import { frontMatterOf } from '../../../../notes/markdown/grammar/front-matter.ts';
+import { frontMatterOf } from '../../../../markdown/grammar/front-matter.ts';
 import { propertyOf } from '../note-dates.ts';
 import { lettersOf } from './app-page.ts';
 

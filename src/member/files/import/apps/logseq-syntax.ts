@@ -1,5 +1,5 @@
 /** Rewrites Logseq's own syntax for outlines, tasks and image sizes. Code is left alone. */
-import { ParsedNote } from '../../../../notes/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../../markdown/parsed-note.ts';
 
 /** A keyword that says more than the checkbox is kept. */
 const checkboxes: Readonly<Record<string, string>> = {

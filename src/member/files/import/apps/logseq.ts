@@ -1,6 +1,6 @@
 /** A Logseq graph consists of `pages/` and `journals/`. A page's first block holds its properties, as `key:: value`. */
 import { posix } from 'node:path';
-import { decodedAddress } from '../../../../notes/markdown/places.ts';
+import { decodedAddress } from '../../../../markdown/places.ts';
 import { tagNameOf } from '../folder-tags.ts';
 import { propertyOf } from '../note-dates.ts';
 import type { SourceFiles } from '../sources/source-files.ts';

@@ -1,7 +1,7 @@
 /** Notion appends an ID to each name. A database is exported as a CSV file, plus a folder with one page per row. */
 import { posix } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { splitIntoTables } from '../../../../notes/markdown/grammar/tables.ts';
+import { splitIntoTables } from '../../../../markdown/grammar/tables.ts';
 import { tagNameOf } from '../folder-tags.ts';
 import { firstHeading, type AppPage } from './app-page.ts';
 import { csvRows } from './csv-rows.ts';

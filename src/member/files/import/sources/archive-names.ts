@@ -2,7 +2,7 @@
 import { isAscii } from 'node:buffer';
 import yauzl, { type Entry } from 'yauzl';
 import { detectText } from '../../../../api/files/text-encoding.ts';
-import { decodedAddress } from '../../../../notes/markdown/places.ts';
+import { decodedAddress } from '../../../../markdown/places.ts';
 import { decoderFor } from './code-pages.ts';
 import { guessNameEncoding } from './name-encoding.ts';
 

@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { MemberDirectory } from '../../../../../src/member/cluster/membership/peers/member-directory.ts';
 import { Newcomers } from '../../../../../src/member/cluster/membership/peers/newcomers.ts';
 import { TrustedPeers } from '../../../../../src/member/cluster/membership/peers/trusted-peers.ts';
-import { Neighbours } from '../../../../../src/notes/drafts/neighbours.ts';
+import { Neighbours } from '../../../../../src/sync/drafts/neighbours.ts';
 import { NotesState } from '../../../../../src/notes/state/state-machine.ts';
 import { emptyConfiguration } from '../../../../../src/raft/configuration.ts';
 import { asLogIndex, asMemberId, type MemberId, type RaftStatus } from '../../../../../src/raft/types.ts';

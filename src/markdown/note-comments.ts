@@ -1,0 +1,84 @@
+/** The comments of a parsed note. */
+import { Tree } from '@lezer/common';
+import type { ThreadPlace } from '../notes/text/comment-threads.ts';
+import { criticMarkAt, mayHaveCriticMarks, readComment, type CriticMark } from '../notes/text/critic-marks.ts';
+import { ParsedNote, type SourceRange } from './parsed-note.ts';
+import type { ShownText } from './shown-text.ts';
+
+export const isCriticMark = (name: string): boolean => name === 'PassageMark' || name === 'CriticComment';
+
+/** Returns the marks that touch a range, in document order. */
+export function criticMarksBetween(note: ParsedNote, { from, to }: SourceRange): CriticMark[] {
+  const marks: CriticMark[] = [];
+  note.tree.iterate({
+    from,
+    to,
+    enter(node) {
+      if (isCriticMark(node.name)) marks.push(criticMarkAt(node.from, note.textOf(node)));
+    },
+  });
+  return marks;
+}
+
+/** Cached per section, since the editor reuses unchanged ones. Positions are relative to the section. */
+const sectionMarks = new WeakMap<Tree, readonly CriticMark[]>();
+
+export function criticMarksOf(note: ParsedNote): CriticMark[] {
+  return note.tree.children.flatMap((section, index) => {
+    if (!(section instanceof Tree)) return [];
+    const from = note.tree.positions[index] ?? 0;
+    const known =
+      sectionMarks.get(section) ??
+      criticMarksBetween(note, { from, to: from + section.length })
+        .filter((mark) => mark.from >= from && mark.from < from + section.length)
+        .map((mark) => criticMarkAt(mark.from - from, mark.source));
+    sectionMarks.set(section, known);
+    return known.map((mark) => criticMarkAt(from + mark.from, mark.source));
+  });
+}
+
+/** Returns a passage's visible text as a single line. */
+export function passageText(shown: ShownText, place: ThreadPlace): string {
+  return shown.textOf(place).replace(/\s+/g, ' ').trim();
+}
+
+export interface CommentPart {
+  readonly text: string;
+  readonly isAddress: boolean;
+}
+
+/** Splits a comment into plain text and URLs or email addresses, using the same boundaries as in a note. */
+export function partsOfComment(text: string): CommentPart[] {
+  const parts: CommentPart[] = [];
+  let done = 0;
+  // Parse each word separately, so that surrounding Markdown can't hide an address.
+  for (const { 0: word, index } of text.matchAll(/[^\s`]+/g)) {
+    if (!/:\/\/|www\.|@/i.test(word)) continue;
+    ParsedNote.of(word).tree.iterate({
+      enter({ name, from, to }) {
+        if (name !== 'URL' || !/^(?:https?:\/\/|www\.|(?:mailto:)?[^:/]+@)/i.test(word.slice(from, to))) return;
+        parts.push({ text: text.slice(done, index + from), isAddress: false });
+        parts.push({ text: word.slice(from, to), isAddress: true });
+        done = index + to;
+      },
+    });
+  }
+  return [...parts, { text: text.slice(done), isAddress: false }].filter((part) => part.text !== '');
+}
+
+/** Rewrites each comment as visible inline text, for views that have no margin. */
+export function withSpelledOutComments(text: string): string {
+  if (!mayHaveCriticMarks(text)) return text;
+  let [result, done] = ['', 0];
+  for (const { type, from, to, source } of criticMarksOf(ParsedNote.of(text))) {
+    result += text.slice(done, from) + (type === 'comment' ? remarkOf(source) : '');
+    done = to;
+  }
+  return result + text.slice(done);
+}
+
+function remarkOf(source: string): string {
+  const { signature, text } = readComment(source);
+  const words = `${signature === null ? '' : `${signature.name}: `}${text}`.replace(/\s+/g, ' ');
+  return `〔${words.replace(/[\\`*_~=[\]<>|$%{}&#]/g, '\\$&')}〕`;
+}

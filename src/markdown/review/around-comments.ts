@@ -1,0 +1,74 @@
+/**
+ * Maps a change from the comment-free text onto the commented source. No comment is lost, and none breaks the syntax of
+ * the line it lands on.
+ */
+import { ChangeSet, type EditorState } from '@codemirror/state';
+import type { BareText } from '../../notes/text/bare-text.ts';
+import type { CriticMark } from '../../notes/text/critic-marks.ts';
+import type { Splice } from '../../notes/text/splices.ts';
+import { clamp } from '../typing/nodes.ts';
+import { passageIn, placeNear } from '../typing/passages.ts';
+
+/** A change to comment-free text, with its result. Satisfied by a `Transaction`. */
+export interface BareEdit {
+  readonly changes: ChangeSet;
+  readonly state: EditorState;
+}
+
+/**
+ * Returns the equivalent change to the source of `bare`.
+ *
+ * @param targets marks that the caller positions itself, mapped to their position after `edit`, or to null to remove
+ * them
+ */
+export function aroundComments(
+  bare: BareText,
+  edit: BareEdit,
+  targets: ReadonlyMap<CriticMark, number | null> = new Map(),
+): ChangeSet {
+  const splices = separateSplices(edit.changes);
+  const acrossBlocks = splices.filter(({ from, to, insert }) => /[\n|]/.test(bare.text.slice(from, to) + insert));
+  const ofText = ChangeSet.of(
+    splices.flatMap((splice) => bare.splicesFor(splice)),
+    bare.sourceLength,
+    '\n',
+  );
+
+  const removals: Splice[] = [];
+  const placed: { readonly source: string; readonly at: number; readonly isMoved: boolean }[] = [];
+  let lengthOfMarks = 0;
+  for (const mark of bare.marks) {
+    const { source } = mark;
+    const from = ofText.mapPos(mark.from, 1);
+    const [before, after] = [mark.from - lengthOfMarks, from - lengthOfMarks];
+    lengthOfMarks += source.length;
+    let at = targets.get(mark);
+    if (at === undefined) {
+      const mayBeDisplaced = acrossBlocks.some((splice) => splice.from <= before && before <= splice.to);
+      at = mayBeDisplaced ? nearestText(edit.state, after) : after;
+    }
+    if (at !== after) removals.push({ from, to: from + source.length, insert: '' });
+    if (at !== null) placed.push({ source, at, isMoved: at !== after });
+  }
+
+  const insertions: Splice[] = [];
+  let lengthOfUnmoved = 0;
+  for (const { source, at, isMoved } of placed.sort((a, b) => a.at - b.at)) {
+    if (isMoved) insertions.push({ from: at + lengthOfUnmoved, to: at + lengthOfUnmoved, insert: source });
+    else lengthOfUnmoved += source.length;
+  }
+  return [removals, insertions].reduce((all, next) => all.compose(ChangeSet.of(next, all.newLength, '\n')), ofText);
+}
+
+/** A mark before a bullet, or outside a row's outer pipes, would turn the line into plain text. */
+function nearestText(state: EditorState, position: number): number {
+  const text = passageIn(state, state.doc.lineAt(position));
+  return text === null ? (placeNear(state, position) ?? position) : clamp(position, text);
+}
+
+/** Keeps adjacent replacements apart, because a rebase recognises equal ones only by their exact ranges. */
+export function separateSplices(changes: ChangeSet): Splice[] {
+  const splices: Splice[] = [];
+  changes.iterChanges((from, to, _from, _to, text) => splices.push({ from, to, insert: text.toString() }), true);
+  return splices;
+}

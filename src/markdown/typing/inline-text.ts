@@ -1,0 +1,55 @@
+import type { EditorState } from '@codemirror/state';
+import type { SourceRange } from '../parsed-note.ts';
+import { frameAt, textsOfLine } from './frames.ts';
+import { lineMarksAt, linesBetween } from './line-marks.ts';
+import { contains, isInCode, within, without } from './nodes.ts';
+import { marksOf, textOf, type Pair } from './pairs.ts';
+
+/**
+ * Splits a selection into the text of each line and cell. A selection can easily include a hidden bullet, checkbox or
+ * pipe, and wrapping that in marks would break the list or table.
+ *
+ *     '‸- a⏎- b‸' Mod-b → '- **‸a**⏎- **b‸**'
+ */
+export function inlineTexts(state: EditorState, range: SourceRange): SourceRange[] {
+  const texts = linesBetween(state, range.from, range.to).flatMap((line) => {
+    const frame = frameAt(state, line.from);
+    if (frame?.name === 'Table' || frame?.name === 'Comment') return textsOfLine(state, frame, line);
+    const isText = frame === null && !isInCode(state, line.to);
+    return isText ? { from: lineMarksAt(state, line.from).textFrom, to: line.to } : [];
+  });
+  return within(range, texts).filter(({ from, to }) => state.sliceDoc(from, to).trim() !== '');
+}
+
+/**
+ * Splits a text so that marks around each part do not cross those of other pairs.
+ *
+ *     '‸a [b‸c](x.org)' Mod-b → '**‸a** [**b‸**c](x.org)'
+ */
+export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
+  const { from, to } = range;
+  for (const pair of pairs) {
+    const text = textOf(pair);
+    const [hasStart, hasEnd] = [pair.from < from && from < pair.to, pair.from < to && to < pair.to];
+    if (hasStart && hasEnd) {
+      if (!contains(text, range)) return within(range, [text]).flatMap((part) => nestedParts(part, pairs));
+    } else if (hasStart || hasEnd) {
+      const parts = contains(range, text)
+        ? [{ from: Math.min(from, pair.from), to: Math.max(to, pair.to) }]
+        : without(range, marksOf(pair));
+      return parts.flatMap((part) => nestedParts(part, pairs));
+    }
+  }
+  return [range];
+}
+
+/**
+ * Code and formulas can only be formatted as a whole.
+ *
+ *     '`a‸b‸c`' Mod-b → '**‸`abc`‸**'
+ */
+export function withWholeUnits(range: SourceRange, pairs: readonly Pair[]): SourceRange {
+  const cutAt = (at: number): Pair | undefined =>
+    pairs.find(({ kind, from, to }) => kind !== 'style' && kind !== 'wrapper' && from < at && at < to);
+  return { from: cutAt(range.from)?.from ?? range.from, to: cutAt(range.to)?.to ?? range.to };
+}

@@ -1,0 +1,94 @@
+/** The marks at the start of a line: quotes, indentation, list marker, checkbox and heading level. */
+import type { EditorState, Line } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import { isAmong, itemsAndQuotes, type NodeNames } from '../node-kinds.ts';
+import { nodeAround } from './nodes.ts';
+import { syntaxTree } from './syntax.ts';
+
+/** In `> - [x] done`, `outer` is `> `, `marker` is `- ` and `box` is `[x] `. */
+export interface LineMarks {
+  readonly line: Line;
+  /** The marks of the quotes and items around the innermost item. Without an item, all marks before a heading. */
+  readonly outer: string;
+  /** `- ` or `12. `. Empty unless the line begins an item. */
+  readonly marker: string;
+  /** `[ ] `, `[x] ` or empty. */
+  readonly box: string;
+  /** `## `, the `[!note] ` of a callout, the `[^1]: ` of a footnote, or empty. */
+  readonly heading: string;
+  /** The position after all these marks. */
+  readonly textFrom: number;
+}
+
+/** Matches a list marker and checkbox at the start of text that is not yet in the note. */
+export const itemStart = /^ *((?:[-+*]|\d{1,9}[.)]) )(\[[ xX]\] )?/;
+
+/** A marker counts only with its space, because `*` and `#` also begin bold text and tags. */
+export function lineMarksAt(state: EditorState, position: number): LineMarks {
+  const line = state.doc.lineAt(position);
+  let end = 0;
+  const take = (pattern: RegExp, nodes?: NodeNames): string => {
+    const [mark = ''] = pattern.exec(line.text.slice(end)) ?? [];
+    if (mark === '') return '';
+    const start = line.from + end + mark.search(/\S|$/);
+    if (nodes !== undefined && !isAmong(syntaxTree(state).resolveInner(start, 1).name, nodes)) return '';
+    end += mark.length;
+    return mark;
+  };
+  let marker = '';
+  for (;;) {
+    const item = take(/^\s*(?:[-+*]|\d+[.)])\s/, ['ListMark']);
+    if (item === '' && take(/^\s*> ?/, ['QuoteMark']) === '') break;
+    marker = item.trimStart();
+  }
+  if (marker === '') end += indentationOfItem(state, line, end);
+  if (marker === '') take(/^ +(?=\[[!^])/, ['CalloutMark', 'FootnoteLabel']);
+  const outer = line.text.slice(0, end - marker.length);
+  const box = marker === '' ? '' : take(/^\[[ xX]\]\s/, ['TaskMarker']);
+  const heading =
+    take(/^ *#{1,6}\s/, ['HeaderMark']) || take(/^\[[!^][^\]]+\][-+:]? /, ['CalloutMark', 'FootnoteLabel']);
+  return { line, outer, marker, box, heading, textFrom: line.from + end };
+}
+
+/** Returns how many spaces after `column` merely align a continuation line with its item's text. */
+function indentationOfItem(state: EditorState, line: Line, column: number): number {
+  const spaces = line.text.slice(column).search(/\S|$/);
+  const mark = spaces === 0 ? null : itemAround(state, line)?.getChild('ListMark');
+  if (mark === null || mark === undefined) return 0;
+  return Math.max(0, Math.min(spaces, mark.to + 1 - state.doc.lineAt(mark.from).from - column));
+}
+
+/** The innermost list item of a line. Null if there is none, or if a quote lies within the item. */
+export function itemAround(state: EditorState, line: Line): SyntaxNode | null {
+  const container = nodeAround(state, line.from + line.text.trimEnd().length, -1, itemsAndQuotes);
+  return container?.name === 'ListItem' && line.text !== '' ? container : null;
+}
+
+/** Replaces list markers with spaces, giving the prefix that keeps a new line in the same quotes and items. */
+export const asIndentation = (marks: string): string => marks.replace(/[^\s>]/g, ' ');
+
+/** The prefix for a continuation line of the same item or quote. */
+export const continuationOf = ({ outer, marker }: LineMarks): string => asIndentation(outer + marker);
+
+/** The prefix for the next list item. */
+export function nextItemOf({ outer, marker, box }: LineMarks): string {
+  return asIndentation(outer) + marker.replace(/^\d+/, (number) => String(Number(number) + 1)) + (box && '[ ] ');
+}
+
+/** A blank line within the same quotes. */
+export const blankLineOf = ({ outer }: LineMarks): string => asIndentation(outer).trimEnd();
+
+export const isBlank = ({ text }: Line): boolean => !/[^\s>]/.test(text);
+
+export function linesBetween({ doc }: EditorState, from: number, to: number): Line[] {
+  const first = doc.lineAt(from).number;
+  return Array.from({ length: doc.lineAt(to).number - first + 1 }, (_, index) => doc.line(first + index));
+}
+
+/** The item before or after an item in its list. */
+export function neighbourOf(item: SyntaxNode, direction: 1 | -1): SyntaxNode | null {
+  let node: SyntaxNode | null = item;
+  do node = direction === 1 ? node.nextSibling : node.prevSibling;
+  while (node !== null && node.name !== 'ListItem');
+  return node;
+}

@@ -1,0 +1,99 @@
+import type { EditorState, Transaction } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import {
+  boxNodes,
+  headingNodes,
+  isAmong,
+  kindOf,
+  permits,
+  underlinedHeadings,
+  type NodeNames,
+} from '../node-kinds.ts';
+import { linkTextOf, type SourceRange } from '../parsed-note.ts';
+import { syntaxTree } from './syntax.ts';
+
+/** Returns the innermost node at a position that has one of the names. */
+export function nodeAround(
+  state: EditorState,
+  position: number,
+  side: -1 | 0 | 1,
+  names: NodeNames,
+): SyntaxNode | null {
+  return closest(syntaxTree(state).resolveInner(position, side), names);
+}
+
+export function closest(node: SyntaxNode | null, names: NodeNames): SyntaxNode | null {
+  while (node !== null && !isAmong(node.name, names)) node = node.parent;
+  return node;
+}
+
+/** A long note is parsed incrementally, and marks are only hidden in the parsed part. */
+export const isParsed = (state: EditorState, position: number): boolean => syntaxTree(state).length >= position;
+
+export const contains = (outer: SourceRange, { from, to }: SourceRange): boolean =>
+  outer.from <= from && to <= outer.to;
+
+export const clamp = (position: number, { from, to }: SourceRange): number => Math.max(from, Math.min(to, position));
+
+/** Returns the parts of `spans` that lie in `range`. */
+export function within(range: SourceRange, spans: readonly SourceRange[]): SourceRange[] {
+  return spans
+    .map(({ from, to }) => ({ from: Math.max(from, range.from), to: Math.min(to, range.to) }))
+    .filter(({ from, to }) => from < to);
+}
+
+/** Returns the parts of `range` that lie in none of `holes`. */
+export function without(range: SourceRange, holes: readonly SourceRange[]): SourceRange[] {
+  const parts: SourceRange[] = [];
+  let { from } = range;
+  for (const hole of within(range, holes).sort((one, other) => one.from - other.from)) {
+    if (from < hole.from) parts.push({ from, to: hole.from });
+    from = Math.max(from, hole.to);
+  }
+  return from < range.to ? [...parts, { from, to: range.to }] : parts;
+}
+
+/** Excludes IME composition in progress. `composition.ts` applies the rules before and after it. */
+export const isTextKey = (transaction: Transaction): boolean =>
+  transaction.docChanged &&
+  !transaction.isUserEvent('input.type.compose') &&
+  ['input', 'delete', 'move'].some((event) => transaction.isUserEvent(event));
+
+const plainLines: NodeNames = [
+  'Paragraph',
+  'Task',
+  ...headingNodes.filter((name) => !underlinedHeadings.includes(name)),
+];
+
+/**
+ * Whether a keystroke only adds a letter to a word of plain text. Most do, and they cannot affect any mark or line
+ * kind.
+ */
+export function continuesWord({ startState: state, changes, newDoc }: Transaction): boolean {
+  const { head } = state.selection.main;
+  if (changes.newLength !== changes.length + 1 || !/^\p{L}{2}[\p{L}\s]?$/u.test(newDoc.sliceString(head - 1, head + 2)))
+    return false;
+  const places: number[] = [];
+  changes.iterChangedRanges((from, to) => places.push(from, to));
+  const isAtCursor = places.every((place) => place === head);
+  return isAtCursor && isAmong(syntaxTree(state).resolveInner(head, -1).name, plainLines);
+}
+
+/** True in blocks whose lines are not Markdown. */
+export function isInCode(state: EditorState, position: number): boolean {
+  return (nodeAround(state, position, -1, boxNodes) ?? nodeAround(state, position, 1, boxNodes)) !== null;
+}
+
+/**
+ * Whether Markdown has no effect at a position: in code, a formula, front matter or a URL. The end position only counts
+ * for blocks.
+ */
+export function isLiteralAt(state: EditorState, position: number): boolean {
+  for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(position, -1); node !== null; node = node.parent) {
+    if (position >= node.to && kindOf(node).place !== 'box') continue;
+    // An empty address has no node.
+    const isInAddress = isAmong(node.name, ['Link', 'Image']) && position > linkTextOf(node).to + ']'.length;
+    if (isInAddress || !permits(node, 'formats')) return true;
+  }
+  return false;
+}

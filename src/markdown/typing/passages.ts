@@ -1,0 +1,60 @@
+/** Finds valid positions for comment marks. */
+import type { EditorState } from '@codemirror/state';
+import type { NodeNames } from '../node-kinds.ts';
+import type { SourceRange } from '../parsed-note.ts';
+import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
+import { inlineTexts, withWholeUnits } from './inline-text.ts';
+import { nodeAround, without } from './nodes.ts';
+import { addressOf, outsideOfPairs, pairsAround } from './pairs.ts';
+import { outsideOfMarks } from './runs.ts';
+
+/** Trims a range to its first and last commentable text. Returns null if it is empty or contains only code or formulas. */
+export function passageIn(state: EditorState, range: SourceRange): SourceRange | null {
+  const texts = inlineTexts(state, range)
+    .flatMap((text) => withoutBlockMarks(state, text))
+    .filter((text) => takesComments(state, text));
+  const [first, last] = [texts[0], texts.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  const from = first.to - state.sliceDoc(first.from, first.to).trimStart().length;
+  const to = last.from + state.sliceDoc(last.from, last.to).trimEnd().length;
+  return { from: edgeAt(state, from, 'from'), to: edgeAt(state, to, 'to') };
+}
+
+/** The mark of a line counts as text until a space follows it, and so do the closing marks of a heading. */
+function withoutBlockMarks(state: EditorState, text: SourceRange): SourceRange[] {
+  const names: NodeNames = ['CalloutMark', 'FootnoteLabel', 'TaskMarker', 'ListMark', 'HeaderMark'];
+  const marks = [nodeAround(state, text.from, 1, names), nodeAround(state, text.to, -1, names)];
+  return without(
+    text,
+    marks.flatMap((mark) => mark ?? []),
+  );
+}
+
+/** A mark before a link definition or a block's `%%` would turn it into a paragraph. */
+function takesComments(state: EditorState, { from, to }: SourceRange): boolean {
+  const node = nodeAround(state, from, 1, ['LinkReference', 'Comment']);
+  const isBlock = node !== null && (node.name !== 'Comment' || state.doc.lineAt(node.from).to < node.to);
+  return !isBlock && withoutCriticMarks(state.sliceDoc(from, to)).trim() !== '';
+}
+
+/** A passage includes URLs, attachments, tags, code and formulas either whole or not at all. */
+function edgeAt(state: EditorState, position: number, side: keyof SourceRange): number {
+  const pairs = pairsAround(state, position);
+  const link = pairs.find(
+    (pair) => pair.close.includes('](attachments/') || position >= (addressOf(pair)?.from ?? Infinity),
+  );
+  const word = nodeAround(state, position, side === 'from' ? 1 : -1, ['URL', 'NoteTag', 'BlockId', 'HTMLTag']);
+  const whole = withWholeUnits(link ?? word ?? { from: position, to: position }, pairs);
+  return outsideOfMarks(state, outsideOfPairs(state, whole[side]));
+}
+
+/** Returns the end of the nearest text above a position, or else below it. Returns null if the note has no text. */
+export function placeNear(state: EditorState, position: number): number | null {
+  const { doc } = state;
+  const start = doc.lineAt(position).number;
+  for (let step = 0; step < doc.lines; step += 1) {
+    const passage = passageIn(state, doc.line(step < start ? start - step : step + 1));
+    if (passage !== null) return passage.to;
+  }
+  return null;
+}

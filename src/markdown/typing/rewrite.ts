@@ -1,0 +1,299 @@
+import { ChangeSet } from '@codemirror/state';
+import type { ChangeSpec, EditorState, Text, Transaction } from '@codemirror/state';
+import type { SourceRange } from '../parsed-note.ts';
+import { contains, isParsed, nodeAround } from './nodes.ts';
+import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
+
+/** Each attempt parses the text again. */
+const repairAttempts = 6;
+
+/**
+ * Builds a change in several steps, tracking the surrounding pairs of marks and keeping them intact. `keep-marks.ts`
+ * explains the examples.
+ */
+export class Rewrite {
+  doc: Text;
+  cursor: number;
+  pairs: readonly Pair[];
+  /**
+   * Styles that the cursor left only because Markdown allows no space at their edge. They apply to the next character
+   * typed.
+   */
+  readonly pendingStyles: string[] = [];
+  readonly #start: EditorState;
+  #changes: ChangeSet;
+
+  constructor(start: EditorState, pairs: readonly Pair[]) {
+    this.#start = start;
+    this.#changes = start.changes();
+    this.doc = start.doc;
+    this.cursor = start.selection.main.head;
+    this.pairs = pairs;
+  }
+
+  /** All steps as one change. Marks that were removed and restored stay untouched, so that the edits of others merge. */
+  get changes(): ChangeSet {
+    const changes: ChangeSpec[] = [];
+    this.#changes.iterChanges((from, to, _from, _to, insert) => {
+      if (!insert.eq(this.#start.doc.slice(from, to))) changes.push({ from, to, insert });
+    });
+    return this.#start.changes(changes);
+  }
+
+  /** Returns true if the steps have the same result as a transaction. */
+  equals({ changes, newDoc }: Transaction): boolean {
+    return this.doc.length === newDoc.length && JSON.stringify(this.#changes) === JSON.stringify(changes);
+  }
+
+  /** Changes text outside the marks. The cursor stays before text that is inserted at its position. */
+  change(spec: ChangeSpec): ChangeSet {
+    const changes = ChangeSet.of(spec, this.doc.length);
+    this.#changes = this.#changes.compose(changes);
+    this.doc = changes.apply(this.doc);
+    this.cursor = changes.mapPos(this.cursor, -1);
+    this.pairs = this.pairs.map((pair) => ({
+      ...pair,
+      from: changes.mapPos(pair.from, 1),
+      to: changes.mapPos(pair.to, -1),
+    }));
+    return changes;
+  }
+
+  /** Removes the marks of pairs and keeps their text. */
+  unwrap(pairs: readonly Pair[]): ChangeSet {
+    const removed = new Set(pairs);
+    this.pairs = this.pairs.filter((pair) => !removed.has(pair));
+    return this.change(pairs.flatMap(marksOf));
+  }
+
+  /** Puts marks around texts, which are in order and do not overlap. A cursor at the edge of a text stays inside. */
+  wrap(texts: readonly SourceRange[], { kind, open, close }: Omit<Pair, 'from' | 'to'>): void {
+    const isAtStart = texts.some(({ from }) => from === this.cursor);
+    this.change(
+      texts.flatMap(({ from, to }) => [
+        { from, insert: open },
+        { from: to, insert: close },
+      ]),
+    );
+    if (isAtStart) this.cursor += open.length;
+    const added = open.length + close.length;
+    const pairs = texts.map(({ from, to }, index) => ({ from: from + index * added, to: to + (index + 1) * added }));
+    this.pairs = [...this.pairs, ...pairs.map((range) => ({ kind, open, close, ...range }))];
+  }
+
+  /**
+   * Closes the pairs around `gap` before it, and opens them again after it.
+   *
+   *     '**a‸b**' Enter → '**a**⏎**‸b**'
+   */
+  split(gap: SourceRange): void {
+    for (;;) {
+      const [pair] = this.pairs
+        .filter((each) => contains(textOf(each), gap))
+        .sort((one, other) => other.from - one.from);
+      if (pair === undefined) return;
+      const { open, close } = pair;
+      const isBehind = this.cursor === gap.to;
+      this.pairs = this.pairs.filter((each) => each !== pair);
+      this.change([
+        { from: gap.from, insert: close },
+        { from: gap.to, insert: open },
+      ]);
+      if (isBehind) this.cursor += open.length;
+      const first = { ...pair, to: gap.from + close.length };
+      const second = { ...pair, from: gap.to + close.length, to: pair.to + close.length + open.length };
+      this.pairs = [...this.pairs, first, second];
+      // The marks of the next pair go around those of this one, but not into the gap.
+      gap = { from: first.to, to: second.from };
+    }
+  }
+
+  /** Moves text to the other side of a mark. A cursor inside it or at its end moves with it. */
+  move({ from, to }: SourceRange, target: number): void {
+    const offset = this.cursor - from;
+    const changes = this.change([
+      { from, to },
+      { from: target, insert: this.doc.slice(from, to) },
+    ]);
+    if (offset > 0 && offset <= to - from) this.cursor = changes.mapPos(target, -1) + offset;
+  }
+
+  /** Removes pairs without text, joins equal neighbours, and moves spaces out of styles. */
+  tidy(): void {
+    while (this.#removeEmpty() || this.#moveSpaceOut() || this.#joinNeighbours());
+  }
+
+  /**
+   * Writes `[label]` as `[text][label]` if its text has changed, or if a bracket after it would become a part of it.
+   *
+   *     '[hu‸t]⏎⏎[hut]: x.org' "r" → '[hur‸t][hut]⏎⏎[hut]: x.org'
+   */
+  keepLabels(): void {
+    for (;;) {
+      const pair = this.pairs.find((each) => this.#losesLabel(each));
+      if (pair === undefined) return;
+      const { label = '', ...link } = pair;
+      const close = `][${label}]`;
+      const { to } = textOf(pair);
+      this.pairs = this.pairs.filter((each) => each !== pair);
+      // The new marks go before the last bracket, so that they stay within the pairs around them.
+      this.change({ from: pair.to - 1, insert: close.slice(pair.close.length - 1, -1) });
+      this.pairs = [...this.pairs, { ...link, close, to: to + close.length }];
+    }
+  }
+
+  /**
+   * Checks that each style still parses; `a**(b)**` and `a_b_` don't, for example. A broken style either absorbs the
+   * adjacent word (`grow`) or gives up its punctuation (`shrink`). If that fails, both marks are removed, as are the
+   * angle brackets around a URL that is no longer valid.
+   *
+   * @param parsed a transaction whose parse can be reused if it has the same result
+   */
+  repair(way: 'grow' | 'shrink', parsed?: Transaction): void {
+    for (let attempt = 1; attempt <= 2 * repairAttempts; attempt += 1) {
+      if (this.pairs.length === 0) return;
+      const isSame = parsed !== undefined && this.equals(parsed);
+      const { state } = isSame ? parsed : this.#start.update({ changes: this.#changes, filter: false });
+      if (this.#keepApart(state)) continue;
+      const refused = this.#refusedStyles(state);
+      const [first] = refused;
+      if (first === undefined) return;
+      const isMoved =
+        attempt <= repairAttempts && refused.some((pair) => pair.kind === 'style' && this.#moveMark(pair, way));
+      if (!isMoved) this.unwrap(attempt <= repairAttempts ? [first] : refused);
+      this.tidy();
+    }
+  }
+
+  #losesLabel(pair: Pair): boolean {
+    if (pair.label === undefined) return false;
+    const { from, to } = textOf(pair);
+    return (
+      this.doc.sliceString(from, to) !== pair.label || /^\][[(:]/.test(this.doc.sliceString(pair.to - 1, pair.to + 1))
+    );
+  }
+
+  /**
+   * Inserts a space before a pair that a bare URL would absorb, and between a word and the `!` of an embed.
+   *
+   *     'a ‸![[b]]' Backspace → 'a‸ ![[b]]'
+   */
+  #keepApart(state: EditorState): boolean {
+    const joined = this.pairs.filter(({ from, open }) => {
+      const isEmbedded = open.startsWith('![[') && /[a-z\d]/i.test(state.sliceDoc(Math.max(0, from - 1), from));
+      return isEmbedded || nodeAround(state, from, 0, ['URL']) !== null;
+    });
+    if (joined.length > 0) this.change({ from: Math.min(...joined.map(({ from }) => from)), insert: ' ' });
+    return joined.length > 0;
+  }
+
+  /** Returns the styles, and the addresses in angle brackets, whose marks the parser reads as text. */
+  #refusedStyles(state: EditorState): Pair[] {
+    const styles = this.pairs.filter(({ kind, open }) => kind === 'style' || open === '<');
+    return styles.filter((pair) => {
+      if (!isParsed(state, pair.to)) return false;
+      // The parser may pair the asterisks in `***a***` differently.
+      const parsedMarks = pairsAt(state, pair).map(marksOf);
+      const isMark = (at: number, side: number): boolean =>
+        parsedMarks.some((marks) => contains(marks[side === 0 ? 0 : 1], { from: at, to: at + 1 }));
+      return !marksOf(pair).every(({ from, to }, side) => isMark(from, side) && isMark(to - 1, side));
+    });
+  }
+
+  /**
+   * The parser refuses a mark between a word and punctuation, and an underscore beside any word. Moves the word in, or else the
+   * punctuation out. Returns false if neither applies.
+   *
+   *     'a ‸**(b)**' Backspace → '**a‸(b)**'
+   */
+  #moveMark(pair: Pair, way: 'grow' | 'shrink'): boolean {
+    const text = textOf(pair);
+    const inner = this.doc.sliceString(text.from, text.to);
+    // These four are lengths.
+    const wordBefore = lengthOf(/[\p{L}\p{N}\p{M}]*$/u, this.doc.sliceString(Math.max(0, pair.from - 100), pair.from));
+    const wordAfter = lengthOf(/^[\p{L}\p{N}\p{M}]*/u, this.doc.sliceString(pair.to, pair.to + 100));
+    const [firstPunctuation, lastPunctuation] = [
+      lengthOf(/^[^\p{L}\p{N}]/u, inner),
+      lengthOf(/[^\p{L}\p{N}]$/u, inner),
+    ];
+    const isUnderscore = pair.open.startsWith('_');
+    const isStartRefused = wordBefore > 0 && (firstPunctuation > 0 || isUnderscore);
+    const isEndRefused = wordAfter > 0 && (lastPunctuation > 0 || isUnderscore);
+    if (way === 'grow' && isStartRefused) {
+      this.move({ from: pair.from - wordBefore, to: pair.from }, text.from);
+    } else if (way === 'grow' && isEndRefused) {
+      this.move({ from: pair.to, to: pair.to + wordAfter }, text.to);
+    } else if (wordBefore > 0 && firstPunctuation > 0 && !this.#isMark(text.from)) {
+      this.move({ from: text.from, to: text.from + firstPunctuation }, pair.from);
+    } else if (wordAfter > 0 && lastPunctuation > 0 && !this.#isMark(text.to - 1)) {
+      this.move({ from: text.to - lastPunctuation, to: text.to }, pair.to);
+    } else return false;
+    return true;
+  }
+
+  #isMark(at: number): boolean {
+    return this.pairs.flatMap(marksOf).some(({ from, to }) => from <= at && at < to);
+  }
+
+  /**
+   * Removes the marks along with the last of their text.
+   *
+   *     'a `b‸` c' Backspace → 'a ‸ c'
+   */
+  #removeEmpty(): boolean {
+    const empty = this.pairs.filter((pair) => {
+      const { from, to } = textOf(pair);
+      // A picture needs no caption.
+      const isEmpty = from === to || (pair.kind === 'unit' && this.doc.sliceString(from, to).trim() === '');
+      return isEmpty && pair.kind !== 'symbol' && !pair.close.includes('](attachments/');
+    });
+    if (empty.length > 0) this.unwrap(empty);
+    return empty.length > 0;
+  }
+
+  /**
+   * Markdown allows no space on the inner side of a style's mark.
+   *
+   *     '**a‸**' " " → '**a** ‸'
+   *     '**a b‸**' Backspace → '**a** ‸'
+   */
+  #moveSpaceOut(): boolean {
+    for (const pair of this.pairs) {
+      const style = styleOf(pair);
+      if (style === null) continue;
+      const { from, to } = textOf(pair);
+      const text = this.doc.sliceString(from, to);
+      const [leading, trailing] = [text.length - text.trimStart().length, text.length - text.trimEnd().length];
+      if (trailing > 0) {
+        if (this.cursor > to - trailing && this.cursor <= to) this.pendingStyles.push(style);
+        this.move({ from: to - trailing, to }, pair.to);
+      } else if (leading > 0) {
+        const isAtStart = this.cursor === from;
+        this.move({ from, to: from + leading }, pair.from);
+        if (isAtStart) this.pendingStyles.push(style);
+        if (isAtStart) this.cursor = pair.from;
+      } else continue;
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * Two equal pairs without a gap become one.
+   *
+   *     '**a** ‸**b**' Backspace → '**a‸b**'
+   */
+  #joinNeighbours(): boolean {
+    const byStart = new Map(this.pairs.map((pair) => [pair.from, pair]));
+    for (const first of this.pairs) {
+      const second = byStart.get(first.to);
+      if (second?.open !== first.open || !['style', 'code'].includes(first.kind)) continue;
+      this.pairs = [...this.pairs.filter((pair) => pair !== first && pair !== second), { ...first, to: second.to }];
+      this.change({ from: textOf(first).to, to: textOf(second).from });
+      return true;
+    }
+    return false;
+  }
+}
+
+const lengthOf = (pattern: RegExp, text: string): number => pattern.exec(text)?.[0].length ?? 0;

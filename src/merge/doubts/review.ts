@@ -1,0 +1,76 @@
+/**
+ * Reviews a finished merge for passages that someone should check. The note is final by then, so no rule here can
+ * change it.
+ */
+import type { Stamp } from '../../notes/stamps/version-vector.ts';
+import type { MergeFinding } from '../../notes/stamps/findings.ts';
+import type { EditName } from '../../notes/stamps/lines.ts';
+import { linesOf, type DraftDoubt, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { doubtLimits } from '../../notes/text/doubts.ts';
+import type { Passage } from '../passages/passages.ts';
+import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
+import type { Both } from '../words/sides.ts';
+import { doubtCommentsInCode, doubtNeighboursInCode, doubtRepeatedDefinitions } from './broken-structure.ts';
+import { doubtDisplacedLines, doubtEqualLines } from './displaced-lines.ts';
+import { repeatedRange } from './doubted-ranges.ts';
+import { doubtOf, doubtsOfMerge } from './doubts-of-merge.ts';
+import { overlap, repetitionsIn } from './repetitions.ts';
+import type { TextSpan } from './statements.ts';
+
+/** The facts about a merge that its finished alignment no longer shows. */
+export interface MergeRecord {
+  readonly passages: readonly Passage[];
+  readonly parents: Both<Parents>;
+  /** The places before new lines were arranged, with the deleted ones. */
+  readonly unarranged: readonly LinePlace[];
+  /** The properties that were merged as a whole. */
+  readonly properties: readonly { readonly places: ReadonlySet<LinePlace> }[];
+}
+
+export interface Review {
+  /** The merge warnings to store with the note. */
+  readonly doubts: readonly DraftDoubt[];
+  /** The findings to notify the authors about. */
+  readonly findings: readonly MergeFinding[];
+}
+
+export function review(alignment: AlignedLines, record: MergeRecord, merged: StampedNote): Review {
+  const { passages, parents, unarranged, properties } = record;
+  doubtNeighboursInCode(unarranged, parents);
+  doubtEqualLines(alignment, parents);
+  doubtDisplacedLines(alignment, parents, new Set(properties.flatMap(({ places }) => [...places])));
+  doubtRepeatedDefinitions(alignment);
+  doubtCommentsInCode(alignment);
+  const doubts = doubtsOfMerge(alignment, passages, merged);
+  return { doubts, findings: alignment.places.flatMap(findingsAt) };
+}
+
+/**
+ * A merge by position involves no guesswork, but the two sides may have written nearly the same thing. `edits` holds
+ * each side's last edit.
+ */
+export function reviewRepetitions(
+  notes: Both<StampedNote>,
+  edits: Both<EditName | null>,
+  stamp: Stamp,
+  merged: StampedNote,
+): Review {
+  const lines = linesOf(merged);
+  const editors = edits.flatMap((edit) => edit?.editor ?? []);
+  const [doubts, findings]: [DraftDoubt[], MergeFinding[]] = [[], []];
+  const marked: TextSpan[] = [];
+  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text]).slice(0, doubtLimits.doubts)) {
+    const range = repeatedRange(merged.text, copies);
+    const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
+    if (line === undefined || marked.some((each) => overlap(each, range))) continue;
+    marked.push(range);
+    doubts.push(doubtOf(range, { line, edits, stamp }, merged));
+    findings.push({ kind: 'doubt', line, editors });
+  }
+  return { doubts, findings };
+}
+
+function findingsAt({ finding: kind, result, lines }: LinePlace): MergeFinding[] {
+  if (kind === null || result[0] === undefined) return [];
+  return [{ kind, line: result[0].id, editors: lines.flatMap((line) => line?.edit?.editor ?? []) }];
+}

@@ -1,0 +1,70 @@
+/**
+ * A word that both sides have may only be dropped if the base has it twice and each side deleted a different copy, as
+ * often happens with “the”. This file detects the two cases in which that is still a loss.
+ */
+import { stampKey } from '../../notes/stamps/version-vector.ts';
+import type { StampedLine } from '../../notes/stamps/lines.ts';
+import { groupBy } from '../places/group-by.ts';
+import { isTouchedBy, textOn, type LinePlace } from '../places/places.ts';
+import { isProse, parentsOf } from '../words/line-syntax.ts';
+import { forBoth, otherSide, type Side } from '../words/sides.ts';
+import { sentencesOf } from '../words/word-bag.ts';
+import type { PlainMerge } from './plain-merge.ts';
+import type { TouchedLines } from './touched-lines.ts';
+import { WordCounts } from './word-counts.ts';
+
+/** Of the words that occur more often on both sides than in the result, returns those that must be kept. */
+export function lostCopies(missing: WordCounts, touched: TouchedLines, plain: PlainMerge): WordCounts {
+  if (missing.size === 0) return missing;
+  return missing.without(deletedByPeople(plain)).raiseTo(lastCopies(missing, touched, plain));
+}
+
+/**
+ * The base is assembled line by line, so if two partitions joined `Pay Bo.` to different lines, it contains those words
+ * twice although nobody deleted them. Side 1 has seen less of the log and must be a draft, so its earlier texts show
+ * what people actually deleted.
+ */
+function deletedByPeople({ notes: [, { earlier }], lines, histories }: PlainMerge): WordCounts {
+  const unseen = earlier.filter(({ until }) => !histories.isCommon(until));
+  const merges = new Set(unseen.filter(({ replacedBy }) => replacedBy === null).map(({ until }) => stampKey(until)));
+  const isTyped = ({ stamp }: StampedLine): boolean => !histories.isCommon(stamp) && !merges.has(stampKey(stamp));
+  const typed = new Map(
+    [...unseen, ...lines[1]].filter(isTyped).map(({ id, stamp, text }) => [`${id} ${stampKey(stamp)}`, text]),
+  );
+  const replaced = unseen.filter(({ replacedBy }) => replacedBy !== null).map(({ text }) => text);
+  return WordCounts.in(replaced).without(WordCounts.in([...typed.values()]));
+}
+
+/**
+ * If a list has `- milk` twice and two people each delete a different copy, both mean to keep one. That doesn't apply
+ * if the copies are under different headings.
+ */
+function lastCopies(missing: WordCounts, { places }: TouchedLines, { lines }: PlainMerge): WordCounts {
+  const deletions = forBoth((side) => groupBy(places, (place) => deletedSentences(place, side)));
+  const twice = [...deletions[0].keys()].filter((text) => text !== '' && deletions[1].has(text));
+  if (twice.length === 0) return new WordCounts();
+  const parents = forBoth((side) => {
+    const indexes = parentsOf(lines[side].map(({ text }) => text));
+    return new Map(lines[side].map(({ id }, i) => [id, lines[side][indexes[i] ?? -1]?.id]));
+  });
+  const isUnderOneParent = (text: string): boolean => {
+    const [first, second] = forBoth(
+      (side) => new Set(deletions[side].get(text)?.map(({ id }) => parents[otherSide(side)].get(id))),
+    );
+    return [...first].some((parent) => second.has(parent));
+  };
+  return WordCounts.in(
+    twice.filter((text) => WordCounts.in([text]).without(missing).size === 0 && isUnderOneParent(text)),
+  );
+}
+
+/** Returns the line, or the sentences of a paragraph, that a side has deleted without any other change of that line. */
+function deletedSentences(place: LinePlace, side: Side): string {
+  if (isTouchedBy(place, otherSide(side)) || place.base === null) return '';
+  const [before, after] = [sentencesOf(place.base), sentencesOf(textOn(place, side))];
+  const kept = new Set(after);
+  const deleted = before.filter((sentence) => !kept.has(sentence));
+  const isPlainDeletion =
+    after.length === 0 || (isProse(place.base) && deleted.length + after.length === before.length);
+  return isPlainDeletion ? deleted.join('') : '';
+}

@@ -1,0 +1,127 @@
+/**
+ * Stops comments and pending suggestions from affecting the merged text. They are stored inline, so they could make a
+ * rule miss a moved line or keep a deleted one. The versions are therefore merged twice: the merge without comments
+ * determines the lines and warnings, and the merge with comments determines which comments survive.
+ */
+import { ChangeSet, type Line, type Text } from '@codemirror/state';
+import { aroundComments } from '../markdown/review/around-comments.ts';
+import { sameStamp, type Stamp } from '../notes/stamps/version-vector.ts';
+import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
+import { BareText } from '../notes/text/bare-text.ts';
+import { marksOfPlace, threadsOf } from '../notes/text/comment-threads.ts';
+import { criticMarkAt, criticMarksIn, mayHaveCriticMarks, type CriticMark } from '../notes/text/critic-marks.ts';
+import { reasonOf } from '../notes/text/doubt-reasons.ts';
+import { followDoubts } from '../notes/text/doubts.ts';
+import { wordSplices } from '../notes/text/word-diff.ts';
+import { headlessEditor } from '../markdown/typing/headless-editor.ts';
+import type { Review } from './doubts/review.ts';
+import { asSides, needsRules, restampedVersion, type CheckedMerge } from './gate/gate.ts';
+import { PlainMerge } from './gate/plain-merge.ts';
+import { proposedLines } from './gate/proposal.ts';
+import { hasComments, uncommentedVersions } from './places/uncommented-versions.ts';
+
+type Merge = (theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp) => CheckedMerge;
+
+export function mergeIgnoringComments(
+  theirs: StampedNote,
+  own: StampedNote,
+  nextStamp: () => Stamp,
+  merge: Merge,
+): CheckedMerge {
+  if (!needsRules(theirs, own) || ![theirs, own].some(hasComments)) return merge(theirs, own, nextStamp);
+  const stamp = nextStamp();
+  const commented = merge(theirs, own, () => stamp);
+  const uncommented = merge(...uncommentedVersions([theirs, own]), () => stamp);
+  const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString());
+  const text = correction.apply(commented.note.text);
+
+  // A line's last edit tells the inbox who commented.
+  const commentedLines = new Map(linesOf(commented.note).map((line) => [line.id, line]));
+  const lines = linesOf({ text, runs: uncommented.note.runs }).map((line) => {
+    const twin = commentedLines.get(line.id);
+    return twin?.text === line.text && mayHaveCriticMarks(line.text) ? { ...line, edit: twin.edit } : line;
+  });
+  const insertionOfMarks = ChangeSet.of(bareByLine(text).marks, text.length).invert(text);
+  const inCode = commentsInCode(commented, stamp);
+  const doubts = [
+    ...followDoubts(uncommented.note.doubts, insertionOfMarks, text),
+    ...followDoubts(inCode.doubts, correction, text),
+  ];
+  const plain = new PlainMerge(asSides(theirs, own), stamp);
+  return {
+    note: restampedVersion([theirs, own], proposedLines(lines, stamp), doubts, plain),
+    findings: [...uncommented.findings, ...inCode.findings],
+    isMended: uncommented.isMended,
+  };
+}
+
+/** A comment that ends up inside code becomes literal text. Only the merge with comments can warn about that. */
+function commentsInCode({ note, findings }: CheckedMerge, stamp: Stamp): Review {
+  const doubts = note.doubts.filter((doubt) => sameStamp(doubt.stamp, stamp) && reasonOf(doubt.id) === 'comment');
+  const numbers = doubts.map(({ from }) => note.text.lineAt(from ?? 0).number);
+  const ids = numbers.map((number) => linesOf(note, number - 1, number)[0]?.id);
+  return { doubts, findings: findings.filter(({ line }) => ids.includes(line)) };
+}
+
+/** The rules see one line at a time, so a comment that another app has spread over several lines counts as text. */
+function bareByLine(text: Text): BareText {
+  const marks: CriticMark[] = [];
+  let start = 0;
+  for (const line of text.iterLines()) {
+    for (const { from, source } of criticMarksIn(line)) marks.push(criticMarkAt(start + from, source));
+    start += line.length + 1;
+  }
+  return new BareText(text.toString(), marks);
+}
+
+/** Returns a change that turns `source` into `wanted` while keeping its comments. */
+function changeAroundComments(source: Text, wanted: string): ChangeSet {
+  const bare = bareByLine(source);
+  if (bare.text === wanted) return ChangeSet.empty(source.length);
+  const edit = headlessEditor(bare.text).update({ changes: wordSplices(bare.text, wanted) });
+  const targets = new Map<CriticMark, number | null>();
+  for (const { places } of threadsOf(bare.marks).threads) {
+    const copies = new Set<string>();
+    for (const place of places) {
+      const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
+      const line = edit.startState.doc.lineAt(from);
+      let shift = places.length > 1 && to <= line.to ? shiftOfVersion(line, wanted) : null;
+      if (place.start !== null && edit.changes.touchesRange(from, to) !== false)
+        shift ??= shiftOfPassage(bare.text, from, to, wanted);
+      // Each version of a conflict has a copy of the thread. If two copies land on one line, one is enough.
+      const { number } = edit.newDoc.lineAt(shift === null ? edit.changes.mapPos(to) : to + shift);
+      const copy = `${number} ${place.tail.map((mark) => mark.source).join('')}`;
+      for (const mark of marksOfPlace(place)) {
+        if (copies.has(copy)) targets.set(mark, null);
+        else if (shift !== null) targets.set(mark, (mark === place.start ? from : to) + shift);
+      }
+      copies.add(copy);
+    }
+  }
+  return aroundComments(bare, edit, targets);
+}
+
+/** The two merges may order the versions of a conflict differently. Returns how far a line has moved, into or out of the quote. */
+function shiftOfVersion({ text, to }: Line, after: string): number | null {
+  const words = `${text.replace(/^[> ]+/, '')}\n`;
+  return shiftOfUnique(words, to + 1 - words.length, `${after}\n`);
+}
+
+/** The number of characters on each side of a passage that identify it elsewhere. */
+const contextLength = 16;
+
+/** A diff sees moved text as deleted. Returns how far a passage has moved with its surroundings, or null if it is gone or ambiguous. */
+function shiftOfPassage(before: string, from: number, to: number, after: string): number | null {
+  const left =
+    before
+      .slice(Math.max(0, from - contextLength), from)
+      .split('\n')
+      .at(-1) ?? '';
+  const [right = ''] = before.slice(to, to + contextLength).split('\n');
+  return shiftOfUnique(left + before.slice(from, to) + right, from - left.length, after);
+}
+
+function shiftOfUnique(words: string, from: number, after: string): number | null {
+  const found = after.indexOf(words);
+  return found === -1 || after.includes(words, found + 1) ? null : found - from;
+}

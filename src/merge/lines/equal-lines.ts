@@ -1,0 +1,47 @@
+/**
+ * Two people who each add `- milk` to a list usually mean the same milk, but the merge can't be sure, so identical new
+ * lines are deduplicated with a notice. Entries with a number, such as `| bus ticket | 3 |`, are often separate
+ * expenses, so both are kept, again with a notice.
+ */
+import type { Stamp } from '../../notes/stamps/version-vector.ts';
+import { sameEdit } from '../../notes/stamps/lines.ts';
+import { isPasted } from '../places/origins.ts';
+import { isInCode, resultText, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
+import { isReplaced } from '../words/likeness.ts';
+import { isHeading, hasBodyText } from '../words/line-syntax.ts';
+import { hasNumber } from '../words/names-and-numbers.ts';
+import { otherSide, type Both, type Side } from '../words/sides.ts';
+
+/** Drops `side`'s line in `twin` as a duplicate of `kept`. */
+export function keepOnce(kept: LinePlace, twin: LinePlace, side: Side, stamp: Stamp, addsNotice = true): void {
+  const [keptLine, dropped, remaining] = [kept.lines[otherSide(side)], twin.lines[side], twin.lines[otherSide(side)]];
+  const isOneEdit = keptLine !== null && dropped !== null && sameEdit(keptLine.edit, dropped.edit);
+  if (addsNotice && !isOneEdit && hasBodyText(resultText(kept))) kept.finding ??= 'doubt';
+  // Another merge may keep the twin instead. The new stamp protects the kept line from that deletion.
+  kept.result = kept.result.map((line) => ({ ...line, stamp }));
+  kept.lines[side] ??= dropped;
+  twin.result = remaining === null ? [] : [{ ...remaining, stamp }];
+  twin.finding = null;
+}
+
+/** Returns true if two identical new lines must both be kept. */
+export type AmountTest = (a: LinePlace, b: LinePlace) => boolean;
+
+/**
+ * A line with a number isn't a separate entry if both sides restored it, or both used it to replace the same old line.
+ */
+export function amountTest(alignment: AlignedLines, parents: Both<Parents>, budget: DiffBudget): AmountTest {
+  const { deletedByBoth, wasDeleted } = alignment;
+  const isCorrection = (text: string): boolean =>
+    budget.spend(deletedByBoth.length * text.length) &&
+    deletedByBoth.some((old) => hasBodyText(old.text) && !isReplaced(old.text, text));
+  return (a, b) => {
+    const text = resultText(a);
+    if (!hasNumber(text) || isHeading(text) || isInCode(a, parents)) return false;
+    const lines = [...a.lines, ...b.lines].filter((line) => line !== null);
+    const isOneEdit = lines.every(({ edit }) => sameEdit(edit, lines[0]?.edit ?? null));
+    const isRestoredText = lines.every(isPasted) && wasDeleted(text);
+    return !isOneEdit && !isRestoredText && !isCorrection(text);
+  };
+}

@@ -1,0 +1,88 @@
+/**
+ * The rule-based merge, which works word by word and cell by cell, and tracks moved, split and joined lines. See
+ * docs/reference/merge-rules.md for the rules. Each folder depends only on those listed below it:
+ *
+ *     gate/       the invariants, which hold whatever the rules do
+ *     doubts/     reviews the merged text, producing notices and merge warnings
+ *     structure/  whole-note rules: tags, footnotes and properties
+ *     lines/      whole-line rules: moves, joins, columns, duplicates and new lines
+ *     passages/   text that both sides changed, and conflicts
+ *     places/     aligns each line's base with its text on both sides
+ *     words/      merges two strings by word and by cell
+ */
+import type { Stamp } from '../notes/stamps/version-vector.ts';
+import type { EditName } from '../notes/stamps/lines.ts';
+import type { StampedNote } from '../notes/stamps/stamped-note.ts';
+import { review } from './doubts/review.ts';
+import { mergeChecked, type CheckedMerge } from './gate/gate.ts';
+import { proposedLines, type Merger, type ProposedMerge } from './gate/proposal.ts';
+import { mergeIgnoringComments } from './ignoring-comments.ts';
+import { alignColumns } from './lines/columns.ts';
+import { keepOrderOfEachAuthor } from './lines/crossed-edits.ts';
+import { undoEarlyMerges } from './lines/early-merges.ts';
+import { amountTest } from './lines/equal-lines.ts';
+import { followJoins } from './lines/joins.ts';
+import { pairMoves } from './lines/moves.ts';
+import { arrangeGaps, followMoves } from './lines/new-lines.ts';
+import { reopenOppositeChoices } from './lines/opposite-choices.ts';
+import { keepRestoredTextOnce } from './lines/restored-text.ts';
+import { withoutRepeatedQuotes } from './passages/quotes.ts';
+import { settlePassages, type Signer } from './passages/settle-passage.ts';
+import { align } from './places/align.ts';
+import { parentsOnSides, type AlignedLines, type DeletionTest } from './places/places.ts';
+import { renumberFootnotes } from './structure/footnotes.ts';
+import { keepChangedProperties, keepPropertiesValid, putPropertiesFirst } from './structure/properties.ts';
+import { pairProperties } from './structure/property-pairs.ts';
+import { applyTagChanges, setAsideTagEdits } from './structure/tags.ts';
+import { DiffBudget } from './words/diff-budget.ts';
+
+/** Merges without trying a merge by position first. */
+export function mergeFinely(
+  theirs: StampedNote,
+  own: StampedNote,
+  nextStamp: () => Stamp,
+  sign: Signer,
+  wasDeleted: DeletionTest = () => false,
+): CheckedMerge {
+  const merger = ruleBasedMerger(sign, wasDeleted);
+  return mergeIgnoringComments(theirs, own, nextStamp, (a, b, stamp) => mergeChecked(a, b, stamp, sign, merger));
+}
+
+export function ruleBasedMerger(sign: Signer, wasDeleted: DeletionTest, arrived: readonly EditName[] = []): Merger {
+  return (notes, stamp) => applyRules(align(notes, stamp, wasDeleted, arrived), sign);
+}
+
+/**
+ * Each rule updates the alignment for the next. Moves and columns are handled before texts are merged, and line order
+ * afterwards.
+ */
+function applyRules(alignment: AlignedLines, sign: Signer): ProposedMerge {
+  const budget = new DiffBudget();
+  keepOrderOfEachAuthor(alignment);
+  undoEarlyMerges(alignment, budget);
+  const tagChanges = setAsideTagEdits(alignment);
+  renumberFootnotes(alignment);
+  const moved = pairMoves(alignment, budget);
+  const parents = parentsOnSides(alignment);
+  alignColumns(alignment);
+  const properties = pairProperties(alignment);
+  const passages = settlePassages(alignment, properties.blocks.flat(), sign, budget);
+  putPropertiesFirst(alignment, properties);
+  keepChangedProperties(alignment, properties);
+  const areTwoAmounts = amountTest(alignment, parents, budget);
+  keepRestoredTextOnce(alignment, parents, areTwoAmounts, budget);
+  followJoins(alignment, passages, sign, budget);
+  const unarranged = alignment.places;
+  arrangeGaps(alignment, areTwoAmounts);
+  followMoves(alignment, moved, parents);
+  keepPropertiesValid(alignment, properties, sign);
+  reopenOppositeChoices(alignment, sign);
+  applyTagChanges(alignment, tagChanges);
+
+  const { places, histories, stamp } = alignment;
+  const lines = places.flatMap(({ result, appended }) => [...result, ...appended]);
+  return {
+    lines: proposedLines(withoutRepeatedQuotes(lines, stamp, histories), stamp),
+    review: (merged) => review(alignment, { passages, parents, unarranged, properties: properties.contested }, merged),
+  };
+}

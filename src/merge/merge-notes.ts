@@ -1,0 +1,35 @@
+/**
+ * The three-way merge of two versions of a note. A laptop performs it as a step of its own, and the log stores only the
+ * result, so any release can improve it without a new feature level.
+ *
+ * If the two sides edited different words of a paragraph, their changes are simply applied by position
+ * (merge-by-position.ts). Otherwise the merge rules take over (merge-finely.ts). Either strategy only proposes lines:
+ * the gate (gate/gate.ts) stamps them, and corrects any result that would lose or invent words. Incompatible changes
+ * are both kept as a conflict, and uncertain results get a merge warning. See docs/development/merging.md.
+ */
+import type { Stamp } from '../notes/stamps/version-vector.ts';
+import type { EditName } from '../notes/stamps/lines.ts';
+import type { StampedNote } from '../notes/stamps/stamped-note.ts';
+import { mergeChecked, type CheckedMerge } from './gate/gate.ts';
+import { mergeIgnoringComments } from './ignoring-comments.ts';
+import { positionMerger } from './merge-by-position.ts';
+import { ruleBasedMerger } from './merge-finely.ts';
+import type { Signer } from './passages/settle-passage.ts';
+import type { DeletionTest } from './places/places.ts';
+
+export interface MergeContext {
+  /** Not called if one version covers the other. */
+  readonly nextStamp: () => Stamp;
+  readonly sign: Signer;
+  readonly wasDeleted: DeletionTest;
+  /** See `commonText`. */
+  readonly arrived: readonly EditName[];
+}
+
+export function mergeNotes(theirs: StampedNote, own: StampedNote, context: MergeContext): CheckedMerge {
+  const { nextStamp, sign, wasDeleted, arrived } = context;
+  return mergeIgnoringComments(theirs, own, nextStamp, (a, b, stamp) => {
+    const merger = positionMerger(a, b, arrived) ?? ruleBasedMerger(sign, wasDeleted, arrived);
+    return mergeChecked(a, b, stamp, sign, merger);
+  });
+}

@@ -1,0 +1,127 @@
+/**
+ * Comments are excluded from the word merge, so they never cause a conflict. Their marks are stripped from the texts,
+ * merged as a set, and reinserted into each version of the result. If one side comments on “nine” and the other changes
+ * it to “ten”, the comment ends up on “ten”.
+ */
+import { numbering, threadsOf } from '../../notes/text/comment-threads.ts';
+import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../../notes/text/critic-marks.ts';
+import { tokensOf } from '../../notes/text/tokens.ts';
+import { groupBy } from '../places/group-by.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
+import { splitMarker } from '../words/line-syntax.ts';
+import type { MergedText } from '../words/merged-text.ts';
+import { otherSide, type Both, type Side } from '../words/sides.ts';
+import { wordChanges } from '../words/word-changes.ts';
+
+interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
+  /** Identifies this mark across the base and both sides. */
+  readonly id: string;
+  /** The same for all marks of a thread. */
+  readonly thread: string;
+  /** The position in the text without marks. */
+  readonly at: number;
+}
+
+/**
+ * Reinserts the comments into `merged`, the merge of `texts` with their marks stripped. If `base` is null, no mark
+ * counts as removed.
+ */
+export function withComments(
+  merged: MergedText,
+  base: string | null,
+  texts: Both<string>,
+  budget: DiffBudget,
+): MergedText {
+  const oldMarks = placedMarks(base ?? '');
+  const old = new Set(oldMarks.map(({ id }) => id));
+  const marks = [placedMarks(texts[0]), placedMarks(texts[1])] as const;
+  const ids = marks.map((side) => new Set(side.map(({ id }) => id)));
+  const isKept = ({ id }: PlacedMark): boolean => !old.has(id) || ids.every((side) => side.has(id));
+  const versionOf = (first: Side, text: string): string => {
+    const kept = [first, otherSide(first)].flatMap((side) => {
+      const map = positionsIn(text, withoutCriticMarks(texts[side]), budget);
+      const own = marks[side].filter((mark) => isKept(mark) && (side === first || ids[first]?.has(mark.id) !== true));
+      return own.map((mark) => ({ ...mark, at: map(mark) }));
+    });
+    return inserted(text, arranged(kept, oldMarks));
+  };
+  const [a, b] = merged.versions;
+  if (a !== b) return { ...merged, versions: [versionOf(0, a), versionOf(1, b)] };
+  // The side that has changed the words knows best where the marks belong.
+  const text = versionOf(withoutCriticMarks(texts[0]) === withoutCriticMarks(base ?? '') ? 1 : 0, a);
+  return { ...merged, versions: [text, text] };
+}
+
+function placedMarks(text: string): PlacedMark[] {
+  const marks = criticMarksIn(text);
+  const keys = new Map<CriticMark | null, string>();
+  for (const { key, places } of threadsOf(marks).threads)
+    for (const mark of places.flatMap(({ start, tail }) => [start, ...tail])) keys.set(mark, key);
+  const numbered = numbering();
+  let removed = 0;
+  return marks.map((mark) => {
+    const { type, source } = mark;
+    const key = keys.get(mark);
+    const at = mark.from - removed;
+    removed += source.length;
+    // Comments and labels already identify their thread.
+    const id = numbered(source.startsWith('{>>') ? source : `${source} ${key ?? ''}`);
+    return { type, source, id, thread: key ?? id, at };
+  });
+}
+
+/**
+ * Returns a function that maps a mark's position into `after`. A commented range grows to include words that replace
+ * its edge.
+ */
+function positionsIn(after: string, before: string, budget: DiffBudget): (mark: PlacedMark) => number {
+  const tokens = tokensOf(before);
+  const offsets = [0];
+  for (const token of tokens) offsets.push((offsets.at(-1) ?? 0) + token.length);
+  const changes = wordChanges(tokens, tokensOf(after), budget);
+  return ({ type, at }) => {
+    let shift = 0;
+    for (const change of changes) {
+      const [from = 0, to = 0] = [offsets[change.from], offsets[change.to]];
+      const { length } = change.insert.join('');
+      if (at < from || (at === from && (type !== 'start' || from < to))) break;
+      if (at < to) return afterMarker(after, from + shift + (type === 'start' ? 0 : length));
+      shift += length - (to - from);
+    }
+    return afterMarker(after, at + shift);
+  };
+}
+
+/** A mark before a bullet, or before a row's first pipe, would turn it into plain text. */
+function afterMarker(text: string, position: number): number {
+  const start = position === 0 ? 0 : text.lastIndexOf('\n', position - 1) + 1;
+  const { marker, body } = splitMarker(text.slice(start));
+  return Math.max(position, start + marker.join('').length + (/^\| ?/.exec(body)?.[0].length ?? 0));
+}
+
+/** Groups each thread's comments after its end mark: existing ones first, then new ones in chronological order. */
+function arranged(marks: readonly PlacedMark[], old: readonly PlacedMark[]): PlacedMark[] {
+  // An edited comment has the signature of the old one, and takes its place.
+  const signed = ({ source, id }: PlacedMark): string => JSON.stringify(readComment(source).signature ?? id);
+  const oldPlaces = new Map(old.flatMap((mark, place) => [mark.id, signed(mark)].map((key) => [key, place] as const)));
+  const timeOf = ({ source }: PlacedMark): number =>
+    Number(readComment(source).signature?.time.replace(/\D/g, '') ?? 0);
+  const rank = (mark: PlacedMark): number =>
+    mark.type === 'end' ? -1 : (oldPlaces.get(mark.id) ?? oldPlaces.get(signed(mark)) ?? old.length + timeOf(mark));
+  const groups = [...groupBy(marks, ({ thread }) => thread).values()].flatMap((thread) => {
+    const starts = thread.filter(({ type }) => type === 'start');
+    const tail = thread.filter(({ type }) => type !== 'start').sort((a, b) => rank(a) - rank(b));
+    const at = tail[0]?.at ?? Infinity;
+    const gathered = [...starts.filter((start) => start.at >= at), ...tail].map((mark) => ({ ...mark, at }));
+    return [...starts.filter((start) => start.at < at).map((start) => [start]), gathered];
+  });
+  // One commented range ends before the next one starts.
+  const place = (group: readonly PlacedMark[]): number =>
+    2 * (group[0]?.at ?? 0) + Number(group.at(-1)?.type === 'start');
+  return groups.sort((a, b) => place(a) - place(b)).flat();
+}
+
+function inserted(text: string, marks: readonly PlacedMark[]): string {
+  const parts = marks.map(({ at, source }, i) => text.slice(marks[i - 1]?.at ?? 0, at) + source);
+  return parts.join('') + text.slice(marks.at(-1)?.at ?? 0);
+}

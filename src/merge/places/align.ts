@@ -1,0 +1,225 @@
+/**
+ * Aligns the two sides into places. Stamps show which side changed or deleted each line, and the earlier texts supply
+ * its base.
+ */
+import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
+import { orderOf } from '../../notes/stamps/draft-versions.ts';
+import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
+import { sameEdit, type EditName, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
+import { alignLines, type AlignedLine } from '../../notes/stamps/merge.ts';
+import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { LineHistories } from './line-histories.ts';
+import { isPasted } from './origins.ts';
+import { noDoubts, type AlignedLines, type DeletionTest, type LinePlace } from './places.ts';
+import { repeatedMerges } from './repeated-merges.ts';
+
+type Lines = LinePlace['lines'];
+type Base = Pick<LinePlace, 'base' | 'baseDoubts' | 'linkUpdate'>;
+
+/** `wasDeleted` consults the committed note's history. See `commonText` for `arrived`. */
+export function align(
+  notes: Both<StampedNote>,
+  stamp: Stamp,
+  wasDeleted: DeletionTest,
+  arrived: readonly EditName[] = [],
+): AlignedLines {
+  const linesById = forBoth((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
+  const histories = new LineHistories(notes, arrived);
+  const repeated = repeatedMerges(notes, linesById, histories);
+  const places = new Map<LineId, LinePlace>();
+  for (const aligned of alignLines(notes[0], notes[1], stamp)) {
+    const id = idOf(aligned);
+    const lines: Lines = [linesById[0].get(id) ?? null, linesById[1].get(id) ?? null];
+    const hasNoNews = forBoth((side) => repeated[side].has(id));
+    places.set(id, placeOf(id, withoutRepeatedMerge(aligned, lines, hasNoNews), lines, histories));
+  }
+  const orders = forBoth((side) => [...linesById[side].keys()].flatMap((id) => places.get(id) ?? []));
+  const gone = histories.ids().filter((id) => !places.has(id));
+  const deletedByBoth = gone
+    .filter((id) => !wasDroppedByMerge(id, histories))
+    .flatMap((id) => histories.baseOf(id) ?? [])
+    .filter((base) => histories.commonStepAfter(base) === undefined)
+    .map((base) => ({ ...base, place: placeOfDeleted(base) }));
+  const deletedPlaces = new Map(deletedByBoth.map(({ id, place }) => [id, place]));
+  // Side 1 has seen less of the log, so it is a draft, and knows where its deleted lines were.
+  const oldOrder = orderOf([], notes[1].earlier, [...linesById[1].values()])
+    .flatMap((id) => places.get(id) ?? deletedPlaces.get(id) ?? [])
+    .filter(({ base }) => base !== null);
+  const deletedInDrafts = new Set(gone.map((id) => histories.baseOf(id)?.text));
+  return {
+    notes,
+    histories,
+    stamp,
+    places: [...places.values()],
+    orders,
+    oldOrder,
+    deletedByBoth,
+    wasDeleted: (text) => deletedInDrafts.has(text) || wasDeleted(text),
+  };
+}
+
+/** A line that contributes nothing new is treated as already seen by the other side. */
+function withoutRepeatedMerge(aligned: AlignedLine, lines: Lines, hasNoNews: Both<boolean>): AlignedLine {
+  if (hasNoNews[0] === hasNoNews[1]) return aligned;
+  if (aligned.type === 'unseen') return { ...aligned, type: 'deleted' };
+  const line = lines[hasNoNews[0] ? 1 : 0];
+  if (aligned.type !== 'conflict' || line === null) return aligned;
+  return { type: 'common', line, side: hasNoNews[0] ? 'own' : 'theirs' };
+}
+
+function placeOfDeleted({ id, text }: EarlierLine): LinePlace {
+  return {
+    id,
+    owner: null,
+    lines: [null, null],
+    isChanged: [false, false],
+    base: text,
+    baseDoubts: noDoubts,
+    linkUpdate: null,
+    result: [],
+    appended: [],
+    finding: null,
+  };
+}
+
+/** A merge drops a line when it incorporates a deletion or join, which the other side may also have seen. */
+function wasDroppedByMerge(id: LineId, histories: LineHistories): boolean {
+  return sides.some((side) => histories.textsOf(id, side).at(-1)?.replacedBy === null);
+}
+
+export function idOf(aligned: AlignedLine): LineId {
+  return aligned.type === 'conflict' ? aligned.own.id : aligned.line.id;
+}
+
+export function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, histories: LineHistories): LinePlace {
+  const isChanged = changedSides(aligned);
+  const unchanged = unchangedLine(lines, isChanged, histories);
+  const base = unchanged === null ? earlierBase(id, lines, histories) : certainBase(unchanged);
+  // A change wins over a deletion, but automatic link updates and undone changes don't count.
+  const isDeleted =
+    aligned.type === 'deleted' ||
+    (aligned.type === 'unseen' && (base.linkUpdate !== null || isUndone(lines, base, histories)));
+  return {
+    id,
+    owner: ownerOf(lines),
+    lines,
+    isChanged: isDeleted ? [false, false] : [...isChanged],
+    ...base,
+    result: isDeleted || aligned.type === 'conflict' ? [] : [aligned.line],
+    appended: [],
+    finding: null,
+  };
+}
+
+/**
+ * Bo typed a word into the line and deleted it again. This differs from a merge choosing the line, which also leaves
+ * the text unchanged but is meant to keep it.
+ */
+function isUndone(lines: Lines, { base, baseDoubts }: Base, histories: LineHistories): boolean {
+  return sides.some((side) => {
+    const line = lines[side];
+    if (line === null || line.text !== base || baseDoubts.isOutdated || baseDoubts.rivals.length > 0) return false;
+    const changes = histories.textsOf(line.id, side).filter(({ until }) => !histories.isCommon(until));
+    return changes.length === 0
+      ? isLogWriter(line.stamp.writer)
+      : changes.every(({ replacedBy }) => replacedBy !== null);
+  });
+}
+
+function changedSides(aligned: AlignedLine): Both<boolean> {
+  if (aligned.type === 'conflict') return [true, true];
+  if (aligned.type === 'deleted') return [false, false];
+  return [aligned.side === 'theirs', aligned.side === 'own'];
+}
+
+function ownerOf([first, second]: Lines): Side | null {
+  if (first === null) return 1;
+  return second === null ? 0 : null;
+}
+
+/** Returns the line of a side that still has the base. */
+function unchangedLine(lines: Lines, isChanged: Both<boolean>, histories: LineHistories): StampedLine | null {
+  const unchanged = sides.find((side) => lines[side] !== null && !isChanged[side]);
+  if (unchanged !== undefined) return lines[unchanged];
+  // Two laptops that perform the same merge give the same text different stamps. One may have edited that text since.
+  const [outdated, ...more] = sides.flatMap((side) => {
+    const line = lines[side];
+    return line !== null && !lines.includes(null) && histories.hasMovedOnFrom(line, otherSide(side)) ? [line] : [];
+  });
+  return more.length === 0 ? (outdated ?? null) : null;
+}
+
+function certainBase({ text }: StampedLine): Base {
+  return { base: text, baseDoubts: noDoubts, linkUpdate: null };
+}
+
+/** Returns the base of a line that is new, or that neither side left unchanged. */
+function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
+  const base = histories.baseOf(id);
+  const unanswered = unansweredEdit(lines, base, histories);
+  if (unanswered?.hasArrived === true) return certainBase(unanswered.line);
+  if (base === undefined) {
+    const first = firstText(lines);
+    return first === null ? { base: null, baseDoubts: noDoubts, linkUpdate: null } : certainBase(first);
+  }
+  const stepAfter = histories.commonStepAfter(base);
+  return {
+    base: base.text,
+    baseDoubts: {
+      isOutdated: stepAfter !== undefined,
+      typedOnBy: sides.find((side) => continuesTyping(lines[side], stepAfter)) ?? null,
+      unanswered: unanswered && {
+        side: unanswered.side,
+        text: unanswered.line.text,
+        isInLog: histories.hasReachedLog(unanswered.line.edit),
+      },
+      rivals: histories.rivalsOf(base),
+      ancestor: histories.oldestCommonText(id),
+    },
+    linkUpdate: sides.find((side) => isLinkUpdate(base, lines[side])) ?? null,
+  };
+}
+
+/**
+ * Bo's “l” in `Bring the mil` was never acknowledged, so his laptop repeated it, and he continued to `Bring the milk`.
+ * The edit did arrive if it created the line or the other side has a trace of it. `Bring the mil` is then the base, and
+ * the word appears once, complete. The trace may be in another line, because two copies of a split can give the old ID
+ * to different halves.
+ */
+function unansweredEdit(
+  lines: Lines,
+  base: EarlierLine | undefined,
+  histories: LineHistories,
+): { readonly side: Side; readonly line: StampedLine; readonly hasArrived: boolean } | null {
+  for (const side of sides) {
+    const [own, other] = [lines[side], lines[otherSide(side)]];
+    const line = own === null ? undefined : histories.unansweredText(own, side, base);
+    if (line === undefined || other === null) continue;
+    const hasArrived = base === undefined || (line.edit !== null && histories.hasTraceOf(line.edit, otherSide(side)));
+    // The same text from a different edit is another person's entry.
+    if (hasArrived || other.text !== line.text) return { side, line, hasArrived };
+  }
+  return null;
+}
+
+/**
+ * Returns a side's line if it is unchanged since the edit that created it, and the other side has extended its text.
+ */
+function firstText([a, b]: Lines): StampedLine | null {
+  if (a === null || b === null) return null;
+  const [short, long] = a.text.length < b.text.length ? [a, b] : [b, a];
+  return isPasted(short) && !isPasted(long) && long.text.startsWith(short.text) ? short : null;
+}
+
+/** Returns true if the writer of a step has changed the line again. A draft does not keep the text between two keystrokes. */
+function continuesTyping(line: StampedLine | null, step: Stamp | undefined): boolean {
+  return step !== undefined && !isLogWriter(step.writer) && line?.stamp.writer === step.writer;
+}
+
+/** The log changes `[[Plan]]` to `[[Trip]]` when that note is renamed, and leaves the line's edit as it was. */
+function isLinkUpdate(base: StampedLine, line: StampedLine | null): boolean {
+  const withoutTitles = (text: string): string => text.replace(/\[\[[^[\]|]*/g, '[[');
+  if (line === null || line.text === base.text || !sameEdit(line.edit, base.edit)) return false;
+  return withoutTitles(line.text) === withoutTitles(base.text);
+}

@@ -1,0 +1,159 @@
+/**
+ * A draft keeps the *earlier texts* of its changed and deleted lines, each with the step that replaced it (`until`). A text or
+ * step is *common* if both sides have seen it. The *base* of a line is its newest common text.
+ */
+import { hasSeen, isLogWriter, newestStamp, sameStamp, type Stamp, type Writer } from '../../notes/stamps/version-vector.ts';
+import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
+import { sameEdit, type EditName, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
+import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
+import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { groupBy } from './group-by.ts';
+import { isCreatedBy, isPasted } from './origins.ts';
+
+export class LineHistories {
+  readonly #notes: Both<StampedNote>;
+  readonly #arrived: readonly EditName[];
+  readonly #earlier: Both<ReadonlyMap<LineId, readonly EarlierLine[]>>;
+  /** Caches `hasTraceOf`, which scans a whole note. */
+  readonly #traces = new Map<string, boolean>();
+
+  /** @param arrived see `commonText` */
+  constructor(notes: Both<StampedNote>, arrived: readonly EditName[] = []) {
+    this.#arrived = arrived;
+    this.#notes = notes;
+    this.#earlier = forBoth((side) => groupBy(notes[side].earlier, ({ id }) => id));
+  }
+
+  ids(): LineId[] {
+    return [...new Set(this.#earlier.flatMap((texts) => [...texts.keys()]))];
+  }
+
+  /** Returns the earlier texts of a line on one side, oldest first. */
+  textsOf(id: LineId, side: Side): readonly EarlierLine[] {
+    return this.#earlier[side].get(id) ?? [];
+  }
+
+  isCommon(stamp: Stamp): boolean {
+    return this.#notes.every(({ clock }) => hasSeen(clock, stamp));
+  }
+
+  /** A merge can append an old text to the list, so the last entry isn't necessarily the newest. */
+  baseOf(id: LineId): EarlierLine | undefined {
+    return newest(this.#latestCommonTexts(id)) ?? newest(this.#commonTexts(id));
+  }
+
+  /**
+   * Returns the common step that replaced a base. If there is one, the true base is a later text that neither side
+   * kept.
+   */
+  commonStepAfter({ id, stamp }: EarlierLine): Stamp | undefined {
+    const records = this.#commonTexts(id).flat();
+    return records.find((text) => sameStamp(text.stamp, stamp) && this.isCommon(text.until))?.until;
+  }
+
+  /**
+   * Returns the other candidate bases. Criss-cross merges leave several common texts, none of which supersedes the
+   * rest.
+   */
+  rivalsOf({ id, text }: EarlierLine): string[] {
+    const texts = this.#latestCommonTexts(id).flatMap((lines) => lines.map((line) => line.text));
+    return [...new Set(texts)].filter((each) => each !== text);
+  }
+
+  oldestCommonText(id: LineId): string | null {
+    return this.#commonTexts(id).flat()[0]?.text ?? null;
+  }
+
+  /** Returns true if `side` had the same text from the same edit, under any stamp, and has changed it since. */
+  hasMovedOnFrom(line: StampedLine, side: Side): boolean {
+    return this.textsOf(line.id, side).some(({ text, edit }) => text === line.text && sameEdit(edit, line.edit));
+  }
+
+  /**
+   * Returns the text that `side` produced from the base with an edit that it sent and then repeated for lack of an
+   * acknowledgement.
+   */
+  unansweredText(line: StampedLine, side: Side, base: EarlierLine | undefined): StampedLine | undefined {
+    const { repeated } = this.#notes[side];
+    if (repeated.length === 0) return undefined;
+    const texts = this.textsOf(line.id, side);
+    const isFirstChange = (text: StampedLine): boolean =>
+      base === undefined
+        ? isPasted(text)
+        : texts.some(({ stamp, until }) => sameStamp(stamp, base.stamp) && sameStamp(until, text.stamp));
+    return [...texts, line].find((text) => isRepeated(repeated, text) && isFirstChange(text));
+  }
+
+  /** Returns true if the log is known to have an unanswered edit, even if later edits have left no trace of it. */
+  hasReachedLog(edit: EditName | null): boolean {
+    return this.#arrived.some((each) => sameEdit(each, edit));
+  }
+
+  /** Returns true if any line of `side`, or any earlier text, was written or created by `edit`. */
+  hasTraceOf(edit: EditName, side: Side): boolean {
+    const key = `${side} ${edit.editor} ${edit.sequence} ${edit.atMs}`;
+    const known = this.#traces.get(key);
+    if (known !== undefined) return known;
+    const lines = [...linesOf(this.#notes[side]), ...this.#notes[side].earlier];
+    const hasTrace = lines.some((line) => sameEdit(line.edit, edit) || isCreatedBy(line.id, edit));
+    this.#traces.set(key, hasTrace);
+    return hasTrace;
+  }
+
+  /**
+   * Returns records of the earlier texts that the log has seen and replaced, for the merged draft to keep, since the
+   * log does not. Without them, `Catering 800` would compete with the base `Catering 70` in the next merge, causing a
+   * spurious conflict.
+   */
+  replacedInLog(side: Side): EarlierLine[] {
+    const [note, { earlier }] = [this.#notes[side], this.#notes[otherSide(side)]];
+    const logSteps = [...note.clock].filter(([writer]) => isLogWriter(writer));
+    if (earlier.length === 0 || logSteps.length === 0) return [];
+    const until = newestStamp(new Map(logSteps));
+    const isCommitted = isLogWriter(newestStamp(note.clock).writer);
+    const changed = linesOf(note).filter(({ id }) => this.#earlier[otherSide(side)].has(id));
+    const presentStamps = new Map(changed.map(({ id, stamp }) => [id, stamp]));
+    const wasReplaced = ({ id, stamp }: EarlierLine): boolean => {
+      const present = presentStamps.get(id);
+      const wasInLog = (isCommitted || isLogWriter(stamp.writer)) && hasSeen(note.clock, stamp);
+      return wasInLog && present !== undefined && !sameStamp(present, stamp);
+    };
+    const isRecorded = ({ id, stamp }: EarlierLine): boolean =>
+      this.#commonTexts(id)
+        .flat()
+        .some((text) => sameStamp(text.stamp, stamp) && hasSeen(note.clock, text.until));
+    return earlier
+      .filter((text) => wasReplaced(text) && !isRecorded(text))
+      .map((text) => ({ ...text, until, replacedBy: null }));
+  }
+
+  #commonTexts(id: LineId): Both<EarlierLine[]> {
+    return forBoth((side) => this.textsOf(id, side).filter(({ stamp }) => this.isCommon(stamp)));
+  }
+
+  /** Excludes texts superseded by a common step, or by a later common text from the same writer. */
+  #latestCommonTexts(id: LineId): Both<EarlierLine[]> {
+    const common = this.#commonTexts(id);
+    const keyOf = ({ stamp }: EarlierLine): string => `${stamp.writer} ${stamp.step}`;
+    const replaced = common.flat().filter(({ until }) => this.isCommon(until));
+    const replacedKeys = new Set(replaced.map(keyOf));
+    const lastSteps = new Map<Writer, number>();
+    for (const { stamp } of common.flat())
+      lastSteps.set(stamp.writer, Math.max(stamp.step, lastSteps.get(stamp.writer) ?? 0));
+    const isLatest = (text: EarlierLine): boolean =>
+      !replacedKeys.has(keyOf(text)) && text.stamp.step === lastSteps.get(text.stamp.writer);
+    return forBoth((side) => common[side].filter(isLatest));
+  }
+}
+
+/** Both lists are oldest first. The authors' clocks are only used if neither list contains the other's last text. */
+function newest([first, second]: Both<readonly EarlierLine[]>): EarlierLine | undefined {
+  const [a, b] = [first.at(-1), second.at(-1)];
+  if (a === undefined || b === undefined) return a ?? b;
+  if (first.some(({ stamp }) => sameStamp(stamp, b.stamp))) return a;
+  if (second.some(({ stamp }) => sameStamp(stamp, a.stamp))) return b;
+  const lead =
+    a.stamp.writer === b.stamp.writer ? a.stamp.step - b.stamp.step : (a.edit?.atMs ?? 0) - (b.edit?.atMs ?? 0);
+  return lead >= 0 ? a : b;
+}

@@ -1,0 +1,89 @@
+/** Two versions of a note as they would be if nobody had commented: without the marks, and without the steps that only changed marks. */
+import { hasSeen, newestStamp, sameStamp } from '../../notes/stamps/version-vector.ts';
+import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
+import type { StampedLine } from '../../notes/stamps/lines.ts';
+import { isRepeated, repeatedEdit } from '../../notes/stamps/repeated-edits.ts';
+import { fromLines, linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { BareText } from '../../notes/text/bare-text.ts';
+import { marksOfPlace, threadsOf } from '../../notes/text/comment-threads.ts';
+import { criticMarksIn, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
+import { readRewording } from '../../notes/text/suggestions.ts';
+import { forBoth, otherSide, type Both } from '../words/sides.ts';
+import { LineHistories } from './line-histories.ts';
+
+export function hasComments({ text, earlier }: StampedNote): boolean {
+  return [...text.toJSON(), ...earlier.map((line) => line.text)].some((line) => line.includes('{>>'));
+}
+
+export function uncommentedVersions(notes: Both<StampedNote>): Both<StampedNote> {
+  const histories = new LineHistories(notes);
+  const lines = forBoth((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
+  const presentMarks = new Set(notes.flatMap(({ text }) => criticMarksIn(text.toString())).map(({ source }) => source));
+  return forBoth((side) => {
+    const note = notes[side];
+    const undone = new Set<EarlierLine>();
+    const present = Array.from(lines[side].values(), (line) => {
+      if (histories.isCommon(line.stamp)) return line;
+      const steps = histories.textsOf(line.id, side).filter(({ until }) => !histories.isCommon(until));
+      if (steps.length === 0) return baseIfOnlyCommented(line, lines[otherSide(side)].get(line.id), note, histories);
+      const commenting = lastCommentingSteps(line, steps);
+      for (const step of commenting) undone.add(step);
+      return commenting[0] ?? line;
+    });
+    const earlier = note.earlier.filter((line) => !undone.has(line));
+    return {
+      ...note,
+      ...fromLines(present.map(withoutMarks), newestStamp(note.clock)),
+      earlier: earlier.map((line) => ({ ...line, text: withOnlyDecidedSuggestions(line.text, presentMarks) })),
+      repeated: note.repeated.map((each) => {
+        const known = [...lines[0].values(), ...lines[1].values(), ...note.earlier];
+        const written = known.filter((line) => isRepeated([each], line)).map(withoutMarks);
+        return { ...each, lines: [...each.lines, ...repeatedEdit(each.edit, each.wasProposed, written).lines] };
+      }),
+      doubts: [],
+    };
+  });
+}
+
+const withoutMarks = (line: StampedLine): StampedLine => ({ ...line, text: withoutCriticMarks(line.text) });
+
+/** A line with an unchanged text and a new stamp was chosen by a merge, which is more than a comment. */
+function differsOnlyInMarks(a: StampedLine, b: StampedLine): boolean {
+  return a.text !== b.text && withoutCriticMarks(a.text) === withoutCriticMarks(b.text);
+}
+
+/** Returns the most recent earlier texts that differ from `line` only in comments, oldest first. */
+function lastCommentingSteps(line: StampedLine, steps: readonly EarlierLine[]): readonly EarlierLine[] {
+  const bare = withoutCriticMarks(line.text);
+  const isMoreThanComment = (step: EarlierLine): boolean => {
+    const next = [line, ...steps].find(({ stamp }) => sameStamp(stamp, step.until));
+    return withoutCriticMarks(step.text) !== bare || next?.text === step.text;
+  };
+  return steps.slice(steps.findLastIndex(isMoreThanComment) + 1);
+}
+
+/** A committed note keeps no earlier texts, so the line's previous text has to come from the other side. */
+function baseIfOnlyCommented(
+  line: StampedLine,
+  other: StampedLine | undefined,
+  note: StampedNote,
+  histories: LineHistories,
+): StampedLine {
+  if (other !== undefined && hasSeen(note.clock, other.stamp)) return differsOnlyInMarks(line, other) ? other : line;
+  const base = histories.baseOf(line.id);
+  if (base === undefined || !differsOnlyInMarks(line, base)) return line;
+  return histories.commonStepAfter(base) === undefined && histories.rivalsOf(base).length === 0 ? base : line;
+}
+
+/** The base keeps suggestions that both sides have decided, so that text accepted by both is not duplicated. */
+function withOnlyDecidedSuggestions(text: string, presentMarks: ReadonlySet<string>): string {
+  const marks = criticMarksIn(text);
+  const decided = threadsOf(marks).threads.filter(
+    ({ comments: [first] }) => readRewording(first) !== null && !presentMarks.has(first?.source ?? ''),
+  );
+  const kept = new Set(decided.flatMap(({ places }) => places).flatMap(marksOfPlace));
+  return new BareText(
+    text,
+    marks.filter((mark) => !kept.has(mark)),
+  ).text;
+}

@@ -1,0 +1,159 @@
+/**
+ * Keeps merged front matter valid: it must be at the very top of the note, each key must have one value, and valid YAML
+ * must remain valid.
+ */
+import { isTagProperty, propertiesByLine, propertiesInYaml, repeatsName } from '../../markdown/grammar/properties.ts';
+import { derivedId, type StampedLine } from '../../notes/stamps/lines.ts';
+import { isVersionHeading, quoteMark, quoteVersion } from '../../notes/text/second-version.ts';
+import { textOf } from '../passages/merge-passage.ts';
+import { firstAddedId, lastChanged, sideThatComesFirst, type Signer } from '../passages/settle-passage.ts';
+import { doubtStructure, newLine, resultLines, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { forBoth, otherSide, sides, type Side } from '../words/sides.ts';
+import { lineCountOfProperties, type ContestedProperty, type PairedProperties } from './property-pairs.ts';
+import { hasTags, isPlainTagList, mergedTags, tagListLines } from './tag-lists.ts';
+
+/**
+ * Keeps new front matter above the other side's new first line. If both sides added front matter, combines the two
+ * blocks.
+ */
+export function putPropertiesFirst(alignment: AlignedLines, { blocks }: PairedProperties): void {
+  const [first, second] = sides
+    .map((side) => ({ side, block: blocks[side] }))
+    .filter(({ side, block }) => block.length > 0 && block.every((place) => newLine(place, side) !== null))
+    .map(({ block }) => block);
+  if (first === undefined) return;
+  const joined = second === undefined ? first : [...first.slice(0, -1), ...second.slice(1)];
+  const moved = new Set([...first, ...(second ?? [])]);
+  for (const place of joined) {
+    // Clearing the owner takes the line out of its gap, so that it isn't rearranged later.
+    place.owner = null;
+    if (second !== undefined) place.result = place.result.map((line) => ({ ...line, stamp: alignment.stamp }));
+  }
+  alignment.places = [...joined, ...alignment.places.filter((place) => !moved.has(place))];
+}
+
+/** Checks what the line rules did to each property, and repairs it as a whole. */
+export function keepPropertiesValid(alignment: AlignedLines, properties: PairedProperties, sign: Signer): void {
+  const { blocks, contested } = properties;
+  const ends = blocks.map((block) => block.at(-1));
+  const closing = alignment.places.filter((place) => ends.includes(place) && place.result.length > 0).at(-1);
+  if (closing !== undefined) for (const property of contested) settleProperty(alignment, property, closing, sign);
+  doubtLinesOutside(alignment, properties);
+}
+
+/**
+ * If one side deletes a property (or all of them) that the other side changed, keeps the property's name and the
+ * surrounding dashes too.
+ */
+export function keepChangedProperties(alignment: AlignedLines, properties: PairedProperties): void {
+  for (const side of sides) keepChangedOn(alignment, properties, side);
+}
+
+function keepChangedOn({ stamp }: AlignedLines, { blocks, single }: PairedProperties, side: Side): void {
+  const isDeleted = (place: LinePlace): boolean => place.lines[otherSide(side)] === null;
+  const keep = (places: readonly LinePlace[]): void => {
+    for (const place of places) {
+      const line = place.lines[side];
+      if (line !== null) place.result = [{ ...line, stamp }];
+    }
+  };
+  const block = blocks[side];
+  const staysChanged = (place: LinePlace): boolean =>
+    place.result.length > 0 && (place.isChanged[side] || isDeleted(place));
+  const dashes =
+    blocks[otherSide(side)].length === 0 && block.every(isDeleted) ? [...block.slice(0, 1), ...block.slice(-1)] : [];
+  for (const { places } of single[side]) {
+    const [head] = places;
+    if (head === undefined || !isDeleted(head) || !places.some(staysChanged)) continue;
+    const deleted = [...places, ...dashes].filter(({ result }) => result.length === 0);
+    if (deleted.length > 0) doubtStructure(head, 'deleted');
+    keep(deleted);
+  }
+}
+
+function settleProperty(alignment: AlignedLines, property: ContestedProperty, closing: LinePlace, sign: Signer): void {
+  const { versions, base } = property;
+  const { stamp } = alignment;
+  const places = alignment.places.filter((place) => property.places.has(place));
+  const texts = forBoth((side) => textOf(versions[side].lines));
+  const merged = textOf(resultLines(places).map(({ line }) => line));
+  const isWhole = isOneProperty(merged, property) && standTogether(places, alignment);
+  const newest = forBoth((side) => lastChanged(versions[side].lines));
+  const first = sideThatComesFirst(newest);
+  const [kept, other, host] = [versions[first], newest[otherSide(first)], places[0]];
+  if (other === undefined || host === undefined) return;
+
+  if (versions.every(isTagProperty) && texts.every(isPlainTagList)) {
+    const tags = mergedTags(base, texts);
+    for (const place of places) place.finding = null;
+    if (isWhole && hasTags(merged, tags)) return;
+    const lines = tagListLines(kept.name, tags, texts).map((text, i): StampedLine => {
+      const known = i === 0 ? kept.lines[0] : versions.flatMap((each) => each.lines).find((each) => each.text === text);
+      return { id: known?.id ?? derivedId(host.id, text), text, stamp, edit: known?.edit ?? other.edit };
+    });
+    return replaceResult(places, lines);
+  }
+  if (isWhole) return;
+  replaceResult(
+    places,
+    kept.lines.map((line) => ({ ...line, stamp })),
+  );
+  if (texts[0] === texts[1]) return;
+  host.finding = 'two-versions';
+  const second = texts[otherSide(first)].split('\n');
+  if (isQuoted(second, alignment)) return;
+  const quote = other.edit === null ? second : quoteVersion(second, sign(other.edit), kept.name);
+  // Using the same IDs as any other quote allows an early merge to be undone.
+  closing.appended.push(
+    ...quote.map((text, i) => ({ id: firstAddedId(other) + 1 + i, text, stamp, edit: other.edit })),
+  );
+}
+
+/** The merge isn't to blame for a flaw that one side already had. */
+function isOneProperty(text: string, { versions }: ContestedProperty): boolean {
+  const wasValid = versions.every(({ lines }) => propertiesInYaml(textOf(lines)) !== null);
+  const [only, ...more] = (wasValid ? propertiesInYaml(text) : propertiesByLine(text)) ?? [];
+  if (only === undefined || more.length > 0 || text.split('\n').some(isVersionHeading)) return false;
+  if (repeatsName(text) && !versions.some(({ lines }) => repeatsName(textOf(lines)))) return false;
+  // After `by: Ana`, YAML would parse a list item or block line as a continuation of that scalar.
+  const losesList = !only.isList && versions.some(({ isList }) => isList);
+  const losesBlock = !beginsBlock(text) && versions.some(({ lines }) => beginsBlock(textOf(lines)));
+  return !losesList && !losesBlock;
+}
+
+/** Detects block scalars, such as `summary: |` and `summary: >-`. */
+const beginsBlock = (property: string): boolean => /^.*?:[ \t]+[|>]/.test(property);
+
+function standTogether(places: readonly LinePlace[], alignment: AlignedLines): boolean {
+  const own = places.filter(({ result }) => result.length > 0);
+  const all = alignment.places.filter(({ result }) => result.length > 0);
+  const start = all.findIndex((place) => place === own[0]);
+  return own.every((place, i) => all[start + i] === place);
+}
+
+function isQuoted(lines: readonly string[], { places }: AlignedLines): boolean {
+  const note = textOf(resultLines(places).map(({ line }) => line));
+  return note.includes(`)\n${lines.map((line) => `${quoteMark}${line}\n`).join('')}`);
+}
+
+/** The first place gets all lines. */
+function replaceResult(places: readonly LinePlace[], lines: readonly StampedLine[]): void {
+  for (const [i, place] of places.entries()) {
+    place.result = i === 0 ? lines : [];
+    place.appended.length = 0;
+    place.finding = null;
+  }
+}
+
+/** Warns about a changed line that is no longer a property. */
+function doubtLinesOutside({ places }: AlignedLines, { blocks }: PairedProperties): void {
+  const changed = sides.flatMap((side) =>
+    blocks[side].filter((place) => place.isChanged[side] && place.result.length > 0),
+  );
+  if (changed.length === 0) return;
+  const lines = resultLines(places);
+  const count = lineCountOfProperties(textOf(lines.map(({ line }) => line)));
+  const inside = new Set(lines.slice(0, count).map(({ place }) => place));
+  const outside = changed.find((place) => !inside.has(place) && places.includes(place));
+  if (outside !== undefined) doubtStructure(outside, 'property');
+}

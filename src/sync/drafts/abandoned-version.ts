@@ -1,0 +1,137 @@
+/** Turns a note from an abandoned log into a draft that merges like offline work. */
+import {
+  covers,
+  hasSeen,
+  isLogWriter,
+  isVouchingLog,
+  logWriter,
+  newestStamp,
+  vouchingLogWriter,
+  type Stamp,
+  type VersionVector,
+  type Writer,
+} from '../../notes/stamps/version-vector.ts';
+import { joinEarlier } from '../../notes/stamps/earlier-lines.ts';
+import { LineRuns } from '../../notes/stamps/line-runs.ts';
+import { sameEdit, type EditName, type Stamped } from '../../notes/stamps/lines.ts';
+import { alignLines, replacedLines } from '../../notes/stamps/merge.ts';
+import { fromLines, linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { withoutLinks } from './changed-by.ts';
+
+/**
+ * Adds the lines that the version has replaced since `base`. A three-way merge by word needs them, and a committed note keeps none.
+ *
+ * @param deleter is credited with the deleted lines, whose real deleter is not recorded
+ */
+export function withMergeBase(version: StampedNote, base: StampedNote, deleter: EditName): StampedNote {
+  const lines = linesOf(version);
+  const edits = new Map(lines.map(({ id, edit }) => [id, edit]));
+  const recorded = new Set(version.earlier.filter(({ stamp }) => hasSeen(base.clock, stamp)).map(({ id }) => id));
+  const replaced = replacedLines([base], lines, newestStamp(version.clock))
+    .filter(({ id, stamp }) => !recorded.has(id) && hasSeen(version.clock, stamp))
+    .map((line) => ({ ...line, replacedBy: edits.get(line.id) ?? deleter }));
+  return { ...version, earlier: joinEarlier(replaced, version.earlier) };
+}
+
+/** Reverts the lines in which a log has only updated links, unless `known` includes that step. They would count as someone's writing. */
+export function withoutLinkUpdates(version: StampedNote, base: StampedNote, known: VersionVector): StampedNote {
+  const originals = new Map(linesOf(base).map((line) => [line.id, line]));
+  const lines = linesOf(version).map((line) => {
+    const original = originals.get(line.id);
+    if (original === undefined || !isLogWriter(line.stamp.writer) || hasSeen(known, line.stamp)) return line;
+    const isUpdate = sameEdit(original.edit, line.edit) && withoutLinks(original.text) === withoutLinks(line.text);
+    return isUpdate ? original : line;
+  });
+  return { ...version, ...fromLines(lines, newestStamp(version.clock)) };
+}
+
+/**
+ * Reconstructs a merge base after the log was compacted: where only one side has changed a line, the other side still has the
+ * original. Returns null if both sides have changed the same line or adjacent ones. It also does for a line that looks new, because
+ * that may be an edited line which the other side has moved or deleted.
+ */
+export function inferredBase(theirs: StampedNote, own: StampedNote): StampedNote | null {
+  if (covers(own.clock, theirs.clock)) return theirs;
+  const stamp = newestStamp(own.clock);
+  let previous: 'theirs' | 'own' | null = null;
+  for (const each of alignLines(theirs, own, stamp)) {
+    if (each.type === 'conflict' || each.type === 'unseen') return null;
+    const changer = each.type === 'deleted' ? opposite[each.side] : each.side;
+    if (changer !== null && previous === opposite[changer]) return null;
+    previous = changer;
+  }
+  const originals = linesOf(theirs).filter((line) => hasSeen(own.clock, line.stamp));
+  return { ...theirs, ...fromLines(originals, stamp) };
+}
+
+const opposite = { theirs: 'own', own: 'theirs' } as const;
+
+/**
+ * Credits the steps that `shared.writer` made after `shared.step` to a log writer named after `id`. Two logs that fork within an
+ * epoch use the same stamps for different edits, and each would take the other's lines for ones that it has deleted.
+ */
+export function withForkedWriter(version: StampedNote, shared: Stamp, id: number): StampedNote {
+  const alias = forkedWriter(shared.writer, id);
+  const isForked = ({ writer, step }: Stamp): boolean => writer === shared.writer && step > shared.step;
+  const renamed = (stamp: Stamp): Writer => (isForked(stamp) ? alias : stamp.writer);
+  const clock = new Map<Writer, number>();
+  for (const [writer, step] of version.clock) {
+    if (isForked({ writer, step }) && shared.step > 0) clock.set(writer, shared.step);
+    clock.set(renamed({ writer, step }), step);
+  }
+  return { ...withWriters(version, renamed), clock };
+}
+
+/** Undoes `withForkedWriter` for the steps up to `last`. */
+export function withRestoredWriter(version: StampedNote, last: Stamp, id: number): StampedNote {
+  const alias = forkedWriter(last.writer, id);
+  const restored = Math.min(version.clock.get(alias) ?? 0, last.step);
+  if (restored === 0) return version;
+  // The newest step must remain the last one.
+  const clock = new Map(version.clock.has(last.writer) ? version.clock : [[last.writer, 0], ...version.clock]);
+  clock.set(last.writer, Math.max(restored, version.clock.get(last.writer) ?? 0));
+  const renamed = ({ writer, step }: Stamp): Writer => (writer === alias && step <= last.step ? last.writer : writer);
+  return { ...withWriters(version, renamed), clock };
+}
+
+/** Stamps the lines that `shared.writer` wrote after `shared.step` with that step, so that the other log counts them as seen. */
+export function withBackdatedLines(version: StampedNote, shared: Stamp): StampedNote {
+  const backdated = <Part extends Pick<Stamped, 'stamp'>>(part: Part): Part =>
+    part.stamp.writer === shared.writer && part.stamp.step > shared.step ? { ...part, stamp: shared } : part;
+  return {
+    ...version,
+    runs: LineRuns.of(version.runs.slice().map(backdated)),
+    earlier: version.earlier.map(backdated),
+  };
+}
+
+/** Leaves the version vector to the caller. */
+function withWriters(version: StampedNote, writerOf: (stamp: Stamp) => Writer): StampedNote {
+  const renamed = (stamp: Stamp): Stamp => ({
+    writer: writerOf(stamp),
+    step: stamp.step,
+    ...(stamp.logged && { logged: renamed(stamp.logged) }),
+  });
+  const restamped = <Part extends Pick<Stamped, 'stamp'>>(part: Part): Part => ({
+    ...part,
+    stamp: renamed(part.stamp),
+  });
+  return {
+    ...version,
+    title: restamped(version.title),
+    runs: LineRuns.of(version.runs.slice().map(restamped)),
+    earlier: version.earlier.map((line) => ({ ...restamped(line), until: renamed(line.until) })),
+    doubts: version.doubts.map(restamped),
+  };
+}
+
+/** Returns the writer that `withForkedWriter` substitutes for `writer`. */
+export function forkedWriter(writer: Writer, id: number): Writer {
+  // A `logged` stamp is only valid with a vouching writer.
+  return isVouchingLog(writer) ? vouchingLogWriter(id) : logWriter(id);
+}
+
+/** The sequence numbers of unanswered edits belong to the abandoned log. In another log, they name other edits. */
+export function withoutProposals(version: StampedNote): StampedNote {
+  return { ...version, repeated: version.repeated.map((each) => ({ ...each, wasProposed: false })) };
+}

@@ -1,0 +1,53 @@
+import { differOnlyInTags, taggedLines, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
+import { isLogWriter } from '../../notes/stamps/version-vector.ts';
+import { isMechanical, sameEdit, type LineId, type Stamped } from '../../notes/stamps/lines.ts';
+import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import type { EditorId } from '../../notes/types.ts';
+
+const noLine: TaggedLine = { text: '', tags: [] };
+
+/**
+ * Returns the people who changed the title or text between two versions, with null for anyone whose name the later
+ * version does not record. Link updates and tag renames or removals are not attributed to anyone.
+ */
+export function changedBy(before: StampedNote, after: StampedNote): (EditorId | null)[] {
+  const old = new Map(linesOf(before).map((line) => [line.id, line]));
+  const [oldTags, tags] = [taggedById(before), taggedById(after)];
+  const keepsWords = (id: LineId): boolean => differOnlyInTags(oldTags.get(id) ?? noLine, tags.get(id) ?? noLine);
+  const editors = new Set<EditorId | null>();
+  if (after.title.text !== before.title.text) editors.add(after.title.edit?.editor ?? null);
+  for (const { id, text, edit } of linesOf(after)) {
+    const line = old.get(id);
+    old.delete(id);
+    if (line?.text === text) continue;
+    if (line !== undefined && sameEdit(line.edit, edit)) {
+      // A link update keeps the line's edit reference, but so can a merge that brought in someone else's words.
+      if (withoutLinks(line.text) !== withoutLinks(text) && !keepsWords(id)) editors.add(null);
+    } else if (!(isMechanical(edit) && keepsWords(id))) editors.add(edit?.editor ?? null);
+  }
+  const deleters = new Map(after.earlier.map(({ id, replacedBy }) => [id, replacedBy]));
+  for (const id of old.keys()) {
+    const edit = deleters.get(id) ?? null;
+    // Removing a tag can delete its line, and the log does not record who deleted a line.
+    if (!((edit === null || isMechanical(edit)) && keepsWords(id))) editors.add(edit?.editor ?? null);
+  }
+  return [...editors];
+}
+
+export const withoutLinks = (line: string): string => line.replace(/\[\[[^[\]]*\]\]/g, '');
+
+/** Whether the draft's only uncommitted changes are tag renames or removals. */
+export function hasOnlyMechanicalEdits({ title, runs, earlier }: StampedNote): boolean {
+  const isUncommitted = ({ stamp }: Stamped): boolean => stamp.step > 0 && !isLogWriter((stamp.logged ?? stamp).writer);
+  const edits = [
+    ...[title, ...runs.slice()].filter(isUncommitted).map(({ edit }) => edit),
+    ...earlier.filter(isUncommitted).map(({ edit }) => edit),
+    ...earlier.flatMap(({ replacedBy }) => replacedBy ?? []),
+  ];
+  return edits.length > 0 && edits.every(isMechanical);
+}
+
+function taggedById(note: StampedNote): Map<LineId, TaggedLine | undefined> {
+  const lines = taggedLines(note.text.toJSON());
+  return new Map(linesOf(note).map(({ id }, i) => [id, lines[i]]));
+}

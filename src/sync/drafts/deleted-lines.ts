@@ -1,0 +1,55 @@
+import type { ChangeDesc, Text } from '@codemirror/state';
+import type { DeletionTest } from '../../merge/places/places.ts';
+import { stepsBack, type NotePast } from '../../notes/revisions/versions.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { AcceptedEdit, NoteId } from '../../notes/types.ts';
+
+/** People restore recent deletions. An older identical line is more likely a recurring entry. */
+const searchedRevisions = 20;
+const searchedEdits = 1_000;
+
+/** Returns a predicate for lines that were deleted from a committed note. The note's history is read lazily. */
+export function deletionTest(notes: Pick<NotesState, 'past' | 'history' | 'document'>, note: NoteId): DeletionTest {
+  let deleted: ReadonlySet<string> | undefined;
+  const read = (): string[] => {
+    const [past, present] = [notes.past(note), notes.document(note)];
+    if (past === null || present === null) return [];
+    const edits = notes.history(note, Math.max(0, present.version - searchedEdits)) ?? [];
+    return [...lostInRevisions(past), ...lostInEdits(edits, present.text)];
+  };
+  return (text) => (deleted ??= new Set(read())).has(text);
+}
+
+function lostInRevisions(past: NotePast): string[] {
+  const lost: string[][] = [];
+  for (const { before, after, back } of stepsBack(past)) {
+    const surplus = without(changedLines(before, back.invertedDesc), changedLines(after, back.desc));
+    if (lost.push(surplus) === searchedRevisions) break;
+  }
+  return lost.flat();
+}
+
+/** Finds lines that were pasted and deleted within one revision, and so appear in none. */
+function lostInEdits(edits: readonly AcceptedEdit[], text: Text): string[] {
+  const inserted = edits.flatMap(({ changes }) =>
+    changes.flatMap((part) => (typeof part === 'number' ? [] : part.slice(1))),
+  );
+  return without(inserted.map(String), [...text.iterLines()]);
+}
+
+function changedLines(text: Text, changes: ChangeDesc): string[] {
+  const lines = new Map<number, string>();
+  changes.iterChangedRanges((from, to) => {
+    for (let { number } = text.lineAt(from); number <= text.lineAt(to).number; number += 1)
+      lines.set(number, text.line(number).text);
+  });
+  return [...lines.values()];
+}
+
+/** Multiset difference: each of `others` cancels one identical line. */
+function without(lines: readonly string[], others: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  for (const line of lines) counts.set(line, (counts.get(line) ?? 0) + 1);
+  for (const line of others) counts.set(line, (counts.get(line) ?? 0) - 1);
+  return [...counts].filter(([, count]) => count > 0).map(([line]) => line);
+}

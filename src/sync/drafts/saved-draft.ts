@@ -1,0 +1,72 @@
+/** A draft on disk: a whole version, followed by small records. The first byte of a record is its kind. */
+import { decodeDraft, draftLimits, encodeDraft } from '../../notes/stamps/encoding.ts';
+import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { applyStep } from '../../notes/stamps/steps.ts';
+import { parseChanges } from '../../notes/text/change-json.ts';
+import { validAuthors } from '../../notes/text/edit-authors.ts';
+import { encodeDelta, applyDelta } from './byte-delta.ts';
+import type { DraftStep } from './messages.ts';
+
+const kinds = { whole: 1, delta: 2, steps: 3 } as const;
+
+export function wholeRecord(version: StampedNote): Uint8Array {
+  return record(kinds.whole, encodeDraft(version));
+}
+
+export function deltaRecord(version: StampedNote, previous: StampedNote): Uint8Array {
+  return record(kinds.delta, encodeDelta(encodeDraft(version), encodeDraft(previous)));
+}
+
+export function stepsRecord(steps: readonly DraftStep[]): Uint8Array {
+  const rows = steps.map(({ writer, step, editor, sequence, atMs, changes, authors, pairsWithoutComments }) => {
+    const row = [writer, step, editor, sequence, atMs, changes];
+    if (pairsWithoutComments) return [...row, authors ?? null, true];
+    return authors === undefined ? row : [...row, authors];
+  });
+  return record(kinds.steps, new TextEncoder().encode(JSON.stringify(rows)));
+}
+
+/** Returns the version after all records, or null if one is missing or damaged. */
+export function replayRecords(records: readonly (Uint8Array | undefined)[]): StampedNote | null {
+  let version: StampedNote | null = null;
+  for (const each of records) {
+    if (each === undefined) return null;
+    version = afterRecord(version, each[0], each.subarray(1));
+    if (version === null) return null;
+  }
+  return version;
+}
+
+function afterRecord(version: StampedNote | null, kind: number | undefined, bytes: Uint8Array): StampedNote | null {
+  if (kind === kinds.whole) return decodeDraft(bytes);
+  if (version === null) return null;
+  if (kind === kinds.steps) return parseRows(bytes)?.reduce(afterRow, version) ?? null;
+  const whole = kind === kinds.delta ? applyDelta(encodeDraft(version), bytes, draftLimits.bytes) : null;
+  return whole === null ? null : decodeDraft(whole);
+}
+
+function afterRow(version: StampedNote | null, row: unknown): StampedNote | null {
+  if (version === null || !Array.isArray(row)) return null;
+  const [writer, step, editor, sequence, atMs, json, authors, pairsWithoutComments] = row as unknown[];
+  const changes = parseChanges(json, version.text.length);
+  if (changes === null || typeof writer !== 'string' || typeof editor !== 'string') return null;
+  if (typeof step !== 'number' || typeof sequence !== 'number' || typeof atMs !== 'number') return null;
+  const rules = { pairsWithoutComments: pairsWithoutComments === true };
+  return applyStep(version, changes, { writer, step }, { editor, sequence, atMs, ...validAuthors(authors) }, rules);
+}
+
+function parseRows(bytes: Uint8Array): unknown[] | null {
+  try {
+    const rows: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    return Array.isArray(rows) ? rows : null;
+  } catch {
+    return null;
+  }
+}
+
+function record(kind: number, bytes: Uint8Array): Uint8Array {
+  const result = new Uint8Array(1 + bytes.length);
+  result[0] = kind;
+  result.set(bytes, 1);
+  return result;
+}

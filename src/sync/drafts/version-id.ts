@@ -1,0 +1,31 @@
+import { Hasher, hashToHex } from '../../notes/encoding/hash128.ts';
+import type { VersionVector } from '../../notes/stamps/version-vector.ts';
+import type { NoteId } from '../../notes/types.ts';
+import { groupCount, type ListedNote, type VersionId } from './messages.ts';
+
+const hasher = new Hasher();
+const known = new WeakMap<VersionVector, VersionId>();
+
+/** Versions with the same version vector have the same lines and title. */
+export function versionId(clock: VersionVector): VersionId {
+  let id = known.get(clock);
+  if (id !== undefined) return id;
+  for (const writer of [...clock.keys()].sort()) hasher.text(writer).number(clock.get(writer) ?? 0);
+  id = hashToHex(hasher.finish()).slice(0, 16);
+  known.set(clock, id);
+  return id;
+}
+
+export function groupOf(note: NoteId): number {
+  return Number.parseInt(note.slice(0, 2), 16) % groupCount;
+}
+
+/** Returns one hash for each group. The order of the notes does not matter. */
+export function summaryOf(notes: readonly ListedNote[]): number[] {
+  const hashes = new Array<number>(groupCount).fill(0);
+  for (const { note, id } of notes) {
+    const group = groupOf(note);
+    hashes[group] = ((hashes[group] ?? 0) ^ hasher.text(note).text(id).finish()[0]) >>> 0;
+  }
+  return hashes;
+}

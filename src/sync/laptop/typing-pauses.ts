@@ -1,0 +1,113 @@
+import { LineHistories } from '../../merge/places/line-histories.ts';
+import { covers, firstStamp, hasSeen, isLogWriter, newestStamp, type VersionVector } from '../../notes/stamps/version-vector.ts';
+import { alignLines, type AlignedLine, type MergeSide } from '../../notes/stamps/merge.ts';
+import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { editTiming } from '../timing.ts';
+import type { NoteId } from '../../notes/types.ts';
+import type { DraftKeeper } from './draft-keeper.ts';
+
+type Overlap = keyof typeof editTiming.longestWaitMs;
+
+interface PlannedMerge {
+  readonly note: NoteId;
+  readonly theirs: StampedNote;
+  readonly own: StampedNote;
+}
+
+interface Wait {
+  readonly overlap: Overlap;
+  readonly clocks: readonly [VersionVector, VersionVector];
+  /** The start of the wait. */
+  readonly sinceMs: number;
+  /** When either version vector last showed typing. */
+  readonly typedAtMs: number;
+  /** When `mustWait` was last called. */
+  readonly askedAtMs: number;
+}
+
+/**
+ * If both sides have edited the same words, delays their merge until everyone pauses. Suppose Ana is replacing "800"
+ * with "700" when Bo reconnects with "950": merging after her first keystroke would record "7" as her side of the
+ * conflict.
+ */
+export class TypingPauses {
+  readonly #waits = new Map<string, Wait>();
+  readonly #drafts: Pick<DraftKeeper, 'fitByPosition'>;
+
+  constructor(drafts: Pick<DraftKeeper, 'fitByPosition'>) {
+    this.#drafts = drafts;
+  }
+
+  /** Poll this on every tick for as long as it returns true. `key` identifies the merge. */
+  mustWait(key: string, { note, theirs, own }: PlannedMerge, nowMs: number): boolean {
+    if (covers(theirs.clock, own.clock) || covers(own.clock, theirs.clock)) return false;
+    // Setting the system clock back must not prolong the wait.
+    const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
+    const known = this.#waits.get(key);
+    const previous = known === undefined || hasPassed(editTiming.forgetWaitMs, known.askedAtMs) ? null : known;
+    const overlap = previous?.overlap ?? overlapOf(theirs, own);
+    if (overlap === null || (previous === null && this.#drafts.fitByPosition(note, theirs, own))) return false;
+    const isTyping =
+      previous === null || wasTyped(previous.clocks[0], theirs.clock) || wasTyped(previous.clocks[1], own.clock);
+    const [sinceMs, typedAtMs] = [previous?.sinceMs ?? nowMs, isTyping ? nowMs : previous.typedAtMs];
+    this.#waits.set(key, { overlap, clocks: [theirs.clock, own.clock], sinceMs, typedAtMs, askedAtMs: nowMs });
+    return !hasPassed(editTiming.typingPauseMs, typedAtMs) && !hasPassed(editTiming.longestWaitMs[overlap], sinceMs);
+  }
+
+  /** Call this when the merge is done or no longer needed. */
+  forget(key: string): void {
+    this.#waits.delete(key);
+  }
+
+  clear(): void {
+    this.#waits.clear();
+  }
+}
+
+/**
+ * - `same-text`: both sides changed the same line or table, or one changed a line that the other deleted. A table
+ *   counts as a unit, because adding a column on one side rewrites the other side's half-typed row.
+ * - `same-gap`: both sides only added lines, at the same position.
+ */
+function overlapOf(theirs: StampedNote, own: StampedNote): Overlap | null {
+  const earlier = [...theirs.earlier, ...own.earlier];
+  const onceCommon = earlier.filter(({ stamp }) => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp));
+  const oldLines = new Set(onceCommon.map(({ id }) => id));
+  const histories = new LineHistories([theirs, own]);
+  const sidesInPlace = new Set<MergeSide>();
+  let overlap: Overlap | null = null;
+  for (const aligned of alignLines(theirs, own, firstStamp)) {
+    const each = withoutFalseConflict(aligned, histories);
+    if (each.type === 'conflict' || (each.type === 'unseen' && oldLines.has(each.line.id))) return 'same-text';
+    const isRow = each.line.text.trimStart().startsWith('|');
+    if (each.type === 'common' && !isRow) sidesInPlace.clear();
+    else if (each.type !== 'deleted' && each.side !== null) sidesInPlace.add(each.side);
+    if (sidesInPlace.size < 2) continue;
+    if (isRow) return 'same-text';
+    overlap = 'same-gap';
+  }
+  return overlap;
+}
+
+/**
+ * A merge restamps a line even when it takes one side's text unchanged. If that side has kept typing since, there is no
+ * real conflict.
+ */
+function withoutFalseConflict(aligned: AlignedLine, histories: LineHistories): AlignedLine {
+  if (aligned.type !== 'conflict') return aligned;
+  if (histories.hasMovedOnFrom(aligned.theirs, 1)) return { type: 'common', line: aligned.own, side: 'own' };
+  if (histories.hasMovedOnFrom(aligned.own, 0)) return { type: 'common', line: aligned.theirs, side: 'theirs' };
+  return aligned;
+}
+
+/**
+ * Committing another laptop's draft doesn't count as typing. Otherwise laptops that reconnect together would each wait
+ * for the previous one.
+ */
+function wasTyped(before: VersionVector, after: VersionVector): boolean {
+  const newest = newestStamp(after);
+  if (hasSeen(before, newest)) return false;
+  const hasNewDraft = [...after].some(([writer, step]) => !isLogWriter(writer) && !hasSeen(before, { writer, step }));
+  const isCommitOfDraft = isLogWriter(newest.writer) && hasNewDraft;
+  return !isCommitOfDraft;
+}

@@ -1,0 +1,201 @@
+/** Reads the result of `NoteSession.toSave` after a restart. */
+import { ChangeSet, Text } from '@codemirror/state';
+import { covers } from '../../notes/stamps/version-vector.ts';
+import type { EditName } from '../../notes/stamps/lines.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../../notes/types.ts';
+import { isRecord, parseWaiting } from './listed-commands.ts';
+import { remoteClientId } from './local-document.ts';
+import { receivedAfter, receivedFrom, type ReceivedUpdates } from './received-updates.ts';
+import { SessionDraft } from './session-draft.ts';
+import { WaitingCommands } from './waiting-commands.ts';
+
+/** The part of the state machine that sessions need. Notes in the bin can be open too. */
+export type SessionNotes = Pick<
+  NotesState,
+  'document' | 'deletedDocument' | 'history' | 'lastSequence' | 'lastAccepted' | 'lastEditAtMs' | 'stamped'
+>;
+
+/** Rejected edits. `text` is what they inserted, and should be shown to the user. */
+export interface LostEdits {
+  readonly reason: NoEffectReason | 'damaged';
+  readonly text: string;
+}
+
+export interface SavedSession {
+  readonly note: NoteId;
+  /** Only used if nothing is saved, so readers of archived edits need not know it. */
+  readonly editor: EditorId;
+  /** The result of `toSave`, or null. May also have `base`: the version and the text of `NoteSession.base`. */
+  readonly saved: unknown;
+  /**
+   * If true, edits with a saved base wait for a line-by-line merge, and a draft is kept until the laptop has checked
+   * the committed version vector. Otherwise, as when reading archived edits, the edits are rebased and a draft that the
+   * committed note covers is dropped.
+   */
+  readonly willSend?: boolean;
+  /** If true, edits based on a later version of the note are reported as lost, so the result is never `behind`. */
+  readonly mustOpen?: boolean;
+}
+
+export interface SessionParts {
+  readonly waiting: WaitingCommands;
+  /** The text of the note at `waiting.version`. */
+  readonly confirmed: Text;
+  readonly received: readonly ReceivedUpdates[];
+  readonly draft?: SessionDraft;
+  readonly needsLineMerge?: boolean;
+}
+
+export type UnopenedSession =
+  | { readonly type: 'no-note' }
+  /** The saved edits need `version`, which the log has not reached after a restart. Open the note again later. */
+  | { readonly type: 'behind'; readonly version: number };
+
+type RestoredSession = SessionParts & { readonly type: 'open'; readonly lost: LostEdits | null };
+
+export function restoreSession(state: SessionNotes, options: SavedSession): RestoredSession | UnopenedSession {
+  const { note, editor, saved = null, willSend = false, mustOpen = false } = options;
+  const waiting = WaitingCommands.restore(saved);
+  const present = state.document(note) ?? state.deletedDocument(note);
+  let received = receivedFrom(saved);
+  const draft = savedDraft(saved);
+  if (waiting !== null && draft !== null) {
+    const parts = { waiting, draft, received, confirmed: draft.version.text };
+    return { type: 'open', ...(willSend ? parts : withoutCoveredDraft(state, parts)), lost: null };
+  }
+  if (present === null) {
+    if (waiting?.has('create-note') !== true) return { type: 'no-note' };
+    return { type: 'open', waiting, confirmed: Text.empty, received, lost: null };
+  }
+  const { version, text } = present;
+  // Sequence numbers that never reached the log must be reused, because the note doesn't accept gaps.
+  const startAnew = (owner: EditorId, lost: LostEdits | null): RestoredSession => {
+    const fresh = new WaitingCommands(note, owner, version, state.lastSequence(note, owner));
+    return { type: 'open', waiting: fresh, confirmed: text, received, lost };
+  };
+  if (waiting?.note !== note) return startAnew(editor, saved === null ? null : { reason: 'damaged', text: '' });
+  const changes = waiting.changes();
+  if (waiting.version > version) {
+    if (!mustOpen) return { type: 'behind', version: waiting.version };
+    waiting.skipTo(version, null);
+    return { type: 'open', waiting, confirmed: text, received, lost: changes && lostEdits('base-too-old', changes) };
+  }
+
+  const giveUp = (reason: LostEdits['reason']): RestoredSession =>
+    startAnew(waiting.editor, changes === null ? null : lostEdits(reason, changes));
+  const lastSequence = state.lastSequence(note, waiting.editor);
+  // An idle note's outbox entry can be thousands of edits out of date.
+  if (waiting.isEmpty && received.length === 0) return startAnew(waiting.editor, null);
+  const missed = state.history(note, waiting.version);
+  if (lastSequence > waiting.lastSequence && isOlderCopy(state, waiting, missed)) return giveUp('damaged');
+  const base = missed === null || willSend ? savedBase(saved, waiting) : null;
+  if (base !== null) {
+    waiting.settledUpTo(lastSequence);
+    return { type: 'open', waiting, confirmed: base, received, needsLineMerge: true, lost: null };
+  }
+  let lost: LostEdits | null = null;
+  if (missed === null) {
+    const isCommitted = waiting.isSoleEdit && isSentEditAccepted(state, waiting, missed);
+    // Only the edits depend on the missing history. Titles, pins and closed threads are still sent.
+    if (changes !== null && !isCommitted) lost = lostEdits('base-too-old', changes);
+    waiting.skipTo(version, null);
+    waiting.reuseNumbersAfter(lastSequence);
+  } else {
+    const lengthBefore = missed[0] === undefined ? text.length : ChangeSet.fromJSON(missed[0].changes).length;
+    if (changes !== null && changes.length !== lengthBefore) return giveUp('damaged');
+    for (const edit of missed) {
+      const meant = waiting.applied(edit, ChangeSet.fromJSON(edit.changes));
+      if (meant.type === 'remote')
+        received = receivedAfter(received, { clientId: remoteClientId, changes: meant.edit.changes });
+    }
+  }
+  waiting.settledUpTo(lastSequence);
+  return { type: 'open', waiting, confirmed: text, received, lost };
+}
+
+/** Returns the text that saved edits insert, or the whole text of a draft. Returns null if there are none or they are invalid. */
+export function unsentText(saved: unknown): string | null {
+  if (savedDraft(saved) !== null) return savedText(saved);
+  const changes = WaitingCommands.restore(saved)?.changes() ?? null;
+  return changes === null ? null : lostEdits('note-deleted', changes).text;
+}
+
+/** Returns the whole text after the saved edits, or null if their base is not saved. */
+export function savedText(saved: unknown): string | null {
+  const draft = savedDraft(saved);
+  if (draft !== null) return draft.waiting.localText(draft.version.text).toString();
+  const waiting = WaitingCommands.restore(saved);
+  const base = waiting === null ? null : savedBase(saved, waiting);
+  return waiting === null || base === null ? null : waiting.localText(base).toString();
+}
+
+/** Returns the title of a saved draft, or the pending new title. */
+export function savedTitle(saved: unknown): string | null {
+  const draft = savedDraft(saved);
+  return draft?.waiting.title ?? draft?.version.title.text ?? WaitingCommands.restore(saved)?.title ?? null;
+}
+
+/** Returns the edit in flight, if no other change is saved. */
+export function soleSentEdit(saved: unknown): EditName | null {
+  const waiting = parseWaiting(saved);
+  if (waiting?.inFlight?.type !== 'edit-note' || waiting.commands.length > 1 || savedDraft(saved) !== null) return null;
+  const { sequence, atMs = 0 } = waiting.inFlight;
+  return { editor: waiting.editor, sequence, atMs };
+}
+
+export function lostEdits(reason: LostEdits['reason'], changes: ChangeSet): LostEdits {
+  const inserted: string[] = [];
+  changes.iterChanges((_fromA, _toA, _fromB, _toB, text) => {
+    if (text.length > 0) inserted.push(text.toString());
+  });
+  return { reason, text: inserted.join('\n') };
+}
+
+/**
+ * Works out why the log has sequence numbers that the outbox entry lacks. Edits that were sent early and forgotten in a
+ * crash fall between the entry's in-flight edit and its other commands. Anything else means that the entry is a stale
+ * copy, whose commands may since have been sent.
+ */
+function isOlderCopy(state: SessionNotes, waiting: WaitingCommands, missed: readonly AcceptedEdit[] | null): boolean {
+  if (waiting.sentEdit !== null && !isSentEditAccepted(state, waiting, missed)) return true;
+  const lastEditAtMs = state.lastEditAtMs(waiting.note, waiting.editor);
+  return waiting.unnumbered.some(({ atMs }) => atMs <= lastEditAtMs);
+}
+
+function isSentEditAccepted(
+  state: SessionNotes,
+  { note, editor, sentEdit }: WaitingCommands,
+  missed: readonly AcceptedEdit[] | null,
+): boolean {
+  if (sentEdit === null) return false;
+  if (missed === null) return state.lastAccepted(note, editor) >= sentEdit.sequence;
+  return missed.some((edit) => edit.editor === editor && edit.sequence === sentEdit.sequence);
+}
+
+function savedDraft(saved: unknown): SessionDraft | null {
+  return isRecord(saved) ? SessionDraft.restore(saved['draft']) : null;
+}
+
+function withoutCoveredDraft(
+  state: SessionNotes,
+  parts: SessionParts & { readonly draft: SessionDraft },
+): SessionParts {
+  const { waiting, draft, received } = parts;
+  const { note, editor } = waiting;
+  const [committed, present] = [state.stamped(note), state.document(note) ?? state.deletedDocument(note)];
+  draft.compareWith(committed);
+  if (committed === null || present === null || !draft.waiting.isEmpty || !covers(committed.clock, draft.version.clock))
+    return parts;
+  waiting.resume(present.version, []);
+  waiting.settledUpTo(state.lastSequence(note, editor));
+  return { waiting, confirmed: present.text, received };
+}
+
+/** Returns the saved base text if the pending edits apply to it. */
+function savedBase(saved: unknown, waiting: WaitingCommands): Text | null {
+  if (!isRecord(saved) || !isRecord(saved['base'])) return null;
+  const { version, text } = saved['base'];
+  const fits = version === waiting.version && typeof text === 'string' && text.length === waiting.changes()?.length;
+  return fits ? Text.of(text.split('\n')) : null;
+}

@@ -1,0 +1,398 @@
+import { ChangeSet, type ChangeDesc } from '@codemirror/state';
+import type { DraftEdit, DraftStep, VersionId } from '../drafts/messages.ts';
+import { highestSequence, type OwnWriter } from '../drafts/own-writer.ts';
+import { PendingFindings } from '../drafts/pending-findings.ts';
+import { withRecalledLines } from '../drafts/recalled-lines.ts';
+import { versionId } from '../drafts/version-id.ts';
+import type { Closeness } from '../../merge/fit-by-position.ts';
+import { acrossLines } from '../../notes/stamps/across-lines.ts';
+import { hasSeen, isWriter, type Stamp, type Writer } from '../../notes/stamps/version-vector.ts';
+import { changeBetween } from '../../notes/stamps/difference.ts';
+import { withFormerTitles } from '../../notes/stamps/former-titles.ts';
+import { mechanicalSequence, type EditName } from '../../notes/stamps/lines.ts';
+import { newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { applyStep, repeatEdit, retitle, stepRulesIn, type StepRules } from '../../notes/stamps/steps.ts';
+import { authorOf } from '../../notes/text/author-ids.ts';
+import { changesToJson, parseChanges } from '../../notes/text/change-json.ts';
+import { disturbs, strandsComment } from '../../notes/text/disturbance.ts';
+import { authorsIn, visitorAt } from '../../notes/text/edit-authors.ts';
+import { rebaseOver, type Edit } from '../../notes/text/rebase.ts';
+import { keepsSurrogatePairs } from '../../notes/text/unicode.ts';
+import { editTiming } from '../timing.ts';
+import { limits, type EditorId, type NoteId } from '../../notes/types.ts';
+import { LateEdits } from './late-edits.ts';
+import { isCount, isRecord } from './listed-commands.ts';
+import { WaitingCommands, type TakenText } from './waiting-commands.ts';
+
+/** A recent change of a draft. */
+export interface RecentChange extends Edit {
+  /** The version before the change. */
+  readonly base: VersionId;
+  /** Null for a merge, a rename or a replayed edit. */
+  readonly step: DraftStep | null;
+  readonly editor: EditorId | null;
+  /** When the step was applied, by this laptop's clock, or 0 if there is no step. */
+  readonly appliedAtMs: number;
+}
+
+/** The author and the time of the last change of a draft. */
+export type DraftChange = Pick<EditName, 'editor' | 'visitor' | 'atMs'>;
+
+/** How many changes are kept for rebasing. An edit with an older base is replayed by its author instead. */
+const recentChanges = 200;
+/** Successive steps share their text structurally, but an adopted version is a full copy. */
+const longestCopiedText = 20_000;
+
+/** A version of a note that is ahead of the log, plus the local edits that have not yet become steps of it. */
+export class SessionDraft {
+  /** The other members that have the current version on disk. */
+  readonly holders = new Set<EditorId>();
+  /** Reported to the user as soon as the window has the merged text. */
+  readonly findings = new PendingFindings();
+  /** Findings for authors who are not among the neighbours. They are delivered through the log. */
+  readonly findingsForAbsent = new PendingFindings();
+  /** The last step of the log that this laptop had applied when the draft began. No neighbour can falsify it. */
+  readonly firstLogStep: number;
+  /** See `OwnWriter.secret`. */
+  readonly secret: number;
+
+  #isOwn = false;
+  #awaitsSequencer = false;
+  /** This laptop's writer IDs about which a version vector has made a false claim. */
+  readonly #distrusted = new Set<Writer>();
+  #version: StampedNote;
+  #waiting: WaitingCommands;
+  #committed: StampedNote | null = null;
+  /** The change from `#committed` to the draft, computed lazily. */
+  #uncommitted: ChangeDesc | null = null;
+  readonly #recent: RecentChange[] = [];
+  #recentVersions: StampedNote[] = [];
+  #lastChange: DraftChange | null;
+  /** The steps since the last `takeUnsaved`, or null if the draft has also changed in some other way. */
+  #unsaved: DraftStep[] | null = null;
+  #late: LateEdits | null = null;
+
+  /** `waiting` applies to the text of `version`. */
+  constructor(version: StampedNote, waiting: WaitingCommands, secret: number, firstLogStep: number) {
+    this.secret = secret;
+    this.firstLogStep = firstLogStep;
+    this.#version = version;
+    this.#waiting = waiting;
+    this.#lastChange = lastChangeOf(version);
+  }
+
+  static begin(
+    version: StampedNote,
+    note: NoteId,
+    editor: EditorId,
+    writer: OwnWriter,
+    firstLogStep = 0,
+  ): SessionDraft {
+    return new SessionDraft(
+      version,
+      new WaitingCommands(note, editor, 0, writer.newSequences()),
+      writer.secret,
+      firstLogStep,
+    );
+  }
+
+  /** Reads the result of `toJSON`, with the decoded `version` (see `savedSession`). Returns null if it is invalid. */
+  static restore(json: unknown): SessionDraft | null {
+    if (!isRecord(json)) return null;
+    const version = json['version'] as StampedNote;
+    const waiting = WaitingCommands.restore(json['waiting']);
+    if (waiting === null || (waiting.changes()?.length ?? version.text.length) !== version.text.length) return null;
+    const count = (value: unknown): number => (isCount(value) ? value : 0);
+    const draft = new SessionDraft(version, waiting, count(json['secret']), count(json['firstLogStep']));
+    draft.#isOwn = json['isOwn'] === true;
+    draft.offeredToSequencer();
+    return draft;
+  }
+
+  get version(): StampedNote {
+    return this.#version;
+  }
+
+  get id(): VersionId {
+    return versionId(this.#version.clock);
+  }
+
+  get waiting(): WaitingCommands {
+    return this.#waiting;
+  }
+
+  get lastChange(): DraftChange | null {
+    return this.#lastChange;
+  }
+
+  /** Whether the draft contains local changes. */
+  get isOwn(): boolean {
+    return this.#isOwn;
+  }
+
+  /** True while the sequencer may lack part of this draft. Edits wait until it has caught up. */
+  get awaitsSequencer(): boolean {
+    return this.#awaitsSequencer;
+  }
+
+  /** The edits that are late for the sequencer, if any. */
+  get late(): LateEdits | null {
+    return this.#late;
+  }
+
+  /**
+   * Whether edits have been pending for `offlineMs`, or no step has arrived for that long, in which case the next one
+   * may have been delayed in transit.
+   */
+  isLate(nowMs: number): boolean {
+    const silentMs = Math.abs(nowMs - (this.#recent.at(-1)?.appliedAtMs ?? 0));
+    return Math.max(silentMs, this.#waiting.waitedMs(nowMs)) >= editTiming.offlineMs;
+  }
+
+  /** Keeps the pending edits, and all that follow them, for a review. */
+  keepForReview(closeness: Closeness): void {
+    const edits = this.#waiting.asOneEdit();
+    if (edits !== null) this.#late ??= new LateEdits(this.#version.text, edits, closeness);
+  }
+
+  /** Returns the edits that need a review, and forgets them. They must be steps by now. */
+  takeLateEdits(): LateEdits | null {
+    const late = this.#late;
+    this.#late = null;
+    return late;
+  }
+
+  /** Records that this laptop changed the draft without going through the sequencer. */
+  changedHere(): void {
+    this.#isOwn = true;
+    this.offeredToSequencer();
+  }
+
+  offeredToSequencer(): void {
+    this.#awaitsSequencer = true;
+  }
+
+  reachedSequencer(): void {
+    this.#awaitsSequencer = false;
+  }
+
+  /** Records a false claim about a writer. Returns false if that writer's lines have already been restamped. */
+  distrust(writer: Writer): boolean {
+    const isNew = !this.#distrusted.has(writer);
+    this.#distrusted.add(writer);
+    return isNew;
+  }
+
+  /** Sets the committed note that `pendingChanges` compares against. Pass null if the note is not in the log. */
+  compareWith(committed: StampedNote | null): void {
+    if (committed !== this.#committed) this.#uncommitted = null;
+    this.#committed = committed;
+  }
+
+  /** Returns the change from the committed text to the local one. */
+  pendingChanges(): ChangeDesc {
+    const [committed, version] = [this.#committed ?? newNote('', null), this.#version];
+    // Each draft begins and ends with the committed text.
+    if (version.text === committed.text) this.#uncommitted ??= ChangeSet.empty(version.text.length).desc;
+    this.#uncommitted ??= changeBetween(committed, version).desc;
+    const waiting = this.#waiting.changes();
+    return waiting === null ? this.#uncommitted : this.#uncommitted.composeDesc(waiting.desc);
+  }
+
+  /** Returns the changes after a version, or null if it is unknown or too old. */
+  changesSince(id: VersionId): readonly RecentChange[] | null {
+    if (id === this.id) return [];
+    const at = this.#recent.map(({ base }) => base).lastIndexOf(id);
+    return at === -1 ? null : this.#recent.slice(at);
+  }
+
+  /** See `withRecalledLines`. */
+  versionFor(theirs: StampedNote): StampedNote {
+    return withRecalledLines(this.#version, this.#recentVersions, theirs.clock);
+  }
+
+  /** Returns the draft's part of the session's outbox entry. The version is stored in separate records. */
+  toJSON(): object {
+    return { isOwn: this.isOwn, firstLogStep: this.firstLogStep, secret: this.secret, waiting: this.#waiting };
+  }
+
+  takeUnsaved(): readonly DraftStep[] | null {
+    const steps = this.#unsaved;
+    this.#unsaved = [];
+    return steps;
+  }
+
+  /** Returns the next edit for the sequencer, unless one is already in flight. */
+  takeForSending(): DraftEdit | null {
+    const command = this.#waiting.takeForSending();
+    if (command?.type !== 'edit-note') return null;
+    const { sequence, changes, continues = false, atMs = 0 } = command;
+    return { base: this.id, editor: this.#waiting.editor, sequence, changes, continues, atMs, ...authorsIn(command) };
+  }
+
+  /** Turns the pending commands into local steps. The local text is unaffected. */
+  takeWaiting(writer: OwnWriter): void {
+    const { note, editor } = this.#waiting;
+    this.take(this.#waiting.takeText(), writer, false);
+    // A restored outbox must not reuse its sequence numbers.
+    this.#waiting = new WaitingCommands(note, editor, 0, writer.newSequences());
+  }
+
+  /** Like `takeWaiting`, for a tag rename or removal. No other commands may be pending. */
+  takeMechanical(writer: OwnWriter): void {
+    const { note, editor } = this.#waiting;
+    for (const command of this.#waiting.takeText().commands) {
+      if (command.type !== 'edit-note') continue;
+      const { atMs } = command;
+      this.#step(command, { editor, sequence: mechanicalSequence, atMs }, writer.nextStamp(), writer.rules, atMs);
+      this.changedHere();
+      this.#lastChange = { editor, atMs };
+    }
+    this.#waiting = new WaitingCommands(note, editor, 0, writer.newSequences());
+  }
+
+  /** Turns commands into local steps. `wasProposed` means that `sent` was proposed to the log. */
+  take({ commands, sent }: TakenText, writer: OwnWriter, wasProposed: boolean): void {
+    const { editor } = this.#waiting;
+    for (const [i, command] of commands.entries()) {
+      const { atMs } = command;
+      const authors = command.type === 'edit-note' ? authorsIn(command) : {};
+      if ('title' in command) {
+        // A rename in flight keeps its sequence number, so that a tombstone can recognise it.
+        const sequence = i === 0 && sent?.type === 'rename-note' ? sent.sequence : writer.nextSequence();
+        const name = { editor, sequence, atMs };
+        const renamed = retitle(this.#version, command.title, writer.nextStamp(), name);
+        this.#replace(withFormerTitles(renamed, writer.carriesFormerTitles ? [this.#version.title.text] : []), null);
+      } else if (command.type !== 'edit-note') continue;
+      else if (i === 0 && sent?.type === 'edit-note') {
+        // The edit may already have arrived (rule 3 in docs/development/merging.md).
+        const name = { editor, sequence: sent.sequence, atMs: sent.atMs ?? 0, ...authors };
+        this.#replace(
+          repeatEdit(this.#version, command.changes, writer.nextStamp(), name, wasProposed, writer.rules),
+          command,
+          editor,
+        );
+      } else
+        this.#step(command, { editor, sequence: writer.nextSequence(), atMs }, writer.nextStamp(), writer.rules, atMs);
+      this.changedHere();
+      this.#lastChange = { ...authorOf(editor, visitorAt(authors)), atMs };
+    }
+  }
+
+  /**
+   * Runs on the sequencer to order a neighbour's edit, and returns the step to pass to `apply`. Returns null if the
+   * edit is invalid or a duplicate, would strand a comment, or has missed a merge or an old step. Its author then turns
+   * it into a local step, which is merged word by word.
+   */
+  order(edit: DraftEdit, writer: OwnWriter, nowMs: number): DraftStep | null {
+    const { editor, sequence, continues, atMs } = edit;
+    const since = this.changesSince(edit.base);
+    if (since === null || Math.abs(nowMs - (since[0]?.appliedAtMs ?? nowMs)) > editTiming.missedStepMs) return null;
+    if (since.some(({ step }) => step === null || (step.editor === editor && step.sequence === sequence))) return null;
+    const made = parseChanges(edit.changes, since[0]?.changes.length ?? this.#version.text.length);
+    if (made === null) return null;
+    let rebased: Edit = { changes: made, continues, ...authorsIn(edit) };
+    for (const [i, missed] of since.entries()) {
+      const before = this.#recentVersions.at(i - since.length);
+      if (before !== undefined && strandsComment(missed.changes, rebased, before.text)) return null;
+      rebased = rebaseOver(rebased, missed);
+    }
+    const { changes } = rebased;
+    if (changes.newLength > limits.noteLength) return null;
+    const step = { base: this.id, editor, sequence, changes: changesToJson(changes), continues, atMs };
+    return { ...step, ...authorsIn(rebased), ...writer.nextStamp(), ...writer.rules };
+  }
+
+  /** Returns true if the pending edits must be merged with a neighbour's step, because `order` would refuse to rebase them. */
+  needsMergeWith(step: DraftStep): boolean {
+    const [waiting, { text }] = [this.#waiting.asOneEdit(), this.#version];
+    if (waiting === null || step.base !== this.id || step.editor === this.#waiting.editor) return false;
+    const changes = parseChanges(step.changes, text.length);
+    return changes !== null && strandsComment(changes, waiting, text);
+  }
+
+  /** Applies a step from the sequencer. Returns its effect on the local text, or null if the step does not fit. */
+  apply(step: DraftStep, nowMs: number): Edit | 'confirmed' | null {
+    const { text, clock } = this.#version;
+    if (step.base !== this.id || !isWriter(step.writer) || step.sequence > highestSequence || hasSeen(clock, step))
+      return null;
+    const changes = parseChanges(step.changes, text.length);
+    if (changes === null || changes.newLength > limits.noteLength || !keepsSurrogatePairs(changes, text)) return null;
+    const { editor, sequence, atMs, continues, writer } = step;
+    this.#step(
+      { changes, continues, ...authorsIn(step) },
+      { editor, sequence, atMs },
+      { writer, step: step.step },
+      stepRulesIn(step),
+      nowMs,
+    );
+    this.#lastChange = { ...authorOf(editor, visitorAt(step)), atMs };
+    const meant = this.#waiting.applied({ ...step, version: this.#waiting.version + 1 }, changes);
+    if (meant.type === 'remote') return meant.edit;
+    this.#isOwn = true;
+    return 'confirmed';
+  }
+
+  /**
+   * Switches to a version that covers the draft, and returns the effect on the local text. That version must not
+   * contain the edit in flight, which is resent. Returns null without changing anything if the pending edits must
+   * become steps first.
+   *
+   * @param typingAt a position in the local text whose line must stay in place
+   */
+  adopt(version: StampedNote, typingAt: number | null): Edit | null {
+    const waiting = this.#waiting.asOneEdit();
+    const at = typingAt === null ? null : (waiting?.changes.invertedDesc.mapPos(typingAt) ?? typingAt);
+    const { text } = this.#version;
+    // The common case is that the log has committed the draft unchanged.
+    const changes = version.text.eq(text)
+      ? ChangeSet.empty(text.length)
+      : acrossLines(changeBetween(this.#version, version, at), text);
+    if (waiting !== null && disturbs(changes, waiting, text)) return null;
+    const edit = { changes, continues: false };
+    this.#replace(version, edit);
+    if (text.length > longestCopiedText) this.#recentVersions = [];
+    this.#lastChange = lastChangeOf(version);
+    return this.#waiting.replaced(edit);
+  }
+
+  /** Changes stamps or warnings, but no text. */
+  restamp(version: StampedNote): void {
+    this.#replace(version, null);
+    this.offeredToSequencer();
+  }
+
+  #step(edit: Edit, name: EditName, stamp: Stamp, rules: StepRules, appliedAtMs: number): void {
+    const { changes, continues } = edit;
+    const authored = { ...name, ...authorsIn(edit) };
+    const step = { base: this.id, ...authored, ...stamp, ...rules, changes: changesToJson(changes), continues };
+    this.#unsaved?.push(step);
+    this.#uncommitted = this.#uncommitted?.composeDesc(changes.desc) ?? null;
+    this.#continueWith(applyStep(this.#version, changes, stamp, authored, rules), {
+      changes,
+      continues,
+      step,
+      editor: name.editor,
+      appliedAtMs,
+    });
+  }
+
+  #replace(version: StampedNote, edit: Edit | null, editor: EditorId | null = null): void {
+    this.#unsaved = this.#uncommitted = null;
+    const changes = edit?.changes ?? ChangeSet.empty(version.text.length);
+    this.#continueWith(version, { changes, continues: false, step: null, editor, appliedAtMs: 0 });
+  }
+
+  #continueWith(version: StampedNote, change: Omit<RecentChange, 'base'>): void {
+    if (this.#recent.push({ ...change, base: this.id }) > 2 * recentChanges) this.#recent.splice(0, recentChanges);
+    if (this.#recentVersions.push(this.#version) > recentChanges) this.#recentVersions.shift();
+    this.#late?.ordered({ ...change, isTheirs: change.editor !== this.#waiting.editor });
+    this.#version = version;
+    this.holders.clear();
+  }
+}
+
+function lastChangeOf({ title, runs, earlier }: StampedNote): DraftChange | null {
+  const edits = [title.edit, ...runs.slice().map(({ edit }) => edit), earlier.at(-1)?.replacedBy ?? null];
+  return edits.reduce((last, edit) => (edit !== null && edit.atMs >= (last?.atMs ?? 0) ? edit : last));
+}

@@ -1,0 +1,129 @@
+import { mkdir } from 'node:fs/promises';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { subcommands } from '../../src/cli/subcommands.ts';
+import { writeFolder } from '../member/support/folders.ts';
+import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { readText, writeNote } from '../member/support/notes.ts';
+import { ended, Shell } from './support/shell.ts';
+
+const laptops = new Laptops();
+let shelf: MemberProcess;
+let shell: Shell;
+
+beforeAll(async () => {
+  [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
+  shell = Shell.of(shelf);
+});
+afterAll(() => laptops.close());
+
+const failure = (status: number, words: string) => ({ status, stderr: expect.stringContaining(words) });
+
+describe('notes from a shell', () => {
+  it('new, append and cat take a title or an ID, and text from arguments or standard input', async () => {
+    const id = (await shell.feed('Für 雨\r\nno line break', 'new', 'Shopping')).stdout.trim();
+    await shell.output('append', 'shopping', '- [ ] Milk', '#food');
+    expect(await shell.output('tasks', 'Shopping')).toBe('-\tShopping\tMilk #food\n');
+    await shell.feed(Buffer.from('\ufeff-4 °C\r\nlast', 'utf16le'), 'append', id, '--committed');
+    expect(await shell.output('cat', 'Shopping')).toBe('Für 雨\nno line break\n- [ ] Milk #food\n-4 °C\nlast\n');
+    expect(await shell.output('list', '--tag', '#food')).toMatch(
+      new RegExp(`^${id}\t[-0-9]{10} [:0-9]{5}\tShopping\n$`),
+    );
+    expect(await shell.output('search', 'milk', 'tag:food')).toContain(`${id}\tShopping\t`);
+  });
+
+  it('new, append and call read files, including those written by Windows PowerShell', async () => {
+    const files = { utf8: '买牛\n', utf16: Buffer.from('\ufeffGröße\r\n', 'utf16le'), json: '{"named":"Sizes"}' };
+    const folder = await writeFolder(await laptops.folder(), files);
+    const file = (name: string) => ['--file', path.join(folder, name)];
+    expect(await shell.run('new', 'Sizes', ...file('missing'))).toMatchObject(failure(66, 'could not be read'));
+    expect(await shell.run('new', 'Sizes', 'text', ...file('utf8'))).toMatchObject(failure(64, 'too many'));
+    await shell.output('new', 'Sizes', ...file('utf8'));
+    await shell.output('append', 'Sizes', ...file('utf16'));
+    expect(await shell.output('cat', 'Sizes')).toBe('买牛\nGröße\n');
+    expect(JSON.parse(await shell.output('call', 'notes.list', ...file('json'))).notes).toHaveLength(1);
+  });
+
+  it('works or gives advice after PowerShell has removed -- or quotes', async () => {
+    await writeNote(shelf, 'Small', 'tents');
+    await writeNote(shelf, 'Large', 'tents draft');
+    expect(await shell.output('search', 'tents', '-draft')).toMatch(/^\S+\tSmall\t.*\n$/);
+    expect(await shell.run('append', 'Small', '--draft')).toMatchObject(failure(64, "'--' before it, with the quotes"));
+    expect(await shell.run('call', 'tags.notes', '{tag:travel}')).toMatchObject(failure(64, '--file'));
+  });
+
+  it('append adds whole lines while its input stays open', async () => {
+    const note = await writeNote(shelf, 'Stream');
+    const child = shell.start('append', 'Stream');
+    const end = ended(child);
+    child.stdin.write('one\ntw');
+    await expect.poll(() => readText(shelf, note)).toBe('one\n');
+    child.stdin.end('o\n');
+    expect((await end).status).toBe(0);
+    expect(await shell.output('cat', note)).toBe('one\ntwo\n');
+  });
+
+  it('distinguishes failures, and lists the candidates for an ambiguous title', async () => {
+    const twins = [await writeNote(shelf, 'Twin'), await writeNote(shelf, 'Twin')];
+    const ambiguous = await shell.run('append', 'Twin', 'text', '--json');
+    expect(JSON.parse(ambiguous.stdout)).toMatchObject({ error: { status: 67, candidates: [{}, {}] } });
+    for (const note of twins) expect(ambiguous).toMatchObject(failure(67, note));
+    expect(await shell.run('cat', 'Twi')).toMatchObject(failure(66, 'similar title'));
+    expect(await shell.run('cat', 'Two', 'words')).toMatchObject(failure(64, 'quotes'));
+    expect(await shell.feed(Buffer.from([0xfc, 0x0a]), 'append', twins[0]!)).toMatchObject(failure(64, 'UTF-8'));
+    expect(await shell.run('call', 'status', '{')).toMatchObject(failure(64, 'not JSON'));
+    expect(await shell.run('list', '--data-dir', await laptops.folder())).toMatchObject(failure(69, 'No member'));
+  });
+
+  it('sends no control sequence to a terminal, and the exact text to a pipe', { tags: 'linux' }, async () => {
+    const text = 'alarm \x1b]0;title\x07 \x9b2J\n';
+    const note = await writeNote(shelf, 'Escape \x1b[31m', text);
+    expect((await shell.onTerminal('', 'cat', note)).stdout).toBe('alarm \\x1b]0;title\\x07 \\x9b2J\r\n');
+    expect(await shell.output('cat', note)).toBe(text);
+    expect(await shell.output('list')).toContain('Escape \\x1b[31m');
+    expect(await shell.output('cat', note, '--json')).toContain('\\u009b2J');
+  });
+
+  it('a closed pipe is not an error', async () => {
+    const note = await writeNote(shelf, 'Long', 'a line\n'.repeat(100_000));
+    const child = shell.start('cat', note);
+    child.stdout.once('data', () => child.stdout.destroy());
+    expect(await ended(child)).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  it('backup expands ~, and asks before overwriting a file that is not a backup', async () => {
+    const home = await writeFolder(await laptops.folder(), { 'Oars.txt': 'Four oars\n' });
+    const own = new Shell({ RAFTPAD_DATA_DIR: shelf.dataDirectory, HOME: home, USERPROFILE: home });
+    const file = (await own.output('backup', '~')).trim();
+    expect(path.dirname(file)).toBe(home);
+    expect(await shelf.call('backup.inspect', { path: file })).toMatchObject({ clusterName: 'Field team' });
+    expect(await own.run('backup', '~/Oars.txt')).toMatchObject(failure(77, '--yes'));
+  });
+
+  it("every subcommand's help includes an example", async () => {
+    const helps = await Promise.all(subcommands.map(({ name }) => shell.output(name, '--help')));
+    for (const [i, { name }] of subcommands.entries())
+      expect(helps[i]).toMatch(new RegExp(`--json[^]*Examples?:[^]*raftpad ${name}`));
+  });
+});
+
+it('finds the app and the headless member, and does not guess between them', { tags: 'linux' }, async () => {
+  const home = await laptops.folder();
+  const own = new Shell({ HOME: home, XDG_CONFIG_HOME: '', XDG_DATA_HOME: '' });
+  const start = async (folder: string, clusterName: string): Promise<void> => {
+    await mkdir(path.join(home, folder), { recursive: true });
+    const member = await laptops.startIn(path.join(home, folder), { name: 'Ana' });
+    await member.call('create', { clusterName });
+    await writeNote(member, 'Plan', `of ${clusterName}`);
+  };
+  await start('.config/Raftpad/member-2', 'Class');
+  expect(await own.output('cat', 'Plan')).toBe('of Class');
+  expect(await own.run('status')).toMatchObject(failure(1, 'No member'));
+  expect(await own.output('status', '--group', 'class')).toContain('is in the group “Class”');
+
+  await start('.local/share/raftpad/member', 'Home');
+  const { status, stderr } = await own.run('cat', 'Plan');
+  expect([status, stderr]).toEqual([67, expect.stringMatching(/--group[^]*“Home”[^]*“Class”/)]);
+  expect(await own.output('cat', 'Plan', '--group', 'Home')).toBe('of Home');
+  expect(await own.output('status')).toContain('is in the group “Home”');
+});

@@ -1,0 +1,34 @@
+import katex from 'katex';
+import { describe, expect, it } from 'vitest';
+import { drawableTex, katexOptions } from '../../src/markdown/formulas.ts';
+
+const tex = String.raw;
+
+function drawnText(formula: string): string {
+  const html = katex.renderToString(drawableTex(formula)!, { ...katexOptions(true), output: 'html' });
+  return html.replace(/<[^>]*>|[\s\u200b]/g, '');
+}
+
+describe('a formula', () => {
+  it('can be a long derivation', () => {
+    expect(drawnText(tex`\begin{aligned}${tex`&\implies x\,y\\`.repeat(200)}\end{aligned}`)).toBe('⟹xy'.repeat(200));
+  });
+
+  it.each([
+    [tex`E \label{eq:mass_1} \tag{1}`, 'E(1)'],
+    [tex`\eqref{mass_1}`, '(mass_1)'],
+    [tex`\require{cancel} \mbox{if}`, 'if'],
+    [tex`\begin{eqnarray}a&=&b\end{eqnarray}`, 'a=b'],
+    [tex`\begin{multline*}a\\+b\end{multline*}`, 'a+b'],
+    [tex`e^\sqrt{x}`, 'ex'],
+  ])('can be written for MathJax: %s', (formula, text) => {
+    expect(drawnText(formula)).toBe(text);
+  });
+
+  it.each([tex`\def\a{\a\a}\a`, tex`\bra@ket{}{||}{}{}{|}`, '{'.repeat(51)])(
+    'is not rendered if rendering might not terminate: %s',
+    (formula) => {
+      expect(drawableTex(formula)).toBeNull();
+    },
+  );
+});

@@ -1,0 +1,152 @@
+import { describe, expect, it } from 'vitest';
+import { positionMerger } from '../../src/merge/merge-by-position.ts';
+import { decodeDraft, encodeDraft } from '../../src/notes/stamps/encoding.ts';
+import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { reasonOf } from '../../src/notes/text/doubt-reasons.ts';
+import { committed, edited, log, merge, type Change } from './apart.ts';
+
+type Example = [base: string, ana: Change[], bo: Change[]];
+
+function merged([base, ana, bo]: Example): StampedNote {
+  const start = committed(base);
+  return merge(edited(start, 'Ana', ana, log), edited(start, 'Bo', bo)).note;
+}
+
+describe('a merge stores a warning', () => {
+  it.each<[string, Example, (string | null)[]]>([
+    [
+      'for a sentence that nobody wrote',
+      ['Invoice to Meier', ['{Meier>Okafor}'], ['Meier{> with 20 % off}']],
+      ['Invoice to Okafor with 20 % off', 'Invoice to Okafor', 'Invoice to Meier with 20 % off'],
+    ],
+    [
+      'only for that sentence of a paragraph',
+      ['Go at nine. The hut costs 80. Bring tea.', ['{nine>ten}', '{hut>inn}'], ['{80>95}', '{tea>soup}']],
+      ['The inn costs 95.', 'The inn costs 80.', 'The hut costs 95.'],
+    ],
+    [
+      'for a Chinese sentence',
+      ['周六出发。大门可以打开。带水。', ['{打开>关闭}'], ['大门{>不}']],
+      ['大门不可以关闭。', '大门可以关闭。', '大门不可以打开。'],
+    ],
+    [
+      'for a name that differs in one letter',
+      ['Invoice to Meier by post', ['{Meier>Meyer}'], ['{post>mail}']],
+      ['Invoice to Meyer by mail', 'Invoice to Meyer by post', 'Invoice to Meier by mail'],
+    ],
+    [
+      'for a tick of a task that has grown by another task',
+      ['- [ ] Buy milk', ['[{ >x}'], ['milk{> and eggs}']],
+      ['- [x] Buy milk and eggs', '- [x] Buy milk', '- [ ] Buy milk and eggs'],
+    ],
+    [
+      'for a line under another heading',
+      ['# Food\n- rice\n# Gear\n- tent\n', ['{# Gear\n- tent\n>}'], ['tent{>\n- stove}']],
+      ['- stove', null, '- stove'],
+    ],
+  ])('%s', (_name, example, expected) => {
+    const note = merged(example);
+    expect(note.doubts.map(({ text, sides }) => [text, sides[0].text, sides[1].text])).toEqual([expected]);
+    expect(note.doubts[0]?.from).toBe(note.text.toString().indexOf(expected[0]!));
+    expect(decodeDraft(encodeDraft(note))?.doubts).toEqual(note.doubts);
+  });
+
+  it('with overlong texts truncated', () => {
+    const [doubt] = merged([`The hut ${'is far '.repeat(400)}and costs 80`, ['{hut>inn}'], ['{80>95}']]).doubts;
+    expect(doubt).toMatchObject({ from: 0, isCut: true });
+    expect(doubt?.text).toHaveLength(2_000);
+  });
+});
+
+it.each<[string, Example]>([
+  ['a mended typing error', ['Teh hut costs 80.', ['{Teh>The}'], ['{80>95}']]],
+  ['a tick and a detail', ['- [ ] Book the bus', ['[{ >x}'], ['bus{> for 14}']]],
+  ['two more names', ['Coming: Ana, Bo and Dee', ['Ana{>, Eva}'], ['Bo{>, Finn}']]],
+  ['an equal item', ['- tea\n', ['tea{>\n- milk}'], ['tea{>\n- milk}']]],
+  ['a changed item that the other side has deleted', ['- Pay 12\n- Pack\n', ['{- Pay 12\n>}'], ['{12>15}']]],
+])('a merge stores no warning for %s', (_name, example) => {
+  expect(merged(example).doubts).toEqual([]);
+});
+
+/** Returns each warning's reason, followed by Ana's and Bo's text. */
+function cardsOf(example: Example): (string | null)[][] {
+  return merged(example).doubts.map(({ id, sides }) => [reasonOf(id), ...sides.map(({ text }) => text)]);
+}
+
+describe('near-duplicate text', () => {
+  const bothAdd = (ana: string, bo: string): Example => ['Plan\n', [`Plan\n{>\n${ana}\n}`], [`Plan\n{>\n${bo}\n}`]];
+  const [bus, sameBus] = ['The bus leaves at nine from the north gate.', 'The bus leaves from the north gate at ten.'];
+
+  // prettier-ignore
+  it.each([
+    ['a sentence', bus, sameBus],
+    ['a short sentence', 'Bring warm clothes.', 'Please bring warm clothes!'],
+    ['five words', 'The meeting starts at nine.', 'The meeting starts at ten.'],
+    ['a short Chinese sentence', '记得带伞。', '记得带雨伞。'],
+    ['spaces and case', '- 2 kg apples', '- 2kg Apples'],
+    ['two sentences', `${bus} Bring warm clothes.`, `${sameBus} Please bring warm clothes.`],
+    ['a hard-wrapped sentence', bus, bus.replace(' north', '\nnorth')],
+    ['Chinese spaces and punctuation', '我们用Python写脚本,然后测试.', '我们用 Python 写脚本，然后测试。'],
+    ['a short Chinese item', '- 买水(2箱)', '- 买水（２ 箱）'],
+    ['a Chinese rewording', '请大家周五之前提交报告。', '请大家在周五前提交报告。'],
+    ['a task', '- [ ] Book a bus for Friday', '- [ ] Book the bus for Friday morning'],
+    ['a section', '## Gear\n- tent\n- stove\n- two mats\n- long rope', '## Gear\n- tent\n- gas stove\n- two mats\n- long rope'],
+  ])('produces a single choice for %s', (_name, ana, bo) => {
+    expect(cardsOf(bothAdd(ana, bo))).toEqual([['repeated', ana, bo]]);
+  });
+
+  // prettier-ignore
+  it.each([
+    ['tasks', '- [ ] Send the signed invoice to Meier by post', '- [ ] Send the signed invoice to Okafor by post'],
+    ['Chinese tasks', '- [ ] 把这个月的发票寄给王丽', '- [ ] 把这个月的发票寄给李明'],
+    ['rows', '| Ana | bus ticket to Porto | 3 |', '| Bo | bus ticket to Porto | 3 |'],
+    ['equal expenses', '- bus ticket to Porto 3', '- bus ticket to Porto 3'],
+    ['items with letters', '- Clean the room A', '- Clean the room B'],
+    ['two directions', '- Train from Porto to Lisbon', '- Train from Lisbon to Porto'],
+    ['short sentences', 'Ana brings the tent.', 'Bo brings the tent.'],
+    ['days', '## Monday\n- feed the cats\n- water the plants', '## Friday\n- feed the cats\n- water the plants'],
+    ['forms', '## Visit\nPlace: main office\nName: Meier\nPaid: no', '## Visit\nPlace: main office\nName: Okafor\nPaid: no'],
+  ])('is not reported for %s that follow the same pattern', (_name, ana, bo) => {
+    expect(cardsOf(bothAdd(ana, bo))).toEqual([]);
+  });
+
+  it('gets no warning if one side already had both copies, or if it is in a conflict', () => {
+    expect(cardsOf([`${bus}\n\n${sameBus}`, ['{nine>six}'], ['{ten>two}']])).toEqual([]);
+    expect(cardsOf([bus, ['{nine>six}'], ['{nine>two}']])).toEqual([]);
+  });
+
+  it('is flagged at the later of two distant copies', () => {
+    const base = `Top\n\n${'Other words. '.repeat(30)}\n\nEnd`;
+    expect(cardsOf([base, [`Top{>\n\n${bus}}`], [`End{>\n\n${sameBus}}`]])).toEqual([['repeated', null, sameBus]]);
+  });
+
+  it('in one paragraph is not merged by position, and each choice keeps the words between the copies', () => {
+    const base = 'We go. It is far. Bring tea.';
+    const [ana, bo] = [[`go. {>${bus} }`], [`tea.{> ${sameBus}}`]];
+    const byPosition = (changes: Change[]): unknown =>
+      positionMerger(edited(committed(base), 'Ana', ana, log), edited(committed(base), 'Bo', changes), []);
+    expect(byPosition(['tea.{> Ines drives.}'])).not.toBeNull();
+    expect(byPosition(bo)).toBeNull();
+    expect(cardsOf([base, ana, bo])).toEqual([
+      ['repeated', `${bus} It is far. Bring tea.`, `It is far. Bring tea. ${sameBus}`],
+    ]);
+  });
+});
+
+describe('a merge warning says what happened', () => {
+  const gear = '# Gear\n- tent 1\n- rope\n- mats 2\n- stove 3\n';
+  const base = `# Food\n- rice\n${gear}# End\n`;
+
+  // prettier-ignore
+  it.each<[string, Example, (string | null)[][]]>([
+    ['once for a deleted block', [base, [`{${gear}>}`], ['{1>4}', '{2>5}', 'rope{>\n- axe}', '{3>6}']], [['deleted', null, '- tent 4\n- axe\n- mats 5\n- stove 6']]],
+    ['for each of two deleted blocks', ['# A\n# B\n- x 1\n# C\n# D\n- y 2', ['{# B\n- x 1\n>}', '{\n# D\n- y 2>}'], ['{1>3}', '{2>4}']], [['deleted', null, '- x 3'], ['deleted', null, '- y 4']]],
+    ['for all new lines of a deleted section', [base, ['rope{>\n- axe\n- saw}'], [`{${gear}>}`]], [['displaced', '- axe\n- saw', null]]],
+    ['if the next heading has taken the line of a deleted one', ['# Party\n- cake 1\n# Tasks', ['{Party>Tasks}', '{\n- cake 1>}', '{\n# Tasks>}'], ['{1>2}']], [['deleted', null, '- cake 2']]],
+    ['in code', ['```\na = 1\nb = 2\n```', ['{1>5}'], ['{2>6}']], [['code', 'a = 5', 'a = 1']]],
+    ['in two new programs with one long line', ['Top', ['Top{>\n```\ndef f(a, b, c, d, e, g):\n  one\n```}'], ['Top{>\n~~~\ndef f(a, b, c, d, e, g):\n  two\n~~~}']], [['code', 'def f(a, b, c, d, e, g):', null]]],
+    ['to a label', ['See\n[map]', ['See{>\n[map]: a.org/x}'], ['[map]{>\n[map]: b.org/y}']], [['label', null, '[map]: b.org/y']]],
+  ])('%s', (_name, example, cards) => {
+    expect(cardsOf(example)).toEqual(cards);
+  });
+});

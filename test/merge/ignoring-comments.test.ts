@@ -1,0 +1,169 @@
+import { ChangeSet } from '@codemirror/state';
+import { describe, expect, it } from 'vitest';
+import { criticMarksOf } from '../../src/markdown/note-comments.ts';
+import { ParsedNote } from '../../src/markdown/parsed-note.ts';
+import { mergeIgnoringComments } from '../../src/merge/ignoring-comments.ts';
+import { mergeNotes } from '../../src/merge/merge-notes.ts';
+import { aroundComments, separateSplices } from '../../src/markdown/review/around-comments.ts';
+import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
+import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { applyStep } from '../../src/notes/stamps/steps.ts';
+import { BareText } from '../../src/notes/text/bare-text.ts';
+import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
+import type { Splice } from '../../src/notes/text/splices.ts';
+import { writeRewording } from '../../src/notes/text/suggestions.ts';
+import { headlessEditor } from '../../src/markdown/typing/headless-editor.ts';
+import { Random } from '../../src/simulation/shared/random.ts';
+import { seeds } from '../seeded-random.ts';
+import { comment, randomEdit, randomReport, randomWord, withThreads, wordsIn } from '../markdown/review/support/reports.ts';
+import { committed, editBy, edited, log, merge, sign } from './apart.ts';
+
+function commented(note: StampedNote, from: number, to: number, writer: string, id = 'c', text = 'Why?'): StampedNote {
+  const marks = threadSplices(from, note.text.sliceString(from, to), id.padStart(6, '0'), comment(id, text));
+  return applyStep(note, ChangeSet.of(marks, note.text.length), nextStamp(note.clock, writer), editBy('Chen'));
+}
+
+function commentedOn(note: StampedNote, words: string, writer: string): StampedNote {
+  const from = note.text.toString().indexOf(words);
+  return commented(note, from, from + words.length, writer);
+}
+
+describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
+  it.each([
+    ['keeps no deleted item', '- tents\n- rope\n- soup', ['{- rope\n>}'], '- tents\n- «»soup'],
+    ['keeps no deleted row', '| a |\n| - |\n| rope |\n| b |', ['{| rope |\n>}'], '| a |\n| - |\n| «»b |'],
+    ['follows a moved item', '- rope\n- tents', ['{- rope\n>}', 'tents{>\n- rope}'], '- tents\n- «rope»'],
+    [
+      'follows a joined paragraph',
+      'We meet at nine.\n\nBring the long rope along.',
+      ['{\n\n> }'],
+      'We meet at nine. Bring the long «rope» along.',
+    ],
+  ])('%s', (_name, text, changes, expected) => {
+    const base = committed(text);
+    const { note } = merge(commentedOn(base, 'rope', writer), edited(base, 'Bo', changes));
+    expect(note.text.toString()).toBe(withThreads(expected));
+  });
+
+  it('does not duplicate an item that both sides added', () => {
+    const base = committed('- tents');
+    const ana = commentedOn(edited(base, 'Ana', ['tents{>\n- rope}'], writer), 'rope', writer);
+    const { note } = merge(ana, edited(base, 'Bo', ['tents{>\n- rope}']));
+    expect(note.text.toString()).toBe(withThreads('- tents\n- «rope»'));
+  });
+
+  it('does not let a deletion win over a changed word', () => {
+    const base = committed('- tents\n- rope');
+    const ana = commentedOn(edited(base, 'Ana', ['{>long }rope'], writer), 'rope', writer);
+    const { note } = merge(ana, edited(base, 'Bo', ['{\n- rope>}']));
+    expect(note.text.toString()).toBe(withThreads('- tents\n- long «rope»'));
+  });
+});
+
+it('each version of a conflict has a thread once, even if the comment changes their order', () => {
+  const base = committed('Bring rope and tea');
+  const ana = edited(base, 'Ana', ['{rope>long ladders}']);
+  const dee = edited(base, 'Dee', ['{rope>tents}']);
+  const { note } = merge(commentedOn(ana, 'Bring long ladders', 'Ana'), dee);
+  const versions = note.text.toJSON().filter((line) => line.includes('tea'));
+  expect(versions.map((line) => line.match(/Why\?/g)?.length)).toEqual([1, 1]);
+});
+
+it('a thread appears once if only the merge with comments has a conflict', () => {
+  const base = committed(withThreads('Bring «rope» on Friday'));
+  const [ana, bo] = [edited(base, 'Ana', ['{Friday>Monday}']), edited(base, 'Bo', ['{Friday>Sunday}'])];
+  const stamp = nextStamp(ana.clock, 'merger');
+  const context = { nextStamp: () => stamp, sign, wasDeleted: () => false, arrived: [] };
+  const { note } = mergeIgnoringComments(ana, bo, context.nextStamp, (a, b) =>
+    mergeNotes(a, a === ana ? b : a, context),
+  );
+  expect(note.text.toString()).toBe(withThreads('Bring «rope» on Monday'));
+});
+
+/** The same history twice: without any comments, and with them. */
+type Twins = Readonly<Record<'plain' | 'reviewed', StampedNote>>;
+
+function withRandomThread(random: Random, { plain, reviewed }: Twins, writer: string): Twins {
+  const { from, to } = random.pick(wordsIn(reviewed.text.toString()));
+  const suggestion = writeRewording({ before: reviewed.text.sliceString(from, to), after: randomWord(random) });
+  const text = random.pick([suggestion, 'Is this what the council and the school have asked for?']);
+  return { plain, reviewed: commented(reviewed, from, to, writer, String(random.below(1e6)), text) };
+}
+
+/**
+ * Edits as the editor would: comments outlive their words, and are deleted or moved with their line. An accepted
+ * deletion moves them to a neighbouring line.
+ */
+function withComments(random: Random, { plain, reviewed }: Twins, splices: readonly Splice[]): Splice[] {
+  const lineAt = (position: number) => reviewed.text.line(plain.text.lineAt(position).number);
+  const cut = splices.find(({ insert }) => insert === '');
+  const bare = new BareText(reviewed.text.toString());
+  if (cut === undefined) return splices.flatMap((splice) => bare.splicesFor(splice));
+  if (splices.length === 1 && random.chance(0.7))
+    return separateSplices(aroundComments(bare, headlessEditor(bare.text).update({ changes: cut })));
+  return splices.map(({ from, to, insert }) => ({
+    from: lineAt(from).to,
+    to: lineAt(to).to,
+    insert: insert && `\n${lineAt(cut.to).text}`,
+  }));
+}
+
+function afterRandomWork(random: Random, twins: Twins, editor: string, writer: string): Twins {
+  for (let steps = 1 + random.below(3); steps > 0; steps -= 1) {
+    const { plain, reviewed } = twins;
+    const text = plain.text.toString();
+    const splices = randomEdit(random, text);
+    const [stamp, name] = [nextStamp(reviewed.clock, writer), editBy(editor)];
+    twins = {
+      plain: applyStep(plain, ChangeSet.of(splices, text.length), stamp, name),
+      reviewed: applyStep(
+        reviewed,
+        ChangeSet.of(withComments(random, twins, splices), reviewed.text.length),
+        stamp,
+        name,
+      ),
+    };
+    while (random.chance(0.5)) twins = withRandomThread(random, twins, writer);
+  }
+  return twins;
+}
+
+function merged(a: Twins, b: Twins): Twins {
+  const step = Math.max(...[a, b].map(({ reviewed }) => nextStamp(reviewed.clock, 'merger').step));
+  const context = { nextStamp: () => ({ writer: 'merger', step }), sign, wasDeleted: () => false, arrived: [] };
+  return {
+    plain: mergeNotes(a.plain, b.plain, context).note,
+    reviewed: mergeNotes(a.reviewed, b.reviewed, context).note,
+  };
+}
+
+const versionsIn = (text: string): string[] =>
+  text
+    .replace(/^> (?:\*\*.* · .*)?/gm, '')
+    .split('\n')
+    .filter(Boolean)
+    .sort();
+
+const commentsIn = ({ text }: StampedNote): string[] =>
+  criticMarksOf(ParsedNote.of(text.toString())).flatMap(({ type, source }) => (type === 'comment' ? source : []));
+
+it.each(seeds(100))('comments and suggestions never affect the merged text, and are never lost (seed %i)', (seed) => {
+  const random = new Random(seed);
+  const start = committed(randomReport(random));
+  let base: Twins = { plain: start, reviewed: start };
+  while (random.chance(0.6)) base = withRandomThread(random, base, log);
+  base = { plain: start, reviewed: committed(base.reviewed.text.toString()) };
+  let all = afterRandomWork(random, base, 'Ana', random.pick([log, 'Ana']));
+  for (const name of ['Bo', 'Dee']) {
+    const returning = afterRandomWork(random, base, name, name);
+    const [old, sides] = [commentsIn(base.reviewed), [all.reviewed, returning.reviewed].map(commentsIn)];
+    const comments = sides.flat().filter((each) => !old.includes(each) || sides.every((side) => side.includes(each)));
+    all = merged(all, returning);
+    expect(commentsIn(all.reviewed)).toEqual(expect.arrayContaining(comments));
+    const [text, plain] = [withoutCriticMarks(all.reviewed.text.toString()), all.plain.text.toString()];
+    // A comment can decide which version of a conflict comes first.
+    if (text !== plain && plain.includes('\n> ')) return expect(versionsIn(text)).toEqual(versionsIn(plain));
+    expect(text).toBe(plain);
+  }
+});

@@ -1,0 +1,56 @@
+/**
+ * Plays random stories with the pure merge, and shrinks each failure.
+ *
+ *     npm run merges -- 1 200000     a range of seeds, with a table of the shapes
+ *     npm run merges -- 17           one seed, with its trace
+ *
+ * With `--own-sections`, each person edits only their own section, so the result must be exact.
+ */
+import { parseArgs } from 'node:util';
+import { reportSections } from '../../notes/support/sections.ts';
+import { playOwnSections } from './own-sections.ts';
+import { play, retell } from './play.ts';
+import { maxMendedShare, storyOf, type Shape } from './story.ts';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { 'own-sections': { type: 'boolean', default: false } },
+});
+const [first = NaN, last = first] = positionals.map(Number);
+if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last) || last < first)
+  throw new Error('Usage: npm run merges -- [--own-sections] FIRST_SEED [LAST_SEED]');
+
+if (values['own-sections']) await reportSections(first, last, playOwnSections);
+else reportStories();
+
+function reportStories(): void {
+  const totals = new Map<Shape, { cases: number; failed: number; repeated: number; mended: number }>();
+  for (let seed = first; seed <= last; seed++) {
+    const story = storyOf(seed);
+    const { faults, hasUnmarkedRepetition, isMended, trace } = play(story);
+    if (first === last) console.log(trace.join('\n'));
+    if (faults.length > 0) console.log(`\nSeed ${seed} fails: ${retell(story, (ending) => ending.faults.length > 0)}`);
+    const total = totals.get(story.shape) ?? { cases: 0, failed: 0, repeated: 0, mended: 0 };
+    total.cases += 1;
+    total.failed += Number(faults.length > 0);
+    total.repeated += Number(hasUnmarkedRepetition);
+    total.mended += Number(isMended);
+    totals.set(story.shape, total);
+  }
+
+  const rows = [...totals].map(([shape, { cases, failed, repeated, mended }]) => {
+    const percentOf = (count: number): number => Number(((100 * count) / cases).toFixed(2));
+    return {
+      shape,
+      cases,
+      failed,
+      'unmarked repetitions %': percentOf(repeated),
+      'gate steps in %': percentOf(mended),
+    };
+  });
+  console.table(rows);
+  const mended = [...totals.values()].reduce((sum, total) => sum + total.mended, 0);
+  const hidesBrokenRule = mended > Math.ceil(maxMendedShare * (last - first + 1));
+  if (hidesBrokenRule) console.log('The gate steps in too often. A rule of the merge may be broken.');
+  if (hidesBrokenRule || rows.some(({ failed }) => failed > 0)) process.exitCode = 1;
+}

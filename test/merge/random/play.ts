@@ -1,0 +1,136 @@
+/** Plays a random story with the pure merge. */
+import { ChangeSet } from '@codemirror/state';
+import { mergeNotes, type MergeContext } from '../../../src/merge/merge-notes.ts';
+import { clockAfter, logWriter, nextStamp } from '../../../src/notes/stamps/version-vector.ts';
+import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
+import { linesOf, newNote, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { applyStep } from '../../../src/notes/stamps/steps.ts';
+import { Random } from '../../../src/simulation/shared/random.ts';
+import { editsOf, mechanicalDeeds, type DeedName } from './deeds.ts';
+import { Judge } from './judge.ts';
+import { countedWord, Phrases } from './phrases.ts';
+import { people, shrink, type Person, type RandomStory } from './story.ts';
+
+export interface StoryEnding {
+  readonly faults: readonly string[];
+  readonly hasUnmarkedRepetition: boolean;
+  /** Whether the gate had to correct the merge. */
+  readonly isMended: boolean;
+  readonly trace: readonly string[];
+}
+
+export const log = logWriter(1);
+
+export function play(story: RandomStory, merge = mergeNotes): StoryEnding {
+  const group = new Group(story, merge);
+  for (const step of story.steps) {
+    if (step.type === 'edit') group.edit(step.who, step.deed, step.seed);
+    else group.meet(step.who, step.other);
+  }
+  for (const who of people.slice(1)) group.meet(who, 'Ana');
+  return group.ending();
+}
+
+/** Describes the shortest form of a story whose ending still satisfies `endsSo`. */
+export function retell(story: RandomStory, endsSo: (ending: StoryEnding) => boolean, merge = mergeNotes): string {
+  const short = shrink(story, (each) => endsSo(play(each, merge)));
+  const { trace, faults } = play(short, merge);
+  return [`${story.shape}, ${story.kind}`, ...trace, ...faults].join('\n');
+}
+
+class Group {
+  readonly #story: RandomStory;
+  readonly #merge: typeof mergeNotes;
+  readonly #notes: Record<Person, StampedNote>;
+  readonly #usedWords: Set<string>;
+  readonly #judge = new Judge();
+  readonly #faults: string[] = [];
+  readonly #trace: string[] = [];
+  #isMended = false;
+  #sequence = 0;
+  #nowMs = 1e9;
+
+  constructor(story: RandomStory, merge: typeof mergeNotes) {
+    const text = story.lines.join('\n');
+    const start = firstVersion(text);
+    this.#story = story;
+    this.#merge = merge;
+    this.#notes = { Ana: start, Bo: start, Chen: start, Dee: start };
+    this.#usedWords = new Set(text.match(countedWord));
+    this.#judge.sawDeed('', text, false);
+    this.#record('All have', start);
+  }
+
+  edit(who: Person, deed: DeedName, seed: number): void {
+    const before = this.#notes[who];
+    const phrases = new Phrases(this.#story.script, new Random(seed), this.#usedWords);
+    const isMechanical = mechanicalDeeds.includes(deed);
+    let note = before;
+    this.#nowMs += 5_000;
+    for (const splices of editsOf(deed, seed, before.text, phrases)) {
+      this.#sequence += 1;
+      this.#nowMs += 150;
+      const edit = { editor: who, sequence: isMechanical ? mechanicalSequence : this.#sequence, atMs: this.#nowMs };
+      const stamp = nextStamp(note.clock, this.#hasLog(who) ? log : who);
+      note = applyStep(note, ChangeSet.of(splices, note.text.length), stamp, edit);
+    }
+    this.#notes[who] = note;
+    this.#judge.sawDeed(before.text.toString(), note.text.toString(), isMechanical);
+    this.#record(`${who} ${deed}`, note);
+  }
+
+  meet(who: Person, other: Person): void {
+    const mergeAs = (writer: string, theirs: StampedNote, own: StampedNote) =>
+      this.#merge(theirs, own, mergeContext(writer, own));
+    const [theirs, own] = [this.#notes[other], this.#notes[who]];
+    const { note, isMended } = mergeAs(who, theirs, own);
+    if (this.#story.mergesTwice && contentOf(mergeAs('Zoe', own, theirs).note) !== contentOf(note))
+      this.#faults.push(`The merge of ${who} and ${other} depends on who merges.`);
+    this.#isMended ||= isMended;
+    const result = this.#hasLog(other) && note !== theirs ? committed(note) : note;
+    [this.#notes[who], this.#notes[other]] = [result, result];
+    this.#record(`${who} meets ${other}${isMended ? ' (gate)' : ''}`, result);
+  }
+
+  ending(): StoryEnding {
+    const { text, doubts } = this.#notes.Ana;
+    const shownDoubts = doubts.filter(({ from }) => from !== null).map((doubt) => doubt.text);
+    const { lost, invented, repeated } = this.#judge.read(text.toString(), shownDoubts);
+    const faults = [...this.#faults];
+    if (lost.length > 0) faults.push(`Lost: ${lost.join(' ')}`);
+    if (invented.length > 0) faults.push(`Invented: ${invented.join(' ')}`);
+    if (/^> >/m.test(text.toString())) faults.push('Versions nest.');
+    return { faults, hasUnmarkedRepetition: repeated.length > 0, isMended: this.#isMended, trace: this.#trace };
+  }
+
+  #hasLog(who: Person): boolean {
+    return who === 'Ana' && this.#story.shape !== 'rooms';
+  }
+
+  #record(event: string, { text }: StampedNote): void {
+    this.#trace.push(`${event.padEnd(24)} ${text.toJSON().join(' ⏎ ')}`);
+  }
+}
+
+export function firstVersion(text: string): StampedNote {
+  const paste = ChangeSet.of({ from: 0, insert: text }, 0);
+  return applyStep(newNote('', null), paste, { writer: log, step: 1 }, { editor: 'Eva', sequence: 1, atMs: 1 });
+}
+
+export function mergeContext(writer: string, own: StampedNote): MergeContext {
+  return {
+    nextStamp: () => nextStamp(own.clock, writer),
+    sign: ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' }),
+    wasDeleted: () => false,
+    arrived: [],
+  };
+}
+
+/** The log keeps no earlier texts. */
+export function committed(note: StampedNote): StampedNote {
+  return { ...note, earlier: [], clock: clockAfter(note.clock, nextStamp(note.clock, log)) };
+}
+
+function contentOf(note: StampedNote): string {
+  return JSON.stringify(linesOf(note).map(({ id, text }) => [id, text]));
+}

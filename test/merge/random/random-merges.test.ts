@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import { mergeChecked } from '../../../src/merge/gate/gate.ts';
+import { mergeNotes } from '../../../src/merge/merge-notes.ts';
+import { fromLines, linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { seeds } from '../../seeded-random.ts';
+import { brokenMerger, type Damage } from '../broken-merger.ts';
+import { Judge } from './judge.ts';
+import { playOwnSections } from './own-sections.ts';
+import { countedWord } from './phrases.ts';
+import { play, retell, type StoryEnding } from './play.ts';
+import { maxMendedShare, shrink, storyOf } from './story.ts';
+import { sampleSize } from '../../thorough.ts';
+
+const fails = ({ faults }: StoryEnding): boolean => faults.length > 0;
+
+it('random stories never lose or invent words, whoever merges, and rarely need the gate', () => {
+  const mended: number[] = [];
+  const sample = seeds(sampleSize(2_400));
+  for (const seed of sample) {
+    const ending = play(storyOf(seed));
+    if (fails(ending)) expect.fail(`npm run merges -- ${seed}\n${retell(storyOf(seed), fails)}`);
+    if (ending.isMended) mended.push(seed);
+  }
+  // The typical rate is about one in 800.
+  expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThanOrEqual(
+    Math.ceil(maxMendedShare * sample.length),
+  );
+});
+
+it('a section that only one person edits ends exactly as they left it', () => {
+  for (const seed of seeds(sampleSize(900)))
+    expect(playOwnSections(seed).problems, `npm run merges -- --own-sections ${seed}`).toEqual([]);
+});
+
+it.each<[string, (text: string) => string | null]>([
+  ['drop a line', () => null],
+  ['drop a word', (text) => text.replace(new RegExp(countedWord.source), '')],
+  ['invent a word', (text) => `${text} unheard`],
+])('the gate keeps the text, and says so, if the rules %s', (_name, harm) => {
+  const stories = Array.from({ length: 60 }, (_, i) => storyOf(5 * i));
+  const endings = stories.map((story, i) => {
+    const damage: Damage = (lines) => {
+      const withWords = lines.filter(({ text }) => text.search(countedWord) >= 0);
+      return lines.flatMap((line) => {
+        const text = line === withWords[i % withWords.length] ? harm(line.text) : line.text;
+        return text === null ? [] : { ...line, text };
+      });
+    };
+    return play(story, (a, b, { nextStamp, sign }) => mergeChecked(a, b, nextStamp, sign, brokenMerger(damage)));
+  });
+  expect(endings.filter(fails)).toEqual([]);
+  expect(endings.filter(({ isMended }) => isMended).length).toBeGreaterThan(stories.length / 2);
+});
+
+it('a failure shrinks to the steps that it needs', () => {
+  const dropsTickedTasks: typeof mergeNotes = (theirs, own, context) => {
+    const merged = mergeNotes(theirs, own, context);
+    const lines = linesOf(merged.note).filter(({ text }) => !text.includes('[x]'));
+    return { ...merged, note: { ...merged.note, ...fromLines(lines, context.nextStamp()) } };
+  };
+  const isLost = (story: ReturnType<typeof storyOf>): boolean => fails(play(story, dropsTickedTasks));
+  const long = Array.from({ length: 100 }, (_, seed) => storyOf(seed)).find(isLost)!;
+  expect(shrink(long, isLost)).toMatchObject({ lines: [expect.stringContaining('[ ]')], steps: [{ deed: 'ticks' }] });
+});
+
+it('the judge detects a lost copy, an invented word, and an unflagged duplicate', () => {
+  const judge = new Judge();
+  judge.sawDeed('', 'banana banana tomato potato salami', false);
+  judge.sawDeed('salami', '', false);
+  expect(judge.read('banana tomato tomato potato potato papaya', ['potato'])).toEqual({
+    lost: ['banana'],
+    invented: ['papaya'],
+    repeated: ['tomato'],
+  });
+});

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { mergeNotes } from '../../src/merge/merge-notes.ts';
+import { committed, sign } from './apart.ts';
+import { shown, stories, typed } from './typing.ts';
+
+// prettier-ignore
+stories('new lines do not come between the parts of a split line', [
+  ['an item below', 'We go at six. We need:\nEnd', ['six.{ >\n}'], ['need:{>\n- tea}'], 'We go at six.\nWe need:\n- tea\nEnd', 'silent'],
+  ['a line below a new paragraph', 'We go at six. Be there.', ['six.{ >\n\n}'], ['there.{>\nOr call.}'], 'We go at six.\n\nBe there.\nOr call.', 'silent'],
+  ['a paragraph above', 'Trip\nHi all. We go at six.', ['all.{ >\n}'], ['Trip{>\n\nBy Bo}'], 'Trip\n\nBy Bo\nHi all.\nWe go at six.', 'silent'],
+  ['children of a split item', '- rice and beans, tea\n- salt', ['beans{, >\n- }'], ['tea{>\n  - green\n  - black}'], '- rice and beans\n- tea\n  - green\n  - black\n- salt', 'doubt'],
+  ['a split of each neighbour', 'We go at six. Be there.\nIt rains. Bring your boots.', ['six.{ >\n\n}'], ['rains.{ >\n}'], 'We go at six.\n\nBe there.\nIt rains.\nBring your boots.', 'silent'],
+  ['an item between two split ones', '- rice and beans, tea\n- oil, salt and pepper', ['beans{, >\n- }', 'oil{, >\n- }'], ['tea{>\n- milk}'], '- rice and beans\n- tea\n- milk\n- oil\n- salt and pepper', 'silent'],
+  ['Chinese', '我们六点出发。要带：', ['。{>\n}'], ['：{>\n- 茶}'], '我们六点出发。\n要带：\n- 茶', 'silent'],
+]);
+
+// prettier-ignore
+stories('a line that happens to look like part of a split', [
+  ['keeps its code whole', 'Use port 80', ['{80>443\n```\ndeny 80\nallow all\n```}'], ['80{>\nAsk Eva.}'], 'Use port 443\n```\ndeny 80\nallow all\n```\nAsk Eva.', 'silent'],
+  ['takes no item into a new section', '- milk for the kids', ['{ for the kids>}', 'milk{>\n\n## Games for the kids\n- cards}'], ['kids{>\n- bread}'], '- milk\n- bread\n\n## Games for the kids\n- cards', 'silent'],
+  ['stands once if both have added it', '- green tea', ['{tea>beans\n- black tea}'], ['tea{>\n- black tea}'], '- green beans\n- black tea', 'doubt'],
+]);
+
+// prettier-ignore
+stories('new lines stay next to the line that their author has changed', [
+  ['above', 'We go.\nEnd', ['go.{> Take\nboots.}'], ['go.{>\nIt rains.\nAsk Eva.}'], 'We go. Take\nboots.\nIt rains.\nAsk Eva.\nEnd', 'silent'],
+  ['below', 'We go.\nthe big tent.', ['go.{>\nIt rains.}'], ['{>Eva drives.\nShe will\nbring }the'], 'We go.\nIt rains.\nEva drives.\nShe will\nbring the big tent.', 'silent'],
+]);
+
+const context = { nextStamp: () => ({ writer: 'merger', step: 1 }), sign, wasDeleted: () => false, arrived: [] };
+
+it('a new row stays in its table if the words of a cell move below it', () => {
+  const head = '| what | state |\n| - | - |\n';
+  const base = committed(`${head}| bus | Booked. Everyone pays in cash. |\n\nEnd`);
+  const ana = typed(base, 'Ana', ['{ Everyone pays in cash.>}', 'Booked. |{>\n\nEveryone pays in cash.}']);
+  const bo = typed(base, 'Bo', ['cash. |{>\n| hut | Open. |}']);
+
+  const merged = shown(mergeNotes(ana, bo, context).note);
+  expect(merged).toBe(`${head}| bus | Booked. |\n| hut | Open. |\n\nEveryone pays in cash.\n\nEnd`);
+});
+
+it('two people who continue typing inside the first words of adjacent lines keep their positions', () => {
+  const base = committed('TOur camp is by a lake.\nneveFood is plain, but there is enough of it for all of us.');
+  const ana = typed(base, 'Ana', ['T{>ents.\nChen brings the big one and a map.\nAlso }Our']);
+  const bo = typed(base, 'Bo', ['neve{>r swim.\nAsk first.\nOh, }Food']);
+
+  expect(shown(mergeNotes(ana, bo, context).note).split('\n')).toEqual([
+    'Tents.',
+    'Chen brings the big one and a map.',
+    'Also Our camp is by a lake.',
+    'never swim.',
+    'Ask first.',
+    'Oh, Food is plain, but there is enough of it for all of us.',
+  ]);
+});

@@ -1,0 +1,83 @@
+import { expect, it } from 'vitest';
+import { decodeDraft, encodeDraft } from '../../../src/notes/stamps/encoding.ts';
+import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
+import { restoreState } from '../../../src/notes/state/state-restorer.ts';
+import { note, otherNote } from '../../notes/support/commands.ts';
+import { Office } from './support/office.ts';
+
+/** A group at level 2, in which Bo has written a line alone. */
+function groupWithDraft() {
+  const office = new Office({ laptops: 3, text: 'Bring tea\nMeet at nine', featureLevel: 2 });
+  const [ana, bo] = [office.laptop('A'), office.laptop('B')];
+  const meet = (room: string): void => {
+    office.arrange(room);
+    office.wait(8_000);
+  };
+  const raiseLevel = (): void => {
+    for (const member of office.names) {
+      const command = { type: 'introduce-member', member, name: member, addresses: [], featureLevel: 3 } as const;
+      office.log.push({ command, member });
+    }
+    office.log.push({ command: { type: 'raise-feature-level', level: 3 }, member: 'A' });
+    office.drain();
+  };
+  meet('AC');
+  bo.edit(note, { from: 6, to: 9, insert: 'milk' });
+  office.drain();
+  return { ana, bo, meet, raiseLevel };
+}
+
+it('a level 2 draft merges after the level has risen, and the log vouches for its line', () => {
+  const { ana, meet, raiseLevel } = groupWithDraft();
+  raiseLevel();
+  ana.edit(note, { from: 18, to: 22, insert: 'ten' });
+  meet('ABC');
+  const committed = ana.notes.stamped(note)!;
+  expect(committed.text.toString()).toBe('Bring milk\nMeet at ten');
+  expect(linesOf(committed).map(({ stamp }) => stamp.logged?.writer)).toEqual([ana.notes.logWriter, undefined]);
+  expect(linesOf(decodeDraft(encodeDraft(committed))!)).toEqual(linesOf(committed));
+  const restored = restoreState(ana.notes.capture().chunks());
+  expect([restored.digest(), linesOf(restored.stamped(note)!)]).toEqual([ana.notes.digest(), linesOf(committed)]);
+});
+
+it('a group at level 2 only creates drafts that release 38f6b2b can read', () => {
+  const { ana, meet } = groupWithDraft();
+  meet('ABC');
+  expect(encodeDraft(ana.notes.stamped(note)!)[0]).toBe(1);
+});
+
+it.each([
+  ['in its own format', 2],
+  ['that claims the earlier format', 1],
+])('level 2 rejects a level 3 delta %s, as release 38f6b2b does', (_name, format) => {
+  const later = groupWithDraft();
+  later.raiseLevel();
+  later.meet('ABC');
+  const parts = mergeCommands(otherNote, later.ana.notes.stamped(note)!, null, { onlyIfCovers: false, atMs: 1 });
+  parts[0]!.data[0] = format;
+  const { notes } = groupWithDraft().ana;
+  const outcomes = parts.map((part, i) => notes.apply(part, { index: 100 + i, member: 'A' }).outcome);
+  expect(outcomes.at(-1)).toEqual({ type: 'no-effect', reason: 'bad-change' });
+});
+
+it.each([
+  [3, 0],
+  [4, 1],
+])(
+  'at level %i, an uncertain merge notifies both authors, and the log stores %i merge warnings',
+  (featureLevel, doubts) => {
+    const office = new Office({ laptops: 3, text: '- [ ] Book the bus', featureLevel });
+    const [ana, bo] = [office.laptop('A'), office.laptop('B')];
+    office.arrange('AC');
+    office.wait(8_000);
+    ana.edit(note, { from: 3, to: 4, insert: 'x' });
+    bo.edit(note, { from: 6, to: 10, insert: 'Cancel' });
+    office.wait(8_000);
+    office.arrange('ABC');
+    office.wait(8_000);
+    expect(ana.notes.note(note)?.text).toBe('- [x] Cancel the bus');
+    for (const { notices } of [ana, bo]) expect(notices).toMatchObject([{ type: 'merged', doubtAt: 0 }]);
+    expect(ana.notes.doubtsOf(note)).toHaveLength(doubts);
+  },
+);

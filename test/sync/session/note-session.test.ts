@@ -1,0 +1,359 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import { describe, expect, it } from 'vitest';
+import type { DocumentChange } from '../../../src/sync/session/document-change.ts';
+import { NoteSession } from '../../../src/sync/session/note-session.ts';
+import { limits } from '../../../src/notes/types.ts';
+import type { Command, NotesEvent } from '../../../src/notes/types.ts';
+import { pieceLength, WaitingCommands } from '../../../src/sync/session/waiting-commands.ts';
+import type { Machine } from '../../notes/support/commands.ts';
+import { machineWithNote, note } from '../../notes/support/commands.ts';
+
+type Edited = Extract<NotesEvent, { type: 'note-edited' }>;
+
+function open(machine: Machine, kept: unknown = null, editor = 'me'): NoteSession {
+  const result = NoteSession.open(machine, { note, editor, epoch: 'e1', saved: kept });
+  if (result.type !== 'open' || result.lost !== null) throw new Error(`not opened: ${JSON.stringify(result)}`);
+  return result.session;
+}
+
+function type(session: NoteSession, at: number, insert: string): DocumentChange {
+  const result = session.edit([{ from: at, to: at, insert }], 1);
+  if (result.type !== 'accepted') throw new Error(result.message);
+  return result.change;
+}
+
+/** Applies a command and informs the session. */
+function commit(machine: Machine, session: NoteSession | null, command: Command | null, member = 'me') {
+  const { outcome, events } = machine.run(command!, member);
+  for (const event of events) session?.log.applied(event as Edited);
+  return outcome;
+}
+
+function others(machine: Machine, session: NoteSession | null, at: number, insert: string) {
+  const version = machine.note(note)!.version;
+  const changes = ChangeSet.of({ from: at, insert }, machine.text.length).toJSON();
+  const sequence = machine.lastSequence(note, 'other') + 1;
+  return commit(machine, session, { type: 'edit-note', note, base: version, sequence, changes }, 'other');
+}
+
+describe('pending edits', () => {
+  it('are sent one at a time, with later ones coalesced into the next', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'a');
+    const first = session.log.takeForSending();
+    const edit = { type: 'edit-note', note, atMs: 1 };
+    expect(first).toEqual({ ...edit, base: 0, sequence: 1, changes: [[0, 'a']], continues: false });
+    type(session, 1, 'b');
+    type(session, 2, 'c');
+    expect(session.log.takeForSending()).toBeNull();
+    session.log.sendAgain();
+    expect(session.log.takeForSending()).toEqual(first);
+    commit(machine, session, first);
+    const next = session.log.takeForSending();
+    expect(next).toEqual({ ...edit, base: 1, sequence: 2, changes: [1, [0, 'bc']], continues: true });
+  });
+
+  it('are marked in the local text until they are confirmed', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    expect(type(session, 0, 'mine').pending).toEqual([[0, 4]]);
+    others(machine, session, 0, 'theirs ');
+    expect(session.state()).toMatchObject({ text: 'theirs mine', pending: [[7, 11]], confirmedVersion: 1 });
+    commit(machine, session, session.log.takeForSending());
+    expect(session.state()).toMatchObject({ text: 'theirs mine', pending: [], confirmedVersion: 2 });
+    expect(machine.text).toBe('theirs mine');
+    expect(session.isWaiting).toBe(false);
+  });
+
+  it('are applied once after a restart, whether or not the edit in flight was committed', () => {
+    for (const committed of [true, false]) {
+      const machine = machineWithNote();
+      const before = open(machine);
+      type(before, 0, 'abc');
+      const sent = before.log.takeForSending();
+      type(before, 3, 'def');
+      const kept: unknown = JSON.parse(JSON.stringify(before.toSave()));
+      others(machine, null, 0, 'zero ');
+      if (committed) commit(machine, null, sent);
+
+      const after = open(machine, kept);
+      expect(after.text.toString()).toBe('zero abcdef');
+      const resent = after.log.takeForSending();
+      if (!committed) expect(resent).toEqual(sent);
+      commit(machine, after, resent);
+      if (!committed) commit(machine, after, after.log.takeForSending());
+      expect(machine.text).toBe('zero abcdef');
+    }
+  });
+
+  it('can only be opened when the log has reached their base version after a restart', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    others(machine, session, 0, 'x');
+    type(session, 1, 'y');
+    expect(NoteSession.open(machineWithNote(), { note, editor: 'me', epoch: '', saved: session.toSave() })).toEqual({
+      type: 'behind',
+      version: 1,
+    });
+  });
+
+  it('are returned as text if they come from an older copy, because they may already be in the note', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'one');
+    const first = session.log.takeForSending();
+    type(session, 3, ' two');
+    const old: unknown = JSON.parse(JSON.stringify(session.toSave()));
+    commit(machine, session, first);
+    commit(machine, session, session.log.takeForSending());
+    expect(machine.note(note)!.text).toBe('one two');
+    const result = NoteSession.open(machine, { note, editor: 'me', epoch: '', saved: old });
+    expect(result).toMatchObject({ type: 'open', lost: { reason: 'damaged', text: 'one two' } });
+    expect(result.type === 'open' && result.session.isWaiting).toBe(false);
+  });
+
+  it('are returned as text if neither the history nor the outbox contains their base', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'precious');
+    const kept = session.toSave();
+    for (let n = 0; n <= limits.historyLength; n += 1) others(machine, null, 0, 'x');
+    const result = NoteSession.open(machine, { note, editor: 'me', epoch: '', saved: kept });
+    expect(result).toMatchObject({ type: 'open', lost: { reason: 'base-too-old', text: 'precious' } });
+  });
+
+  it('leave an unsent title or pin in place when they are returned', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'precious');
+    session.rename('Trip', 1);
+    session.pin(true, 1);
+    const saved = session.toSave();
+    for (let n = 0; n <= limits.historyLength; n += 1) others(machine, null, 0, 'x');
+    const result = NoteSession.open(machine, { note, editor: 'me', epoch: '', saved });
+    expect(result.type === 'open' && [result.session.title, result.session.pinned]).toEqual(['Trip', true]);
+  });
+
+  it('do not block the next edit after they were returned', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'precious');
+    session.log.takeForSending(); // the laptop stops before the command is sent
+    const kept = session.toSave();
+    for (let n = 0; n <= limits.historyLength; n += 1) others(machine, null, 0, 'x');
+    const result = NoteSession.open(machine, { note, editor: 'me', epoch: '', saved: kept });
+    if (result.type !== 'open') throw new Error(result.type);
+    type(result.session, 0, 'again');
+    expect(commit(machine, result.session, result.session.log.takeForSending()).type).toBe('edited');
+  });
+
+  it.each([
+    7,
+    'x',
+    {},
+    { note, editor: 'me', version: 0, sequence: 0, inFlight: null, commands: ['?'] },
+    {
+      note,
+      editor: 'me',
+      version: 0,
+      sequence: 0,
+      inFlight: null,
+      commands: [{ type: 'edit-note', changes: [9, [0, 'x']], continues: true, isRest: false }],
+    },
+  ])('do not stop a note from opening if they are corrupt (%#)', (kept) => {
+    const result = NoteSession.open(machineWithNote(), { note, editor: 'me', epoch: '', saved: kept });
+    expect(result).toMatchObject({ type: 'open', lost: { reason: 'damaged' } });
+  });
+
+  it('are rebased and sent again with a new number if their base is too old', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'late');
+    const sent = session.log.takeForSending();
+    for (let n = 0; n <= limits.historyLength; n += 1) others(machine, session, 0, 'x');
+    expect(commit(machine, session, sent)).toEqual({ type: 'no-effect', reason: 'base-too-old' });
+    expect(session.log.refused(1, 'base-too-old')).toMatchObject({ lost: null });
+    const again = session.log.takeForSending();
+    expect(again).toMatchObject({ sequence: 2, base: limits.historyLength + 1 });
+    expect(commit(machine, session, sent)).toEqual({ type: 'no-effect', reason: 'duplicate-edit' });
+    expect(session.log.refused(1, 'duplicate-edit')).toMatchObject({ lost: null });
+    commit(machine, session, again);
+    expect(machine.text.endsWith('late')).toBe(true);
+    expect(session.isWaiting).toBe(false);
+  });
+
+  it('are removed from the local text and returned after a final rejection, but later ones remain', () => {
+    const machine = machineWithNote();
+    others(machine, null, 0, 'kept');
+    const session = open(machine);
+    type(session, 4, ' lost');
+    session.log.takeForSending();
+    type(session, 0, 'also ');
+    type(session, 10, '!');
+    const { change, lost } = session.log.refused(1, 'too-large');
+    expect(lost).toEqual({ reason: 'too-large', text: ' lost' });
+    expect(session.text.toString()).toBe('also kept!');
+    expect(change).toMatchObject({
+      updates: [{ clientId: 'cluster' }],
+      pending: [
+        [0, 5],
+        [9, 10],
+      ],
+    });
+    machine.run({ type: 'edit-note', note, base: 1, sequence: 1, changes: ['refused'] } as never, 'me');
+    while (session.isWaiting) commit(machine, session, session.log.takeForSending());
+    expect(machine.text).toBe('also kept!');
+  });
+
+  it('get a new sequence number if the log has an unknown edit from this laptop with the same one', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'new');
+    const collided = session.log.takeForSending();
+    const { events } = machine.edit('me', 1, 0, [[0, 'old ']]);
+    session.log.applied(events[0] as Edited);
+    expect(session.text.toString()).toBe('old new');
+    expect(commit(machine, session, collided)).toEqual({ type: 'no-effect', reason: 'duplicate-edit' });
+    expect(session.log.refused(1, 'duplicate-edit').lost).toBeNull();
+    commit(machine, session, session.log.takeForSending());
+    expect(machine.text).toBe('old new');
+  });
+
+  it('are split if they are too large for one command', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    const text = `${'x'.repeat(pieceLength - 1)}😀${'y'.repeat(pieceLength)}\nend`;
+    type(session, 0, text);
+    let batches = 0;
+    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
+      expect(commit(machine, session, command).type).toBe('edited');
+      batches += 1;
+    }
+    expect(batches).toBe(3);
+    expect(machine.text).toBe(text);
+    // More splices than fit in one command.
+    const splices = Array.from({ length: limits.editParts }, (_, n) => ({ from: n * 2, to: n * 2 + 1, insert: '' }));
+    for (const half of [
+      splices.slice(0, splices.length / 2),
+      splices
+        .slice(splices.length / 2)
+        .map(({ from, to }) => ({ from: from - splices.length / 2, to: to - splices.length / 2, insert: '' })),
+    ]) {
+      session.edit(half, 1);
+    }
+    batches = 0;
+    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
+      expect(commit(machine, session, command).type).toBe('edited');
+      batches += 1;
+    }
+    expect(batches).toBe(3);
+    expect(machine.text).toBe(session.text.toString());
+    expect(machine.text).toHaveLength(text.length - limits.editParts);
+  });
+
+  it('do not mask an incorrect local text, which is detected and repaired', () => {
+    const machine = machineWithNote();
+    others(machine, null, 0, 'abcdef');
+    const session = open(machine);
+    type(session, 6, '!');
+    expect(session.log.verify(machine.document(note)!.text)).toBeNull();
+    const repair = session.log.verify(Text.of(['abXdef']));
+    expect(repair!.updates[0]!.changes).toEqual([2, [1, 'X'], 4]);
+    expect(session.text.toString()).toBe('abXdef!');
+  });
+
+  it('are split into smaller edits if they keep arriving too late', () => {
+    const machine = machineWithNote();
+    others(machine, null, 0, '. '.repeat(1_000));
+    const session = open(machine);
+    // Replaces each full stop.
+    session.edit(
+      Array.from({ length: 1_000 }, (_, at) => ({ from: 2 * at, to: 2 * at + 1, insert: '!' })),
+      1,
+    );
+    let rejected = 0;
+    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
+      // Others make 300 edits before each command reaches the log.
+      for (let n = 0; n < 300; n += 1) others(machine, session, 0, 'x');
+      for (let sent: typeof command | null = command; sent !== null;) {
+        const outcome = commit(machine, session, sent);
+        if (outcome.type === 'edited') break;
+        rejected += 1;
+        expect(outcome).toEqual({ type: 'no-effect', reason: 'base-too-old' });
+        expect(session.log.refused((sent as { sequence: number }).sequence, 'base-too-old').lost).toBeNull();
+        sent = session.log.takeForSending();
+        for (let n = 0; n < 300; n += 1) others(machine, session, 0, 'x');
+      }
+    }
+    expect(rejected).toBeGreaterThan(0);
+    expect(machine.text.replaceAll('x', '')).toBe('! '.repeat(1_000));
+    expect(session.text.toString()).toBe(machine.text);
+  });
+
+  it('require that accepted edits are processed in order', () => {
+    const waiting = new WaitingCommands(note, 'me', 3, 0);
+    expect(() =>
+      waiting.applied({ version: 5, editor: 'x', sequence: 1, changes: [], continues: false }, ChangeSet.empty(0)),
+    ).toThrow(/version 3/);
+  });
+});
+
+describe('a session after a snapshot was installed', () => {
+  it('keeps its pending edits, and detects that the in-flight edit was accepted', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'mine');
+    const sent = session.log.takeForSending();
+    type(session, 4, ' more');
+    others(machine, null, 0, 'theirs ');
+    commit(machine, null, sent);
+    others(machine, null, 0, '> ');
+
+    const changes = session.log.caughtUp(machine);
+
+    expect(changes.flatMap(({ updates }) => updates)).toHaveLength(2); // the local text already contains its own edit
+    expect(session.text.toString()).toBe('> theirs mine more');
+    commit(machine, session, session.log.takeForSending());
+    expect(machine.text).toBe('> theirs mine more');
+    expect(session.isWaiting).toBe(false);
+  });
+
+  it('sends an edit again with a new number if it was rejected meanwhile', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'mine');
+    const sent = session.log.takeForSending();
+    const refused = machine.run({ ...sent!, changes: [[0, 'x'], 99] } as Command, 'me'); // this uses its number
+    expect(refused.outcome.type).toBe('no-effect');
+    session.log.caughtUp(machine);
+    const again = machine.run(session.log.takeForSending()!, 'me');
+    expect(again.outcome).toMatchObject({ reason: 'duplicate-edit' });
+    expect(session.log.refused(1, 'duplicate-edit').lost).toBeNull();
+    commit(machine, session, session.log.takeForSending());
+    expect(machine.text).toBe('mine');
+  });
+
+  it.each(['accepted', 'rejected'])(
+    'merges a sent edit exactly once if it was %s before the start of the history',
+    (result) => {
+      const machine = machineWithNote();
+      const session = open(machine);
+      others(machine, session, 0, 'top\nold');
+      type(session, 7, ' sent');
+      const sent = session.log.takeForSending();
+      type(session, 12, ' more');
+      if (result === 'accepted') commit(machine, null, sent);
+      for (let n = 0; n <= limits.historyLength; n += 1) others(machine, null, 0, 'x');
+      if (result === 'rejected') commit(machine, null, sent);
+
+      session.log.caughtUp(machine);
+      expect(session.needsLineMerge).toBe(true);
+      session.lineMerge.merge(machine, { name: 'Ana', time: '' }, 1);
+      commit(machine, session, session.log.takeForSending());
+
+      expect(machine.text).toMatch(/^x+top\nold sent more$/);
+      expect(session.text.toString()).toBe(machine.text);
+    },
+  );
+});
