@@ -83,7 +83,11 @@ export default defineConfig({
       rules: {
         'no-restricted-properties': [
           'error',
-          { object: 'vi', property: 'mock', message: 'Test files share their modules. See test/replace-built-in.ts.' },
+          {
+            object: 'vi',
+            property: 'mock',
+            message: 'Test files share their modules. See test/support/replace-built-in.ts.',
+          },
         ],
       },
     },

@@ -1,15 +1,15 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { sharedOptions } from './test/shared-options.ts';
-import { SlowFoldersFirst } from './test/slow-folders-first.ts';
+import { sharedOptions } from './test/support/shared-options.ts';
+import { SlowFoldersFirst } from './test/support/slow-folders-first.ts';
 
 export default defineConfig({
   test: {
     ...sharedOptions,
-    globalSetup: ['test/build-member.ts'],
-    setupFiles: [...sharedOptions.setupFiles, 'test/restore-process.ts', 'test/seed-properties.ts'],
+    globalSetup: ['test/support/build-member.ts'],
+    setupFiles: [...sharedOptions.setupFiles, 'test/support/restore-process.ts', 'test/support/seed-properties.ts'],
     include: ['test/**/*.test.ts'],
-    exclude: ['test/desktop/**', 'test/lan/**', 'test/release/**'],
+    exclude: ['test/desktop/**', 'test/lan/**', 'test/packaging/**'],
     testTimeout: 180_000,
     hookTimeout: 180_000,
     // Reuse workers, because starting one takes longer than most test files.

@@ -20,7 +20,7 @@ import { prepareLaunch } from './runtime/launch.ts';
 import { onPath, output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
-import { editorFiles, otherBrowsersFile, testFiles } from './test-runs/files.ts';
+import { allDesktopFiles, editorFiles, otherBrowsersFile } from './test-runs/files.ts';
 import { displayServer, ensureSystemPackages } from './runtime/system-packages.ts';
 
 type Command = readonly [program: string, ...args: string[]];
@@ -71,14 +71,14 @@ await runScript(async () => {
     const [program, ...args] = await isolated([process.execPath, vitest, 'run', ...options, ...chosen]);
     return { title: chosen.join(' '), program, args, environment };
   };
-  const files = passedOn.filter((each) => /^test\/desktop\/[\w-]+\.test\.ts$/.test(each));
+  const files = passedOn.filter((each) => /^test\/desktop\/[\w/-]+\.test\.ts$/.test(each));
   const flags = passedOn.filter((each) => /^--[\w-]+=/.test(each));
   const isListOfFiles = files.length > 1 && files.length + flags.length === passedOn.length;
   if (packaged || (passedOn.length > 0 && !isListOfFiles)) {
     const { program, args } = await jobOf(passedOn);
     return run(program, args, { env: environment });
   }
-  const allFiles = inBrowser ? editorFiles : testFiles('test/desktop');
+  const allFiles = inBrowser ? editorFiles : allDesktopFiles();
   const jobs = await Promise.all(largestFirst(isListOfFiles ? files : allFiles).map((file) => jobOf([file, ...flags])));
   return runSideBySide(jobs, { atOnce: filesAtOnce, stopAtFirst: false });
 });

@@ -60,16 +60,16 @@ export const slowUnitPaths = [
 /** These test a benchmark and simulate 750 days of one note, which takes three CPU minutes. */
 export const thoroughUnitPaths = ['test/bench/bench', 'test/sync/laptop/years'];
 /** Needs Firefox and WebKit, whose installation takes longer than the test. */
-export const otherBrowsersFile = 'test/desktop/visitor-browsers.test.ts';
+export const otherBrowsersFile = 'test/desktop/visitors/visitor-browsers.test.ts';
 /** CI covers storage problems and network diagnosis without a window. Development mode is not part of the product. */
 export const thoroughDesktopFiles = [
   otherBrowsersFile,
-  'test/desktop/development-mode.test.ts',
-  'test/desktop/network-page.test.ts',
-  'test/desktop/storage-problems.test.ts',
+  'test/desktop/shell/development-mode.test.ts',
+  'test/desktop/group/network-page.test.ts',
+  'test/desktop/shell/storage-problems.test.ts',
 ];
-export const updatesFolder = 'test/releases/updates/';
-export const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/writing-together.test.ts'];
+export const updatesFolder = 'test/compatibility/updates/';
+export const quickDesktopFiles = ['test/desktop/editor/editor.test.ts', 'test/desktop/group/writing-together.test.ts'];
 /** These also run in Chromium, where a page can pretend to be on a Mac. */
 export const editorFiles = [
   'disturbances',
@@ -82,7 +82,7 @@ export const editorFiles = [
   'shared-editing',
   'undisturbed-writing',
   'writing-aids',
-].map((name) => `test/desktop/${name}.test.ts`);
+].map((name) => `test/desktop/editor/${name}.test.ts`);
 /** The editor tests whose keys and selections differ on a Mac. The thorough run emulates a Mac for the others too. */
 export const macFiles = editorFiles.filter((file) => /\/(editor|formatting|hidden-text|shared-editing)\./.test(file));
 export const quickLanFiles = ['test/lan/joining.test.ts'];
@@ -95,7 +95,12 @@ export function testFiles(folders: string): string[] {
   return files.map((file) => file.replaceAll(path.sep, '/')).sort();
 }
 
-/** Returns the unit tests that take seeds from `test/seeded-random.ts`, directly or through fast-check. */
+/** Returns the desktop tests, except those of the packaged app. */
+export function allDesktopFiles(): string[] {
+  return testFiles('test/desktop/*').filter((file) => !file.startsWith('test/desktop/packaged/'));
+}
+
+/** Returns the unit tests that take seeds from `test/support/seeded-random.ts`, directly or through fast-check. */
 export function seededUnitFiles(): string[] {
   return filesWith(/\b(seeds|oneSeed)\(|'fast-check'/, unitFiles());
 }
@@ -111,7 +116,7 @@ export function sampledUnitFiles(): string[] {
 }
 
 function unitFiles(): string[] {
-  return testFiles('test/**').filter((file) => !/^test\/(desktop|lan|release)\//.test(file));
+  return testFiles('test/**').filter((file) => !/^test\/(desktop|lan|packaging)\//.test(file));
 }
 
 export function filesWith(pattern: RegExp, files: readonly string[]): string[] {

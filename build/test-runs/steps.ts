@@ -3,6 +3,7 @@
  * they cover every test, which `test/build/steps.test.ts` checks.
  */
 import {
+  allDesktopFiles,
   editorFiles,
   filesWith,
   macFiles,
@@ -68,7 +69,7 @@ function quickPlan(): Plan {
 function slowPlan(): Plan {
   const unitFilters = [...slowUnitPaths, ...thoroughUnitPaths.map(excluding)];
   const lanFiles = without(testFiles('test/lan/**'), [...quickLanFiles, ...thoroughLanFiles]);
-  const desktopFiles = without(testFiles('test/desktop'), [...quickDesktopFiles, ...thoroughDesktopFiles]);
+  const desktopFiles = without(allDesktopFiles(), [...quickDesktopFiles, ...thoroughDesktopFiles]);
   return {
     steps: [
       build,
@@ -92,10 +93,7 @@ function slowPlan(): Plan {
 function thoroughPlan(): Plan {
   const variables = { RAFTPAD_THOROUGH: 'true', RAFTPAD_RELEASES: 'all' };
   const seed = Number.parseInt(process.env['RAFTPAD_SEED'] ?? '1');
-  const desktopFiles = [
-    ...without(testFiles('test/desktop'), editorFiles),
-    ...filesWith(/\bcheckScreen\(/, editorFiles),
-  ];
+  const desktopFiles = [...without(allDesktopFiles(), editorFiles), ...filesWith(/\bcheckScreen\(/, editorFiles)];
   return {
     steps: [
       build,

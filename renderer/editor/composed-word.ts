@@ -8,7 +8,7 @@
 import type { Extension, Transaction } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 
-/** CodeMirror's private DOM observer. `test/desktop/visitor-keyboard.test.ts` fails if it changes. */
+/** CodeMirror's private DOM observer. `test/desktop/visitors/visitor-keyboard.test.ts` fails if it changes. */
 interface PageReader {
   /** On Android, Enter and Backspace wait for the next frame. */
   readonly delayedAndroidKey: object | null;

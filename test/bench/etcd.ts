@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { ScriptError } from '../../build/project.ts';
 import { pidOf } from './usage.ts';
-import { ProcessWatch } from '../process-watch.ts';
+import { ProcessWatch } from '../support/process-watch.ts';
 
 interface Server {
   readonly child: ChildProcess;

@@ -1,5 +1,5 @@
 import type { Desktop, DesktopApp } from '../desktop/support/desktop.ts';
-import { descendantsOf } from '../processes.ts';
+import { descendantsOf } from '../support/processes.ts';
 import { addressOf, everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
 import { writeNote } from '../member/support/notes.ts';
 import { memberOf } from './member-of.ts';

@@ -1,6 +1,6 @@
 import type { Command } from '../../src/notes/types.ts';
 import { joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { seededRandom } from '../seeded-random.ts';
+import { seededRandom } from '../support/seeded-random.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { rounded } from './figures.ts';
 import { registerName, registerValue } from './load.ts';

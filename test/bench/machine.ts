@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { quantile } from './figures.ts';
-import { ProcessWatch } from '../process-watch.ts';
+import { ProcessWatch } from '../support/process-watch.ts';
 
 /** The approximate size of a 100-byte command in the log. */
 const recordBytes = 256;

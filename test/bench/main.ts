@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { run, runScript, ScriptError } from '../../build/project.ts';
 import { findBrowser } from '../../build/runtime/browser.ts';
 import { runMembersOnUsersNode } from '../../build/runtime/test-programs.ts';
-import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
+import { inOwnNetwork, requireOwnNetwork } from '../support/namespace.ts';
 import { aged, agedParts } from './aged/aged.ts';
 import { check } from './check.ts';
 import { carrier } from './class/carrier.ts';
@@ -38,7 +38,7 @@ import { soak, soakParts } from './soak/soak.ts';
 import { trace } from './trace.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { visitors } from './visitors.ts';
-import { exitOnCrash } from '../process-watch.ts';
+import { exitOnCrash } from '../support/process-watch.ts';
 
 const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report>>> = {
   compare,

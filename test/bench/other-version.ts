@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { buildRelease } from '../releases/support/build-release.ts';
+import { buildRelease } from '../compatibility/support/build-release.ts';
 
 /**
  * Turns each release or commit in the value of `--against` into a built checkout. Call this outside the network namespace, because a build

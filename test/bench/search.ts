@@ -1,7 +1,7 @@
 import type { Command } from '../../src/notes/types.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { seededRandom } from '../seeded-random.ts';
+import { seededRandom } from '../support/seeded-random.ts';
 import { median, rounded } from './figures.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, pidOf, time } from './usage.ts';

@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { fixedSeed } from '../seeded-random.ts';
+import { fixedSeed } from '../support/seeded-random.ts';
 import { rounded } from './figures.ts';
 import { readTrace } from './trace/format.ts';
 import { replay } from './trace/replay.ts';

@@ -10,7 +10,7 @@ const configurations: Readonly<Record<string, string>> = {
   'test:unit': 'vitest.config.ts',
   'test:lan': 'test/lan/vitest.config.ts',
   'test:desktop': 'test/desktop/vitest.config.ts',
-  'test:release': 'test/release/vitest.config.ts',
+  'test:release': 'test/packaging/vitest.config.ts',
 };
 
 it('the three runs together contain every test file', async () => {

@@ -18,7 +18,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { outputDirectory } from '../../build/project.ts';
 import { decodeRunFile } from '../../src/api/checked-run/run-link.ts';
 import { writeFolder } from '../member/support/folders.ts';
-import { isRunning } from '../processes.ts';
+import { isRunning } from '../support/processes.ts';
 import { englishIn } from './support/english.ts';
 
 const node = process.execPath;

@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { checkStages } from '../../src/api/checked-run/checked-run.ts';
 import { playScenes } from '../../src/check/scenes/play-scenes.ts';
 import { playRuns, usualRuns } from '../../src/check/search/play-runs.ts';
-import { seededRandom } from '../seeded-random.ts';
+import { seededRandom } from '../support/seeded-random.ts';
 import { firstFailure, modelProgram } from './support/model-program.ts';
 import {
   correctPrograms,

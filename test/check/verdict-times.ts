@@ -9,7 +9,7 @@ import { devNull } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { median } from '../bench/figures.ts';
-import { descendantsOf } from '../processes.ts';
+import { descendantsOf } from '../support/processes.ts';
 import { mistakes, stylesOf, type Mistake } from './support/variations.ts';
 
 const model = join(import.meta.dirname, 'support', 'model-process.ts');

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { findingInChinese } from '../../src/api/checked-run/zh-CN/findings.ts';
 import { playScenes } from '../../src/check/scenes/play-scenes.ts';
 import { playRuns, usualRuns } from '../../src/check/search/play-runs.ts';
-import { fixedSeeds, seededRandom, seeds } from '../seeded-random.ts';
+import { fixedSeeds, seededRandom, seeds } from '../support/seeded-random.ts';
 import { englishIn } from './support/english.ts';
 import { checkStyles, firstFailure, modelProgram } from './support/model-program.ts';
 import { correctPrograms, drawStyles, mistakes, stageOf, stylesOf, type Mistake } from './support/variations.ts';
-import { sampleSize } from '../thorough.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const runs = sampleSize(8);
 

@@ -2,7 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { DemoCluster } from '../../build/demo/cluster.ts';
 import { playTour } from '../../build/demo/tour.ts';
-import { descendantsOf, isRunning } from '../processes.ts';
+import { descendantsOf, isRunning } from '../support/processes.ts';
 import { DemoRun } from './support/demo-run.ts';
 import { Shell } from './support/shell.ts';
 

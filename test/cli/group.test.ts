@@ -3,9 +3,9 @@ import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { patiently, writeNote } from '../member/support/notes.ts';
-import { step } from '../story.ts';
+import { step } from '../support/story.ts';
 import { ended, Shell } from './support/shell.ts';
-import { ProcessWatch } from '../process-watch.ts';
+import { ProcessWatch } from '../support/process-watch.ts';
 
 const laptops = new Laptops();
 afterAll(() => laptops.close());

@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
-import { sharedOptions } from '../shared-options.ts';
-import { isThorough } from '../thorough.ts';
+import { sharedOptions } from '../support/shared-options.ts';
+import { isThorough } from '../support/thorough.ts';
 
 /** Use `npm run test:desktop`, which provides the display, the network and the app. */
 export default defineConfig({

@@ -19,11 +19,11 @@ import { writeFolder } from '../member/support/folders.ts';
 import { png } from '../member/support/images.ts';
 import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
 import { untilDraft } from '../member/support/until-draft.ts';
-import { inOwnNetwork } from '../namespace.ts';
+import { inOwnNetwork } from '../support/namespace.ts';
 import { callExamples, eventExamples, namesInList, projectDirectory, shellExamples } from './support/api-page.ts';
 import { ExampleRunner } from './support/example-runner.ts';
 import { typeNamesIn } from './support/shown-value.ts';
-import { ProcessWatch } from '../process-watch.ts';
+import { ProcessWatch } from '../support/process-watch.ts';
 import { reviewed, saveWordFile } from '../word/support/reviewed.ts';
 
 const laptops = new Laptops();

@@ -5,7 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { markdownIn, writeFolder } from '../member/support/folders.ts';
 import { everyoneVotes } from '../member/support/harness.ts';
 import { notesOf, patiently, writeNote } from '../member/support/notes.ts';
-import { step, story } from '../story.ts';
+import { step, story } from '../support/story.ts';
 import { Computer, type Setting } from './support/computer.ts';
 import { untypedCalls } from './support/documented-calls.ts';
 import { Lan, type Laptop } from './support/lan.ts';
@@ -26,7 +26,7 @@ async function open(setting: Setting): Promise<void> {
 
 const failure = (status: number, words: string) => ({ status, stderr: expect.stringContaining(words) });
 const unhealthy = (words: string) => ({ status: 2, stdout: expect.stringContaining(words) });
-/** `test/release/command.test.ts` opens the app on a display. */
+/** `test/packaging/command.test.ts` opens the app on a display. */
 const wantsWindow = failure(1, 'No window can open');
 
 test('every example in command.md works in PowerShell', { ...story, tags: 'powershell' }, async () => {
@@ -58,7 +58,7 @@ test('every example in own-raft.md works in PowerShell', { tags: ['powershell', 
   expect(await shelf.run('raftpad check -- python3 raft.py')).toMatchObject(firstFailure);
   expect(await shelf.run('raftpad failed.raftrun')).toMatchObject(wantsWindow);
 
-  // This computer has no built pages. `test/desktop/lab-page-play.test.ts` uses the real one.
+  // This computer has no built pages. `test/desktop/lab/lab-page-play.test.ts` uses the real one.
   await writeFolder(shelf.pathOf('../package/out/lab'), { 'index.html': '', 'assets/lab.js': '' });
   await shelf.startMember('raftpad check --play -- python3 raft.py', 'http://127.0.0.1:');
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { buildIfNeeded } from '../../build/build.ts';
 import { projectDirectory, runScript } from '../../build/project.ts';
 import { runMembersOnUsersNode } from '../../build/runtime/test-programs.ts';
-import { buildRelease } from '../releases/support/build-release.ts';
+import { buildRelease } from '../compatibility/support/build-release.ts';
 import { runIsolated } from './support/isolated-run.ts';
 
 const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');

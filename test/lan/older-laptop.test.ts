@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { writeNote } from '../member/support/notes.ts';
-import { memberOfRelease } from '../releases/updates/updating-group.ts';
-import { step } from '../story.ts';
+import { memberOfRelease } from '../compatibility/updates/updating-group.ts';
+import { step } from '../support/story.ts';
 import { expectAllConnected, expectEverythingWorks, expectTextPasses, shortLog } from './support/everything-works.ts';
 import { Lan, type Laptop, letLead } from './support/lan.ts';
 import { arrange, reaches, shapes } from './support/shapes.ts';

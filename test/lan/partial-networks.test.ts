@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { lanTiming } from '../../src/raft/types.ts';
 import { appendText, notesHere, writeNote } from '../member/support/notes.ts';
-import { step } from '../story.ts';
+import { step } from '../support/story.ts';
 import { expectAllConnected, expectEverythingWorks, expectTextPasses, shortLog } from './support/everything-works.ts';
 import { joinNearby, Lan, type Laptop, leaderAmong, letLead } from './support/lan.ts';
 import { allCommit, arrange, reaches, shapes } from './support/shapes.ts';

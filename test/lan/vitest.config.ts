@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { sharedOptions } from '../shared-options.ts';
+import { sharedOptions } from '../support/shared-options.ts';
 
 /** Use `npm run test:lan`, which provides an isolated network. */
 export default defineConfig({

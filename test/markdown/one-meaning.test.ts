@@ -8,7 +8,7 @@ import { ShownText } from '../../src/markdown/shown-text.ts';
 import { columnsOf } from '../../src/markdown/table-columns.ts';
 import { randomNote } from './support/random-notes.ts';
 import { comparable, editorText, exportedText } from './support/seen-text.ts';
-import { oneSeed } from '../seeded-random.ts';
+import { oneSeed } from '../support/seeded-random.ts';
 
 it('the editor, export, search and member all interpret a random note as intended', () => {
   const seed = oneSeed();

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { frontMatterOf, tagPropertiesOf } from '../../src/markdown/grammar/front-matter.ts';
 import { hasOnlyPlainTags, isTagProperty } from '../../src/markdown/grammar/properties.ts';
-import { oneSeed } from '../seeded-random.ts';
+import { oneSeed } from '../support/seeded-random.ts';
 
 it.each([
   ['title: "A: b"\ntags: [trip, year/y1]\nstatus: open', true],

@@ -109,7 +109,7 @@ it.each([
   [note('tags: work，a、b'), true],
   [note('tags: a、work'), false],
   [note('title: a: b\n```', '#work'), false],
-])('release 1aaf3fc found #work in %j: %s', (text, wasFound) => {
+])('release 0.4 found #work in %j: %s', (text, wasFound) => {
   expect([tagsOf(text).some((tag) => tag.startsWith('work')), finished(hadTagBefore(text, 'work'))]).toEqual([
     true,
     wasFound,

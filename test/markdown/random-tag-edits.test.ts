@@ -7,7 +7,7 @@ import { ShownText } from '../../src/markdown/shown-text.ts';
 import { tagChanges, type TagEdit } from '../../src/markdown/tags/tag-edits.ts';
 import { hasTag } from '../../src/markdown/tags/tag-names.ts';
 import { finished } from '../../src/notes/state/state-digest.ts';
-import { oneSeed } from '../seeded-random.ts';
+import { oneSeed } from '../support/seeded-random.ts';
 import { randomLine } from './support/random-notes.ts';
 
 const name = fc.constantFrom('trip', 'trip/spain', 'lisbon', '旅行', '1a1a1a');

@@ -3,7 +3,7 @@ import type { SyntaxNodeRef, Tree } from '@lezer/common';
 import { expect, it, vi } from 'vitest';
 import { bodyParser, noteParser as whole } from '../../src/markdown/grammar/note-parser.ts';
 import { SectionedParser } from '../../src/markdown/grammar/sectioned-parser.ts';
-import { oneSeed, seededRandom } from '../seeded-random.ts';
+import { oneSeed, seededRandom } from '../support/seeded-random.ts';
 
 const sectioned = new SectionedParser(bodyParser, 300);
 

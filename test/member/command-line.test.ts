@@ -4,7 +4,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, expect, it } from 'vitest';
 import { Laptops } from './support/harness.ts';
-import { ProcessWatch } from '../process-watch.ts';
+import { ProcessWatch } from '../support/process-watch.ts';
 
 const program = path.join(import.meta.dirname, '../../out/member.cjs');
 const laptops = new Laptops();

@@ -6,7 +6,7 @@ import type { NetConnectOpts } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { controlSocketPath } from '../../src/system/control-socket-path.ts';
 import { startApp, stopAllApps } from '../network/support/apps.ts';
-import { oneSeed, seededRandom } from '../seeded-random.ts';
+import { oneSeed, seededRandom } from '../support/seeded-random.ts';
 import { talkUntilCut } from './support/cutting-relay.ts';
 import { addressOf, ControlClient, everyoneVotes, Laptops, type MemberProcess } from './support/harness.ts';
 import { transports, VisitorClient } from './support/visitor-client.ts';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { throwIfCrashed } from '../process-watch.ts';
+import { throwIfCrashed } from '../support/process-watch.ts';
 import { Laptops, type MemberProcess } from './support/harness.ts';
 
 const laptops = new Laptops();
@@ -46,7 +46,7 @@ it.each([
   ['would wait for ever', 'exitOnCrash(); setInterval(() => {}, 1000);'],
 ])('a crash fails a program that %s', (_, start) => {
   const program = `import { spawn } from 'node:child_process';
-    import { exitOnCrash, ProcessWatch } from '${new URL('../process-watch.ts', import.meta.url).href}';
+    import { exitOnCrash, ProcessWatch } from '${new URL('../support/process-watch.ts', import.meta.url).href}';
     ${start}
     new ProcessWatch('Bo', spawn(process.execPath, ['-p', 'process.exitCode = 3, "last words"']));`;
   const ended = spawnSync(process.execPath, ['--input-type=module', '-e', program], {

@@ -15,8 +15,15 @@ import type { Splice } from '../../src/notes/text/splices.ts';
 import { writeRewording } from '../../src/notes/text/suggestions.ts';
 import { headlessEditor } from '../../src/markdown/typing/headless-editor.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
-import { seeds } from '../seeded-random.ts';
-import { comment, randomEdit, randomReport, randomWord, withThreads, wordsIn } from '../markdown/review/support/reports.ts';
+import { seeds } from '../support/seeded-random.ts';
+import {
+  comment,
+  randomEdit,
+  randomReport,
+  randomWord,
+  withThreads,
+  wordsIn,
+} from '../markdown/review/support/reports.ts';
 import { committed, editBy, edited, log, merge, sign } from './apart.ts';
 
 function commented(note: StampedNote, from: number, to: number, writer: string, id = 'c', text = 'Why?'): StampedNote {

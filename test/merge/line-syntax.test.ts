@@ -4,7 +4,7 @@ import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { isFence, isHeading, isListItem, isDelimiterRow } from '../../src/merge/words/line-syntax.ts';
 import { rowOf, rowText, splitMarker } from '../../src/merge/words/line-syntax.ts';
 import { randomNote } from '../markdown/support/random-notes.ts';
-import { fixedSeed } from '../seeded-random.ts';
+import { fixedSeed } from '../support/seeded-random.ts';
 
 const otherSpellings =
   '\n\n* * *\n\n+ a\n+\n\n~~~\na\n~~~\n\n```a``` b\n\n$$a$$\n\n#tag\n\na | b\n:-|-\n[[c|d]] | e\\|f\n\\\\| g';

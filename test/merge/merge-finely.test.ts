@@ -9,7 +9,7 @@ import { linkStep } from '../../src/notes/state/link-update.ts';
 import { keepVersion, versionsAt } from '../../src/notes/text/second-version.ts';
 import { Random, seeds } from '../notes/support/random.ts';
 import { boHeading, changesOf, committed, editBy, edited, log, merge, mergeBothWays } from './apart.ts';
-import { sampleSize } from '../thorough.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const mergedText = (a: StampedNote, b: StampedNote): string => merge(a, b).note.text.toString();
 const replaced = (note: StampedNote, editor: string, changes: ChangeSet, writer = editor): StampedNote =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TestCluster } from './support/test-cluster.ts';
 import { asLogIndex } from '../../src/raft/types.ts';
-import { seededRandom } from '../seeded-random.ts';
+import { seededRandom } from '../support/seeded-random.ts';
 import {
   A,
   B,

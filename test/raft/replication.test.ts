@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { limits } from '../../src/raft/limits.ts';
 import { asLogIndex, asPersistId, asRequestId, asTerm } from '../../src/raft/types.ts';
-import { seededRandom } from './../seeded-random.ts';
+import { seededRandom } from '../support/seeded-random.ts';
 import { TestCluster } from './support/test-cluster.ts';
 import {
   A,

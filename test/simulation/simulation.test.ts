@@ -5,8 +5,8 @@ import { Trace } from '../../src/simulation/shared/trace.ts';
 import { defaultOptions, simulate } from './simulation.ts';
 import type { VoteRule } from '../../src/raft/types.ts';
 import type { SimulationResult } from './simulation.ts';
-import { oneSeed } from '../seeded-random.ts';
-import { isThorough, sampleSize } from '../thorough.ts';
+import { oneSeed } from '../support/seeded-random.ts';
+import { isThorough, sampleSize } from '../support/thorough.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
 /** Read before a run replaces the limits. */

@@ -7,7 +7,7 @@ import { DiskFullError, OutboxDamagedError, StorageFailedError } from '../../src
 import { openOutbox } from '../../src/storage/edit-outbox.ts';
 import type { EditOutbox } from '../../src/storage/types.ts';
 import { failure, SimulatedDisk } from './support/simulated-disk.ts';
-import { seededRandom } from '../seeded-random.ts';
+import { seededRandom } from '../support/seeded-random.ts';
 
 let root: string;
 let directory: string;

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { copyImages } from '../../src/member/files/shared/image-copies.ts';
 import { replaceFile } from '../../src/storage/files/replace-file.ts';
-import { replaceBuiltIn } from '../replace-built-in.ts';
+import { replaceBuiltIn } from '../support/replace-built-in.ts';
 
 const name = `${'0'.repeat(64)}.exe`;
 const content = Buffer.from('a program');

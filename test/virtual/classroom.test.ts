@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { oneSeed } from '../seeded-random.ts';
+import { oneSeed } from '../support/seeded-random.ts';
 import { playClass, type ClassRun } from './classroom/play-class.ts';
-import { thoroughOnly } from '../thorough.ts';
+import { thoroughOnly } from '../support/thorough.ts';
 
 const usual = { laptops: 3, language: 'English', layout: 'paragraph', isWatched: false } as const;
 

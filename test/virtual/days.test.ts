@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { fixedSeed } from '../seeded-random.ts';
+import { fixedSeed } from '../support/seeded-random.ts';
 import { playSectionsDay } from './days/own-sections/play-day.ts';
 import { playRandomStory } from './days/random-story.ts';
-import { sampleSize } from '../thorough.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 // Measuring the rate of repeated words needs thousands of seeds, so only `days/main.ts` checks it. These seeds stay
 // fixed in the thorough run, because a rare day can hit the limitation on run-together characters in

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { checkHistory, type WrittenLine } from '../lan/support/history-checker.ts';
-import { fixedSeed } from '../seeded-random.ts';
+import { fixedSeed } from '../support/seeded-random.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 

@@ -1,6 +1,6 @@
 /** Merges that need several steps to go wrong. Each step ends before the next one begins, so no story depends on its seed. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { seeds } from '../seeded-random.ts';
+import { seeds } from '../support/seeded-random.ts';
 import { Office } from './support/office.ts';
 
 /** Long enough for streams to end or open, for an election, and for drafts to begin or merge. */

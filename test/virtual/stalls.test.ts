@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { fixedSeed } from '../seeded-random.ts';
+import { fixedSeed } from '../support/seeded-random.ts';
 import { cuts, playStall, type Stall } from './stalls/play-stall.ts';
 import { Office } from './support/office.ts';
-import { thoroughOnly } from '../thorough.ts';
+import { thoroughOnly } from '../support/thorough.ts';
 
 // `stalls/main.ts` plays more outages and seeds. These seeds are fixed, because a rare two-laptop stall ends with a
 // conflict or warning.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fixedSeed } from '../seeded-random.ts';
+import { fixedSeed } from '../support/seeded-random.ts';
 import { failuresIn, returnsOf, stories } from './stories/all-returns.ts';
 import { delays } from './stories/delays.ts';
 import { calmOrder, orders } from './stories/orders.ts';

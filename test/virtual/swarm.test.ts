@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { mutate } from '../../src/simulation/mutations/mutation.ts';
-import { oneSeed } from '../seeded-random.ts';
+import { oneSeed } from '../support/seeded-random.ts';
 import { huntInMember } from './swarm/mutations/hunt.ts';
 import { memberMutations, sourceUrlOf } from './swarm/mutations/member-mutations.ts';
 import { planOf } from './swarm/plan.ts';

@@ -4,7 +4,13 @@ import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
-import { isBlank, itemAround, lineMarksAt, linesBetween, neighbourOf } from '../../../src/markdown/typing/line-marks.ts';
+import {
+  isBlank,
+  itemAround,
+  lineMarksAt,
+  linesBetween,
+  neighbourOf,
+} from '../../../src/markdown/typing/line-marks.ts';
 import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 

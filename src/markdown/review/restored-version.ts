@@ -4,7 +4,13 @@ import { commentedNote } from '../only-comments.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { BareText } from '../../notes/text/bare-text.ts';
 import { marksOfPlace, threadSplices, type CommentThread } from '../../notes/text/comment-threads.ts';
-import { mayHaveCriticMarks, passageEnd, passageStart, readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
+import {
+  mayHaveCriticMarks,
+  passageEnd,
+  passageStart,
+  readComment,
+  type CriticMark,
+} from '../../notes/text/critic-marks.ts';
 import { wordSplices } from '../../notes/text/word-diff.ts';
 import type { ClosedThread } from '../../notes/types.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';

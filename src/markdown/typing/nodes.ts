@@ -1,14 +1,6 @@
 import type { EditorState, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import {
-  boxNodes,
-  headingNodes,
-  isAmong,
-  kindOf,
-  permits,
-  underlinedHeadings,
-  type NodeNames,
-} from '../node-kinds.ts';
+import { boxNodes, headingNodes, isAmong, kindOf, permits, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
 import { linkTextOf, type SourceRange } from '../parsed-note.ts';
 import { syntaxTree } from './syntax.ts';
 

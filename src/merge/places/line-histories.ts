@@ -2,7 +2,14 @@
  * A draft keeps the *earlier texts* of its changed and deleted lines, each with the step that replaced it (`until`). A text or
  * step is *common* if both sides have seen it. The *base* of a line is its newest common text.
  */
-import { hasSeen, isLogWriter, newestStamp, sameStamp, type Stamp, type Writer } from '../../notes/stamps/version-vector.ts';
+import {
+  hasSeen,
+  isLogWriter,
+  newestStamp,
+  sameStamp,
+  type Stamp,
+  type Writer,
+} from '../../notes/stamps/version-vector.ts';
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import { sameEdit, type EditName, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { isRepeated } from '../../notes/stamps/repeated-edits.ts';

@@ -2,7 +2,12 @@ import { ByteReader } from '../../notes/encoding/byte-reader.ts';
 import { ByteWriter } from '../../notes/encoding/byte-writer.ts';
 import { SnapshotError } from '../../notes/encoding/snapshot-error.ts';
 import { decodeDraft, draftLimits, encodeDraft } from '../../notes/stamps/encoding.ts';
-import { readFindings, writeFindings, type MergeFinding, type VersionWithFindings } from '../../notes/stamps/findings.ts';
+import {
+  readFindings,
+  writeFindings,
+  type MergeFinding,
+  type VersionWithFindings,
+} from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { NoteId } from '../../notes/types.ts';
 import { encodeDelta, applyDelta } from './byte-delta.ts';

@@ -1,7 +1,12 @@
 import { maxHops, type DraftMessage, type DraftStep, type NoteMessage, type VersionId } from '../drafts/messages.ts';
 import { versionId } from '../drafts/version-id.ts';
 import { covers, hasSeen, newestStamp, type Writer } from '../../notes/stamps/version-vector.ts';
-import { findingsAbout, unreportedFindings, type MergeFinding, type VersionWithFindings } from '../../notes/stamps/findings.ts';
+import {
+  findingsAbout,
+  unreportedFindings,
+  type MergeFinding,
+  type VersionWithFindings,
+} from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../../notes/types.ts';

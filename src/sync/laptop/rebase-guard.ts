@@ -1,7 +1,13 @@
 import { rulesOf } from '../../notes/feature-levels.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import { gluesAddedLine } from '../../notes/text/added-lines.ts';
-import { decidesSamePlace, disturbs, strandsComment, deletesLineOf, type Disturbance } from '../../notes/text/disturbance.ts';
+import {
+  decidesSamePlace,
+  disturbs,
+  strandsComment,
+  deletesLineOf,
+  type Disturbance,
+} from '../../notes/text/disturbance.ts';
 import { editTiming } from '../timing.ts';
 import type { AcceptedEdit } from '../../notes/types.ts';
 import type { LogContact } from './log-contact.ts';

@@ -1,5 +1,12 @@
 import { LineHistories } from '../../merge/places/line-histories.ts';
-import { covers, firstStamp, hasSeen, isLogWriter, newestStamp, type VersionVector } from '../../notes/stamps/version-vector.ts';
+import {
+  covers,
+  firstStamp,
+  hasSeen,
+  isLogWriter,
+  newestStamp,
+  type VersionVector,
+} from '../../notes/stamps/version-vector.ts';
 import { alignLines, type AlignedLine, type MergeSide } from '../../notes/stamps/merge.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';

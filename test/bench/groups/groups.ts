@@ -1,7 +1,7 @@
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
 import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
-import { descendantsOf } from '../../processes.ts';
+import { descendantsOf } from '../../support/processes.ts';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
 import { writeNote } from '../../member/support/notes.ts';
 import { median, rounded, type Figures } from '../figures.ts';

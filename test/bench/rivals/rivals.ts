@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { projectDirectory } from '../../../build/project.ts';
 import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
 import { environmentFor } from '../on-display.ts';
-import { ProcessWatch } from '../../process-watch.ts';
+import { ProcessWatch } from '../../support/process-watch.ts';
 
 /** Always use the same folder, because the cache keeps one copy of Electron per app folder. */
 const appFolder = join(projectDirectory, 'test-results', 'rival');

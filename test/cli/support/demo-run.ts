@@ -2,7 +2,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
-import { descendantsOf, isRunning } from '../../processes.ts';
+import { descendantsOf, isRunning } from '../../support/processes.ts';
 import { ended, type Ended } from './shell.ts';
 
 /** Follows a running `raftpad demo`, and stops it at the end of the test. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { everyoneVotes, joinAt, type MemberProcess } from '../../member/support/harness.ts';
 import { expectSameNotes } from '../../member/support/notes.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 import { Coverage } from '../../../src/simulation/shared/coverage.ts';
 import { wrongWords } from '../written-words.ts';
 import { Clients, fromBase64, WriteHistory } from './clients.ts';

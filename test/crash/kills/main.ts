@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { buildIfNeeded } from '../../../build/build.ts';
 import { run } from '../../../build/project.ts';
-import { inOwnNetwork, requireOwnNetwork } from '../../namespace.ts';
+import { inOwnNetwork, requireOwnNetwork } from '../../support/namespace.ts';
 import { killAtRandom } from './kill-run.ts';
 
 /** A run with this many kills must have hit each situation at least once. */

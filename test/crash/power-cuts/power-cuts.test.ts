@@ -3,8 +3,8 @@ import { CheckedCluster } from './checked-cluster.ts';
 import { CrashRunner, type CrashKind } from './crash-runner.ts';
 import { InMemoryNetwork } from './in-memory-network.ts';
 import { SimulatedLaptop } from './simulated-laptop.ts';
-import { oneSeed, seededRandom } from '../../seeded-random.ts';
-import { sampleSize } from '../../thorough.ts';
+import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 /** Statistics that show whether a run covered what it should. */
 interface RunFacts {

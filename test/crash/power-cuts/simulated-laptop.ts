@@ -14,7 +14,7 @@ import { systemRandomness } from '../../../src/system/randomness.ts';
 import { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
 import { synchronousCompression } from '../../storage/support/synchronous-compression.ts';
 import type { InMemoryNetwork } from './in-memory-network.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 
 /** Small, so that a short run takes and installs snapshots, and creates and deletes log segments. */
 const policies = {

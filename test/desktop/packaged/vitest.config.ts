@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { sharedOptions } from '../../shared-options.ts';
+import { sharedOptions } from '../../support/shared-options.ts';
 
 /** Tests of the packaged app. Use `npm run test:desktop -- --packaged`. */
 export default defineConfig({

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import type { AxeResults } from 'axe-core';
 import { expect } from 'vitest';
 import type { Language } from '../../../src/api/shell/languages.ts';
-import { isThorough } from '../../thorough.ts';
+import { isThorough } from '../../support/thorough.ts';
 import { isScreenshotWanted, type DesktopApp } from './desktop.ts';
 
 /** Whether to capture and check every combination of size, language and colour scheme, for a design review. */

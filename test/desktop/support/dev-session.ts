@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from 'playwright-core';
 import { projectDirectory } from '../../../build/project.ts';
-import { ProcessWatch } from '../../process-watch.ts';
+import { ProcessWatch } from '../../support/process-watch.ts';
 
 const copied = ['build', 'docs', 'electron', 'out', 'renderer', 'src', 'package.json', 'tsconfig.json'];
 

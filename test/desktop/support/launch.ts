@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { _electron, chromium, type ElectronApplication, type Page } from 'playwright-core';
 import { BrowserShell, type BrowserShellOptions } from './browser-shell.ts';
-import { ProcessWatch } from '../../process-watch.ts';
+import { ProcessWatch } from '../../support/process-watch.ts';
 
 export interface RunningApp {
   /** The main process, or the member when running in a plain browser. */

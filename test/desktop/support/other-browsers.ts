@@ -4,7 +4,7 @@ import { on, once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { expect } from 'vitest';
 import { WebSocket } from 'ws';
-import { killTree } from '../../processes.ts';
+import { killTree } from '../../support/processes.ts';
 
 /** The common part of WebDriver and WebDriver BiDi. Always `stop` it. */
 export interface DrivenBrowser {

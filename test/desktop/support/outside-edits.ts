@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { firstFolder } from '../../../src/api/shell/groups.ts';
 import { ControlClient } from '../../member/support/harness.ts';
-import { isThorough } from '../../thorough.ts';
+import { isThorough } from '../../support/thorough.ts';
 
 interface BusyApp {
   readonly isRunning: boolean;

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
-import { pathWithSystemPrograms, requireOwnNetwork } from '../../namespace.ts';
+import { pathWithSystemPrograms, requireOwnNetwork } from '../../support/namespace.ts';
 import { patienceMs } from './desktop.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { CallError, type MemberProcess } from '../../member/support/harness.ts';
-import { oneSeed, seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 import {
   checkHistory,
   type History,

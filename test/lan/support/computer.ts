@@ -10,7 +10,7 @@ import type { Ended } from '../../cli/support/shell.ts';
 import { memberNode } from '../../member/support/harness.ts';
 import { sessionLoops, ShellSession } from './shell-session.ts';
 import type { Machine } from './virtual-network.ts';
-import { ProcessWatch } from '../../process-watch.ts';
+import { ProcessWatch } from '../../support/process-watch.ts';
 
 /**
  * `PowerShell`: a person types into PowerShell, and also starts the member there.

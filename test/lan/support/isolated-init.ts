@@ -3,7 +3,7 @@
  * either the command or the caller of `runIsolated` does. The kernel then kills every other process in the namespaces.
  */
 import { execFileSync, spawn } from 'node:child_process';
-import { requireOwnNetwork } from '../../namespace.ts';
+import { requireOwnNetwork } from '../../support/namespace.ts';
 
 requireOwnNetwork();
 execFileSync('mount', ['-t', 'tmpfs', '-o', 'mode=700', 'tmpfs', process.env['TMPDIR'] ?? '']);

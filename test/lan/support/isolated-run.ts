@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { ensureSystemPackages } from '../../../build/runtime/system-packages.ts';
-import { findUnshare, pathWithSystemPrograms } from '../../namespace.ts';
+import { findUnshare, pathWithSystemPrograms } from '../../support/namespace.ts';
 
 const init = path.join(import.meta.dirname, 'isolated-init.ts');
 

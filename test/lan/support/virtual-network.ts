@@ -1,7 +1,7 @@
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-import { requireOwnNetwork } from '../../namespace.ts';
+import { requireOwnNetwork } from '../../support/namespace.ts';
 import { WireFilter, type LinkFaults } from './wire-filter.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { oneSeed } from '../../seeded-random.ts';
+import { oneSeed } from '../../support/seeded-random.ts';
 import { attackHonestMembers } from './hostile-attack.ts';
 
 /** Generous, because other tests compete for the CPU. `npm run torture -- --hostile` allows 3 s. */

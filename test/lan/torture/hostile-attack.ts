@@ -14,12 +14,12 @@ import {
 } from '../../member/support/harness.ts';
 import { HostileMember } from '../../member/support/hostile-member.ts';
 import { expectSameNotes, writeNote } from '../../member/support/notes.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 import { Clients } from '../support/clients.ts';
 import { forgedMark, HostileDrafts, type AttackedNotes } from './hostile-drafts.ts';
 import { HostileFrames } from './hostile-frames.ts';
 import { HostileValues } from './hostile-values.ts';
-import { throwIfCrashed } from '../../process-watch.ts';
+import { throwIfCrashed } from '../../support/process-watch.ts';
 
 export interface AttackOptions {
   readonly seed: number;

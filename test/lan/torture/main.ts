@@ -11,7 +11,7 @@ import { runIsolated } from '../support/isolated-run.ts';
 import { joinAsObservers, Lan, type Laptop } from '../support/lan.ts';
 import { attackHonestMembers } from './hostile-attack.ts';
 import { roundKinds, torture } from './torture.ts';
-import { exitOnCrash } from '../../process-watch.ts';
+import { exitOnCrash } from '../../support/process-watch.ts';
 
 const names = ['Ana', 'Bo', 'Chen', 'Dora', 'Eva'];
 const observerNames = ['Finn', 'Gus'];

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { oneSeed } from '../../seeded-random.ts';
+import { oneSeed } from '../../support/seeded-random.ts';
 import { joinAsObservers, Lan } from '../support/lan.ts';
 import { torture } from './torture.ts';
 

@@ -2,14 +2,14 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { MemberStatus } from '../../../src/api/contract.ts';
 import { expectSameNotes } from '../../member/support/notes.ts';
 import { throttle } from '../../member/support/throttle.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 import { Clients } from '../support/clients.ts';
 import { membersOf, type Lan, type Laptop } from '../support/lan.ts';
 import { faults, gracefulFaults, Outage, type Fault } from './faults.ts';
 import { Minorities, type MinorityFigures } from './minorities.ts';
 import { changeShapes, shuffled, type PartialFigures } from './partial-networks.ts';
 import { currentVoters, WritePauses, type Pause } from './write-pauses.ts';
-import { throwIfCrashed } from '../../process-watch.ts';
+import { throwIfCrashed } from '../../support/process-watch.ts';
 
 /**
  * - `one by one`: all laptops but one leave with notice, one after the other, and come back.

@@ -9,7 +9,7 @@ import type { Splice } from '../../../src/notes/text/splices.ts';
 import { suggestionsAmong, writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { Keyboard, stopTheClock } from '../../renderer/editor/support/keyboard.ts';
-import { seeds } from '../../seeded-random.ts';
+import { seeds } from '../../support/seeded-random.ts';
 import { comment, randomReport, spliced, withThreads, wordsIn } from './support/reports.ts';
 
 stopTheClock();

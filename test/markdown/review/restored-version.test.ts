@@ -4,7 +4,7 @@ import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { finish } from '../../../src/notes/text/finish.ts';
 import type { ClosedThread } from '../../../src/notes/types.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { seeds } from '../../seeded-random.ts';
+import { seeds } from '../../support/seeded-random.ts';
 import { comment, randomlyEdited, randomReport, spliced, withThreads, wordsIn } from './support/reports.ts';
 
 const restored = (current: string, version: string, closed: ClosedThread[] = [], isComplete = true): string =>

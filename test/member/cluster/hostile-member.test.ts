@@ -7,7 +7,7 @@ import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asMemberId, asRequestId, asSequence, type LogEntry } from '../../../src/raft/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { raftpad } from '../../../src/wire/generated/raftpad.js';
-import { step, story } from '../../story.ts';
+import { step, story } from '../../support/story.ts';
 import { idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
 import { HostileMember } from '../support/hostile-member.ts';
 import { notesHere, writeNote } from '../support/notes.ts';

@@ -4,8 +4,8 @@ import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
-import { memoryFolder } from '../../memory-folder.ts';
-import { fixedSeed, seededRandom } from '../../seeded-random.ts';
+import { memoryFolder } from '../../support/memory-folder.ts';
+import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 import {
   makeMember,
   other,

@@ -6,7 +6,7 @@ import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/dive
 import { defaultSnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import { Member } from '../../../src/member/member.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
-import { memoryFolder } from '../../memory-folder.ts';
+import { memoryFolder } from '../../support/memory-folder.ts';
 
 const accidents: Record<string, (data: string, elsewhere: string) => void> = {
   'directory is replaced by a link to a copy': (data, elsewhere) => {

@@ -9,7 +9,7 @@ import { defaultSnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import { Member } from '../../../src/member/member.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
 import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
-import { memoryFolder } from '../../memory-folder.ts';
+import { memoryFolder } from '../../support/memory-folder.ts';
 import { failure } from '../../storage/support/simulated-disk.ts';
 import { icon, markdownIn } from '../support/folders.ts';
 

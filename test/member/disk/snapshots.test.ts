@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { findUnshare } from '../../namespace.ts';
+import { findUnshare } from '../../support/namespace.ts';
 import { fill, withNewerApp } from '../support/filled-log.ts';
 import { joinAt, Laptops, type MemberProcess } from '../support/harness.ts';
 

@@ -20,7 +20,7 @@ import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { openOutbox } from '../../../src/storage/edit-outbox.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { systemRandomness } from '../../../src/system/randomness.ts';
-import { memoryFolder } from '../../memory-folder.ts';
+import { memoryFolder } from '../../support/memory-folder.ts';
 import { crashBefore } from '../support/crash-before.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');

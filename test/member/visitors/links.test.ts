@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import type { VisitList } from '../../../src/api/contract.ts';
-import { step } from '../../story.ts';
+import { step } from '../../support/story.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
 import { addImage } from '../support/images.ts';
 import { readText, writeNote } from '../support/notes.ts';

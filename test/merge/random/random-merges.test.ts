@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { mergeChecked } from '../../../src/merge/gate/gate.ts';
 import { mergeNotes } from '../../../src/merge/merge-notes.ts';
 import { fromLines, linesOf } from '../../../src/notes/stamps/stamped-note.ts';
-import { seeds } from '../../seeded-random.ts';
+import { seeds } from '../../support/seeded-random.ts';
 import { brokenMerger, type Damage } from '../broken-merger.ts';
 import { Judge } from './judge.ts';
 import { playOwnSections } from './own-sections.ts';
 import { countedWord } from './phrases.ts';
 import { play, retell, type StoryEnding } from './play.ts';
 import { maxMendedShare, shrink, storyOf } from './story.ts';
-import { sampleSize } from '../../thorough.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const fails = ({ faults }: StoryEnding): boolean => faults.length > 0;
 

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { inOwnNetwork } from '../../namespace.ts';
+import { inOwnNetwork } from '../../support/namespace.ts';
 
 const driver = fileURLToPath(new URL('../support/two-processes.ts', import.meta.url));
 

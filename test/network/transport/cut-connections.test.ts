@@ -1,7 +1,7 @@
 import net from 'node:net';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { protocols } from '../../../src/network/types.ts';
-import { oneSeed, seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 import { startApp, stopAllApps, stopApp, type App } from '../support/apps.ts';
 import { conversations } from '../support/conversations.ts';
 import { followStreams, type StreamStep } from '../support/stream-steps.ts';

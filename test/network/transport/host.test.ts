@@ -6,7 +6,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { ListenError } from '../../../src/network/errors.ts';
 import { maxStoredPeers, startHost } from '../../../src/network/transport/host.ts';
 import { protocols } from '../../../src/network/types.ts';
-import { replaceBuiltIn } from '../../replace-built-in.ts';
+import { replaceBuiltIn } from '../../support/replace-built-in.ts';
 import { newKey, startApp, stopAllApps } from '../support/apps.ts';
 import { HostilePeer } from '../support/hostile-peer.ts';
 

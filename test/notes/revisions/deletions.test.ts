@@ -12,7 +12,7 @@ import { limits } from '../../../src/notes/types.ts';
 import { type Machine, machineWithNote, note, raiseLevel } from '../support/commands.ts';
 import { Random, seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
-import { sampleSize } from '../../thorough.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const line = (n: number): string => `- Decision ${n}: we agreed on something.\n`;
 const minutes = Array.from({ length: 40 }, (_, n) => line(n)).join('');

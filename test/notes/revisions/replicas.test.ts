@@ -11,7 +11,7 @@ import { changesToJson, weightOf } from '../../../src/notes/text/change-json.ts'
 import { limits, type ApplyContext, type Command } from '../../../src/notes/types.ts';
 import { Random, seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
-import { sampleSize } from '../../thorough.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const seedCount = Number(process.env['RAFTPAD_SEEDS'] ?? sampleSize(500));
 const commandsPerSeed = 60;

@@ -2,7 +2,7 @@ import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { acrossLines } from '../../../src/notes/stamps/across-lines.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
-import { seeds } from '../../seeded-random.ts';
+import { seeds } from '../../support/seeded-random.ts';
 import { Random } from '../support/random.ts';
 
 const textOf = (text: string): Text => Text.of(text.split('\n'));

@@ -13,7 +13,7 @@ import { Random, seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
 import { StampedLog } from '../support/stamped-log.ts';
 import { Laptop } from '../support/stamps.ts';
-import { sampleSize } from '../../thorough.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const count = Number(process.env['RAFTPAD_SEEDS'] ?? sampleSize(25));
 const timeoutMs = 30_000 + 1_000 * count;

@@ -13,14 +13,14 @@ import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
 import { limits, type Command } from '../../../src/notes/types.ts';
-import { fixturePath } from '../../releases/support/fixtures.ts';
-import { logExtension, readRecordedLog, Replay } from '../../releases/support/logs/recorded-log.ts';
+import { fixturePath } from '../../compatibility/support/fixtures.ts';
+import { logExtension, readRecordedLog, Replay } from '../../compatibility/support/logs/recorded-log.ts';
 import { Random } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
 
 const members = ['ann', 'ben', 'eve'];
 
-it('feature level 1 has the commands, results, digests and snapshots of f61add3', () => {
+it('feature level 1 has the commands, results, digests and snapshots of 0.2', () => {
   expect([1, 2, 3, 4].map(fingerprint)).toEqual([
     'dabc5343904f5a3ebfc5c43e137d8f80',
     'c6c6335172d93cb0040f1236abaac8ee',
@@ -30,11 +30,11 @@ it('feature level 1 has the commands, results, digests and snapshots of f61add3'
 });
 
 describe.each([
-  { level: 2, release: '38f6b2b' },
-  { level: 3, release: '1aaf3fc' },
-  { level: 4, release: 'bb58c43' },
-  { level: 5, release: 'e4f8245' },
-  { level: 6, release: '63a29cb' },
+  { level: 2, release: '0.3' },
+  { level: 3, release: '0.4' },
+  { level: 4, release: '0.5' },
+  { level: 5, release: '0.6' },
+  { level: 6, release: '0.7' },
 ])('feature level $level', ({ level, release }) => {
   const logs = readdirSync(fixturePath(release, 'logs')).filter((name) => name.endsWith(logExtension));
 

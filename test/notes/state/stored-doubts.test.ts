@@ -40,7 +40,7 @@ it.each([
   expect(machine.doubtsOf(note)).toMatchObject(expected);
 });
 
-it('level 3 rejects a delta with a merge warning, and the command that resolves one, as release 1aaf3fc does', () => {
+it('level 3 rejects a delta with a merge warning, and the command that resolves one, as release 0.4 does', () => {
   const machine = machineWithNote('Plan', 3);
   expect(bringGuess(machine)).toEqual({ type: 'no-effect', reason: 'bad-change' });
   const { outcome } = machine.run({ type: 'settle-doubt', note, doubt: 1, sequence: 1 });

@@ -1,6 +1,6 @@
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 
-export { seeds } from '../../seeded-random.ts';
+export { seeds } from '../../support/seeded-random.ts';
 
 /** Random numbers from a seed. */
 export class Random {

@@ -1,5 +1,5 @@
 import type { MemberId, Message } from '../../../src/raft/types.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 import { TestMember, electionTimeoutMs, type MemberOptions } from './test-member.ts';
 
 export interface Envelope {

@@ -26,7 +26,7 @@ import type {
   Timing,
   TraceEvent,
 } from '../../../src/raft/types.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 
 export const [A, B, C, D, E] = ['A', 'B', 'C', 'D', 'E'].map(asMemberId) as [
   MemberId,

@@ -21,7 +21,7 @@ import {
   write,
 } from './support/commenting.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
-import { fixedSeed } from '../../seeded-random.ts';
+import { fixedSeed } from '../../support/seeded-random.ts';
 
 stopTheClock();
 const seed = fixedSeed(28);

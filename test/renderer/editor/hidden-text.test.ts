@@ -1,11 +1,11 @@
-/** Edits random notes without a window. `test/desktop/hidden-text.test.ts` runs a sample in one. RAFTPAD_NOTES is the number of notes. */
+/** Edits random notes without a window. `test/desktop/editor/hidden-text.test.ts` runs a sample in one. RAFTPAD_NOTES is the number of notes. */
 import { isolateHistory } from '@codemirror/commands';
 import { foldedRanges } from '@codemirror/language';
 import { Transaction } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import { expect, it } from 'vitest';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { fixedSeed } from '../../seeded-random.ts';
+import { fixedSeed } from '../../support/seeded-random.ts';
 import { commands, FullKeyboard } from './support/every-command.ts';
 import type { Sight } from './support/hidden-text-faults.ts';
 import { stopTheClock } from './support/keyboard.ts';

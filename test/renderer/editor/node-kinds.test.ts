@@ -124,11 +124,7 @@ it.each([
 });
 
 it('the code names only nodes that exist, and matches none with a pattern', () => {
-  const files = globSync([
-    'src/{markdown,search}/**/*.ts',
-    'src/member/files/**/*.ts',
-    'renderer/editor/**/*.ts',
-  ]);
+  const files = globSync(['src/{markdown,search}/**/*.ts', 'src/member/files/**/*.ts', 'renderer/editor/**/*.ts']);
   const name = /(?:\bname [!=]== |getChild(?:ren)?\(|case )'([A-Z][a-z]+[A-Z]\w+)'/g;
   const pattern = new RegExp(String.raw`[/|:^](?:${Object.keys(nodeKinds).join('|')})[|)$]|name\.\w+With\('[A-Z]`);
   const faults = files.flatMap((file) => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/markdown/shown-text.ts';
-import { fixedSeed, seededRandom } from '../../seeded-random.ts';
+import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 
 const firstSeed = fixedSeed(1);
 const runs = Number(process.env['RAFTPAD_RUNS'] ?? 300);

@@ -18,7 +18,7 @@ import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-mar
 import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
-import { fixedSeed, seededRandom } from '../../seeded-random.ts';
+import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 import { appendix, NotesToEdit } from './support/notes-to-edit.ts';
 

@@ -5,7 +5,7 @@ import { ChangesOfOthers } from '../../../renderer/screens/shared/differences/ch
 import { wordDifferences } from '../../../src/notes/text/word-diff.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { randomlyEdited, randomReport, withThreads } from '../../markdown/review/support/reports.ts';
-import { seeds } from '../../seeded-random.ts';
+import { seeds } from '../../support/seeded-random.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
 stopTheClock();

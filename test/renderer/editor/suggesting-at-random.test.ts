@@ -6,7 +6,7 @@ import { ShownText } from '../../../src/markdown/shown-text.ts';
 import { BareText } from '../../../src/notes/text/bare-text.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { seeds } from '../../seeded-random.ts';
+import { seeds } from '../../support/seeded-random.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 import { select, SuggestingEditor } from './support/suggesting.ts';
 

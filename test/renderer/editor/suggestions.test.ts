@@ -7,7 +7,7 @@ import type { UnsentComment } from '../../../src/api/notes/unsent.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { randomlyEdited, randomReport } from '../../markdown/review/support/reports.ts';
-import { seeds } from '../../seeded-random.ts';
+import { seeds } from '../../support/seeded-random.ts';
 import { begin, cardTexts, say, send, write } from './support/commenting.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 import { SuggestingEditor } from './support/suggesting.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
-import { hostileSamples } from '../../hostile-markdown.ts';
+import { hostileSamples } from '../../support/hostile-markdown.ts';
 
 function htmlOf(text: string, title = 'Plan'): string {
   const note = { note: '1', title };

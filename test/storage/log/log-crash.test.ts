@@ -15,7 +15,7 @@ import {
   truncateThenAppend,
 } from './log-helpers.ts';
 import { ProcessDied, SimulatedDisk } from '../support/simulated-disk.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 
 /** Small sizes, so that a short run includes new segments, reserved space and frames of many sectors. */
 const options = { segmentBytes: 3000, spareBytes: 2048, sealAfterMs: 0 };

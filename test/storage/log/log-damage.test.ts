@@ -5,7 +5,7 @@ import { salvageLog } from '../../../src/storage/log/log-salvage.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { append, command, hardState, noWrite, plain, plainContents, truncateThenAppend, vote } from './log-helpers.ts';
 import { failure, SimulatedDisk } from '../support/simulated-disk.ts';
-import { oneSeed, seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 
 type Files = ReadonlyMap<string, Uint8Array>;
 interface Damage {

@@ -3,7 +3,7 @@ import { asLogIndex, asTerm } from '../../../src/raft/types.ts';
 import { DiskFullError } from '../../../src/storage/errors.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import type { LogStore } from '../../../src/storage/types.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 import { SimulatedDisk } from '../support/simulated-disk.ts';
 import { append, command, hardState, plainContents, vote } from './log-helpers.ts';
 

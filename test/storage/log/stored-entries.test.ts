@@ -8,7 +8,7 @@ import { readRecords } from '../../../src/storage/log/record-reader.ts';
 import { SegmentImage } from '../../../src/storage/log/segment-image.ts';
 import { mask, padOf, segmentHeaderBytes } from '../../../src/storage/log/segment-format.ts';
 import { StoredEntries } from '../../../src/storage/log/stored-entries.ts';
-import { oneSeed, seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 import { append, command, plain } from './log-helpers.ts';
 
 /** Creates a segment in memory and returns the offsets of its entries. */

@@ -5,7 +5,7 @@ import { crc32c } from '../../../src/storage/files/crc32c.ts';
 import { DiskFullError } from '../../../src/storage/errors.ts';
 import { encodeSnapshotHeader } from '../../../src/storage/snapshot/snapshot-format.ts';
 import { failure, ProcessDied, SimulatedDisk } from '../support/simulated-disk.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 
 const path = '/home/camp.raftpad';
 const metadata = Buffer.from('what it is');

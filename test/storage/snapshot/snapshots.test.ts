@@ -7,7 +7,7 @@ import { release } from '../../../src/storage/snapshot/snapshot-file.ts';
 import { openSnapshotStore } from '../../../src/storage/snapshot/snapshot-store.ts';
 import type { LogPosition, SnapshotId, SnapshotStore, StoredSnapshot } from '../../../src/storage/types.ts';
 import { failure, ProcessDied, SimulatedDisk } from '../support/simulated-disk.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { seededRandom } from '../../support/seeded-random.ts';
 
 const directory = '/snapshots';
 const at = (index: number, term = 1): LogPosition => ({ index: asLogIndex(index), term: asTerm(term) });

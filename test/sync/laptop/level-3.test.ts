@@ -41,7 +41,7 @@ it('a level 2 draft merges after the level has risen, and the log vouches for it
   expect([restored.digest(), linesOf(restored.stamped(note)!)]).toEqual([ana.notes.digest(), linesOf(committed)]);
 });
 
-it('a group at level 2 only creates drafts that release 38f6b2b can read', () => {
+it('a group at level 2 only creates drafts that release 0.3 can read', () => {
   const { ana, meet } = groupWithDraft();
   meet('ABC');
   expect(encodeDraft(ana.notes.stamped(note)!)[0]).toBe(1);
@@ -50,7 +50,7 @@ it('a group at level 2 only creates drafts that release 38f6b2b can read', () =>
 it.each([
   ['in its own format', 2],
   ['that claims the earlier format', 1],
-])('level 2 rejects a level 3 delta %s, as release 38f6b2b does', (_name, format) => {
+])('level 2 rejects a level 3 delta %s, as release 0.3 does', (_name, format) => {
   const later = groupWithDraft();
   later.raiseLevel();
   later.meet('ABC');

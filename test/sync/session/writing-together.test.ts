@@ -3,7 +3,7 @@ import { note } from '../../notes/support/commands.ts';
 import { AppSimulation } from '../../notes/support/app-simulation.ts';
 import type { Task } from '../../notes/support/app-simulation.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
-import { sampleSize } from '../../thorough.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const runs = sampleSize(1_000);
 const words = ['milk', 'bread', 'eggs', 'tea', 'honey', 'salt', '牛奶', '🥐🥖'];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { fixedSeed } from '../../seeded-random.ts';
+import { fixedSeed } from '../../support/seeded-random.ts';
 import { playSharingDay } from './day.ts';
-import { sampleSize } from '../../thorough.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const daySeeds = Array.from({ length: sampleSize(10) }, (_, i) => fixedSeed(1) + i);
 

@@ -118,7 +118,7 @@ it('a move to a shared tag needs consent, and a move away from it closes the not
   expect(mia.titles).toEqual(['Plan']);
 });
 
-it('a link from release 1aaf3fc keeps its notes after the update, and gains none from the new tag parsing until its host agrees', async () => {
+it('a link from release 0.4 keeps its notes after the update, and gains none from the new tag parsing until its host agrees', async () => {
   const { office, time, ana, bo, mia, call, restart } = await sharedWork();
   const broken = '---\ntitle: Q1: bonuses\ntags: [work]\n---\n';
   const bonuses = await office.createNote(broken, 'Bonuses');

@@ -1,7 +1,7 @@
 /**
  * Recognises notes that were imported by releases up to 0.4. Their IDs do not identify the source file, so we compare
  * titles and text. Most differences are references that those releases left unconverted, which disappear when the text
- * is converted again. This file handles the rest, and `test/releases/imports.test.ts` covers each.
+ * is converted again. This file handles the rest, and `test/compatibility/imports.test.ts` covers each.
  */
 import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';

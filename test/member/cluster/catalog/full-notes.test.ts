@@ -12,7 +12,7 @@ import { Laptops, type MemberProcess } from '../../support/harness.ts';
 import { patiently, readText, writeNote } from '../../support/notes.ts';
 import type { VisitorClient } from '../../support/visitor-client.ts';
 import { ownAddress, visit } from '../../visitors/support.ts';
-import { isThorough } from '../../../thorough.ts';
+import { isThorough } from '../../../support/thorough.ts';
 
 const heapMegabytes = 256;
 /** Each reader skips a paragraph that lacks its marks. These words make all of them read the first one. */

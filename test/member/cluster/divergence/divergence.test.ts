@@ -10,7 +10,7 @@ import { DigestCapture, finished } from '../../../../src/notes/state/state-diges
 import { asMemberId, type Configuration, type RaftStatus } from '../../../../src/raft/types.ts';
 import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
-import { findUnshare } from '../../../namespace.ts';
+import { findUnshare } from '../../../support/namespace.ts';
 import {
   addressOf,
   CallError,

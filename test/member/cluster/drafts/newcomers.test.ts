@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { PersonLine } from '../../../../src/api/contract.ts';
 import { everyoneVotes, idOf, joinAt, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { readText, writeNote } from '../../support/notes.ts';
-import { thoroughOnly } from '../../../thorough.ts';
+import { thoroughOnly } from '../../../support/thorough.ts';
 
 type Five = [MemberProcess, MemberProcess, MemberProcess, MemberProcess, MemberProcess];
 const patience = { timeout: 30_000 };

@@ -6,7 +6,7 @@ import { restoreState } from '../../../../src/notes/state/state-restorer.ts';
 import type { Command, NoteId } from '../../../../src/notes/types.ts';
 import { Random, seeds } from '../../../notes/support/random.ts';
 import { testDocuments } from '../../support/documents.ts';
-import { sampleSize } from '../../../thorough.ts';
+import { sampleSize } from '../../../support/thorough.ts';
 
 interface Logged {
   readonly command: Command;

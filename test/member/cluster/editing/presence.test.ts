@@ -9,7 +9,7 @@ import { NoteSession } from '../../../../src/sync/session/note-session.ts';
 import { asMemberId, type MemberId } from '../../../../src/raft/types.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { machineWithNote, note } from '../../../notes/support/commands.ts';
-import { step, story } from '../../../story.ts';
+import { step, story } from '../../../support/story.ts';
 import { ControlClient, idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
 
 const bo = asMemberId('bo');

@@ -4,7 +4,7 @@ import { writeIndex } from '../../../../src/member/cluster/images/attachment-ind
 import { AttachmentStore } from '../../../../src/member/cluster/images/attachment-store.ts';
 import { identifyFile, identifyImage } from '../../../../src/member/cluster/images/identify-image.ts';
 import { writeFileDurably } from '../../../../src/storage/files/durable-file.ts';
-import { seededRandom } from '../../../seeded-random.ts';
+import { seededRandom } from '../../../support/seeded-random.ts';
 import { failure, SimulatedDisk } from '../../../storage/support/simulated-disk.ts';
 import { png } from '../../support/images.ts';
 import { hex, withExif } from '../../support/photos.ts';

@@ -20,12 +20,12 @@ import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-sto
 import type { MemberFile } from '../../../../src/storage/types.ts';
 import { FoundTextStore } from '../../../../src/storage/found-text-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
-import { short } from '../../../releases/support/content.ts';
-import { expectedOf, fixturePath, type DirectoryName } from '../../../releases/support/fixtures.ts';
-import { seededRandom } from '../../../seeded-random.ts';
+import { short } from '../../../compatibility/support/content.ts';
+import { expectedOf, fixturePath, type DirectoryName } from '../../../compatibility/support/fixtures.ts';
+import { seededRandom } from '../../../support/seeded-random.ts';
 import { ProcessDied, SimulatedDisk } from '../../../storage/support/simulated-disk.ts';
 
-const release = '3ccad12';
+const release = '0.1';
 const expected = expectedOf(release);
 
 beforeEach(() => void vi.spyOn(console, 'error').mockReturnValue(undefined));

@@ -10,7 +10,7 @@ import { nodeFiles, type FileLayer } from '../../../../src/storage/files/file-la
 import type { MemberFile } from '../../../../src/storage/types.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { failure, SimulatedDisk } from '../../../storage/support/simulated-disk.ts';
-import { oneSeed, seededRandom } from '../../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../../support/seeded-random.ts';
 
 const [first, second] = ['a', 'b'].map((digit) => `${digit.repeat(32)}-20261122T030011Z`) as [string, string];
 const kept = [first, second].map((folder, n) => ({ folder, clusterName: 'Field team', by: 'Ana', atMs: n }));

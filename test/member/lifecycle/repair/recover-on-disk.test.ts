@@ -8,7 +8,7 @@ import { recoverOnDisk } from '../../../../src/member/lifecycle/repair/recover-o
 import { decodeFacts, encodeFacts } from '../../../../src/member/cluster/membership/recovery/recovery-facts.ts';
 import { asLogIndex, asMemberId, asTerm, type LogEntry } from '../../../../src/raft/types.ts';
 import type { Fork, RecoveryFacts } from '../../../../src/storage/types.ts';
-import { memoryFolder } from '../../../memory-folder.ts';
+import { memoryFolder } from '../../../support/memory-folder.ts';
 import { makeMember, other } from '../../support/damaged-directory.ts';
 import { crashBefore } from '../../support/crash-before.ts';
 

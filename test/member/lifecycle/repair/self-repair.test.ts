@@ -13,9 +13,9 @@ import { asLogIndex, asMemberId, asTerm } from '../../../../src/raft/types.ts';
 import { openLogStore } from '../../../../src/storage/log/log-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { systemRandomness } from '../../../../src/system/randomness.ts';
-import { memoryFolder } from '../../../memory-folder.ts';
+import { memoryFolder } from '../../../support/memory-folder.ts';
 import { crashBefore } from '../../support/crash-before.ts';
-import { isThorough } from '../../../thorough.ts';
+import { isThorough } from '../../../support/thorough.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');
 const bo = asMemberId('12D3KooWBoBoBo');

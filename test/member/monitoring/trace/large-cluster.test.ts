@@ -8,7 +8,7 @@ import { TraceWatch } from '../../../../src/member/monitoring/trace/trace-watch.
 import { createCluster } from '../../../../src/raft/initial-state.ts';
 import { Raft } from '../../../../src/raft/raft.ts';
 import { asMemberId, lanTiming, type Effect, type Input, type Message } from '../../../../src/raft/types.ts';
-import { replaceBuiltIn } from '../../../replace-built-in.ts';
+import { replaceBuiltIn } from '../../../support/replace-built-in.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());

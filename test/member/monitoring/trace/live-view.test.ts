@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TraceLine } from '../../../../src/api/contract.ts';
-import { step, story } from '../../../story.ts';
+import { step, story } from '../../../support/story.ts';
 import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
 import { writeNote } from '../../support/notes.ts';
 import { TraceViewer } from '../../support/trace-viewer.ts';

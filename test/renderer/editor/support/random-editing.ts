@@ -4,7 +4,7 @@
 import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
 import { ShownText } from '../../../../src/markdown/shown-text.ts';
 import { quoteVersion } from '../../../../src/notes/text/second-version.ts';
-import { seededRandom } from '../../../seeded-random.ts';
+import { seededRandom } from '../../../support/seeded-random.ts';
 import { faultOf, hiddenTextsOf, pictureOf, type Sight } from './hidden-text-faults.ts';
 import { NotesToEdit } from './notes-to-edit.ts';
 

@@ -4,7 +4,7 @@ import { Lab } from '../../../../src/simulation/lab/lab.ts';
 import { lessons } from '../../../../src/simulation/lab/lessons/lessons.ts';
 import { decodeMoment } from '../../../../src/simulation/lab/moment.ts';
 import { Random } from '../../../../src/simulation/shared/random.ts';
-import { seeds } from '../../../seeded-random.ts';
+import { seeds } from '../../../support/seeded-random.ts';
 import { lessonCores } from '../../../simulation/lab/cores.ts';
 import { drawAction } from '../../../simulation/lab/random-actions.ts';
 import { claims, saysYes, Screen } from './claims.ts';
@@ -12,7 +12,7 @@ import type { LabRequest, TaskState } from '../../../../renderer/lab/practice/se
 import type { LabAction } from '../../../../src/simulation/lab/actions.ts';
 import type { Lesson } from '../../../../src/simulation/lab/lessons/lesson.ts';
 import type { LabView } from '../../../../src/simulation/lab/view/view.ts';
-import { sampleSize } from '../../../thorough.ts';
+import { sampleSize } from '../../../support/thorough.ts';
 
 const cores = await lessonCores();
 const runs = Number(process.env['LESSON_RUNS'] ?? sampleSize(4));

@@ -1,6 +1,6 @@
 /** Being offline is the oracle: the same story must end the same way across any kind of recovery. */
 import { expect, it } from 'vitest';
-import { thoroughOnly } from '../../../thorough.ts';
+import { thoroughOnly } from '../../../support/thorough.ts';
 import type { Laptop } from '../../support/laptop.ts';
 import { notesOn, SplitGroup } from '../split-group.ts';
 import { outcomeOf } from './outcome.ts';

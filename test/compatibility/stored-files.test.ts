@@ -1,0 +1,152 @@
+/** Checks that the current version opens every release's files, and responds as that release did. */
+import { existsSync } from 'node:fs';
+import { cp, readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { SettingsStore } from '../../electron/settings.ts';
+import { decodeRecording } from '../../renderer/screens/live/replay/recording-file.ts';
+import { addressOf, everyoneVotes, Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { expectSameNotes, notesOf as titlesAndTexts, readText, writeNote } from '../member/support/notes.ts';
+import { contentOf, foundTextsOf, notesOf, registersOf } from './support/content.ts';
+import { copyOf, expectedOf, fixturePath, groupNames, startFrom } from './support/fixtures.ts';
+import { releaseNames } from './support/release-names.ts';
+
+let laptops = new Laptops();
+afterEach(async () => {
+  await laptops.close();
+  laptops = new Laptops();
+});
+
+describe.each(releaseNames)('Files from release %s', (release) => {
+  const expected = expectedOf(release);
+
+  it('a standalone laptop has all its data, and can keep writing', async () => {
+    const eli = await startFrom(laptops, release, 'alone');
+    expect(await contentOf(eli)).toMatchObject(expected.alone);
+    expect(eli.output).not.toContain('damaged');
+
+    const { note } = expected.alone.notes.find(({ title }) => title === 'Empty after')!;
+    await eli.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'After the update' }], committed: true });
+    const written = await titlesAndTexts(eli);
+    expect(written).toContainEqual(['Empty after', 'After the update']);
+    await eli.end('SIGTERM');
+    expect(await titlesAndTexts(await laptops.restart(eli))).toEqual(written);
+  });
+
+  it('a backup can be inspected, restored and imported', async () => {
+    const { description, notes, registers } = expected.backup;
+    const path = fixturePath(release, 'backup.raftpad');
+    const member = await laptops.start({ name: 'New' });
+    expect(await member.call('backup.inspect', { path })).toMatchObject(description);
+    await member.call('backup.restore', { path });
+    expect(await notesOf(member)).toMatchObject(notes);
+    expect(await registersOf(member)).toEqual(registers);
+    const { images } = await member.call('images.list', {});
+    expect(images).toMatchObject(expected.alone.images?.map(() => ({ here: true })) ?? []);
+
+    await member.call('leave', {});
+    await member.call('create', { clusterName: 'Other' });
+    await member.call('backup.import', { path });
+    expect(await notesOf(member)).toMatchObject(notes.map(({ title, text }) => ({ title, text })));
+  });
+
+  it('the settings apply', async () => {
+    const path = join(await laptops.folder(), 'settings.json');
+    await cp(fixturePath(release, 'settings.json'), path);
+    expect(new SettingsStore(path, () => []).current).toMatchObject(expected.settings);
+  });
+
+  if (expected.recording !== undefined) {
+    it('a recording has all its events', async () => {
+      const bytes = new Uint8Array(await readFile(fixturePath(release, 'recording.raftrec')));
+      const { recording, endMs } = await decodeRecording(bytes.buffer);
+      expect({ endMs, laptops: [...recording.names], lines: recording.replay.lines }).toEqual(expected.recording);
+    });
+  }
+
+  if (existsSync(fixturePath(release, 'mirror'))) {
+    it('the mirror recognises its files', async () => {
+      const eli = await startFrom(laptops, release, 'alone');
+      const path = await copyOf(laptops, release, 'mirror');
+      const before = await readdir(path);
+      await eli.call('mirror.start', { path });
+      const { note } = expected.alone.notes.find(({ title }) => title === 'Long')!;
+      await eli.call('notes.rename', { note, title: 'Renamed' });
+      expect((await eli.call('mirror.check', {})).mirror).toMatchObject({ changedFiles: [], isFailing: false });
+      expect((await readdir(path)).sort()).toEqual(before.map((name) => name.replace('Long', 'Renamed')).sort());
+    });
+  }
+});
+
+describe('A group of three', () => {
+  /** Checks that each laptop has its notes and pending edits on its own, then connects them. */
+  async function startGroup(release: string): Promise<[MemberProcess, MemberProcess, MemberProcess]> {
+    const members = await Promise.all(groupNames.map((name) => startFrom(laptops, release, name)));
+    const expected = expectedOf(release);
+    expect(await Promise.all(members.map(contentOf))).toMatchObject(groupNames.map((name) => expected[name]));
+    const [ana, bo, chen] = members;
+    // The members listen on different ports from those in the recording.
+    await Promise.all([meet(bo!, ana!), meet(chen!, ana!), meet(chen!, bo!)]);
+    return [ana!, bo!, chen!];
+  }
+  /** Ana and Chen have drafts of the meeting note, which already contains a conflict from an earlier merge. */
+  const withDrafts = {
+    'On the train': 'Only a draft.',
+    Meeting: expect.stringMatching(
+      /^Ana and Bo .* Friday\.\nWe go south\.\n> .*\n> We go west\.\n\nBring a big tent, a map and a long rope\.\nAna was here\.\nThe end\.$/,
+    ) as unknown,
+  };
+  const meet = (one: MemberProcess, other: MemberProcess) => one.call('testPeer', { address: addressOf(other) });
+
+  it.each(releaseNames.filter((release) => release !== '0.1'))(
+    'from %s resumes without intervention',
+    async (release) => {
+      const group = await startGroup(release);
+      await everyoneVotes(group);
+      await Promise.all(group.map((each) => each.until('nothing waits', ({ waitingEdits }) => waitingEdits === 0)));
+      await expectSameNotes(group);
+      expect(Object.fromEntries(await titlesAndTexts(group[0]))).toMatchObject({
+        News: 'Old news. Newer news.',
+        Plan: 'Monday, Tuesday, Chen’s Friday and Saturday',
+        Untouched: 'The same everywhere. Ana waits.',
+        ...(release === '0.2' ? {} : withDrafts),
+      });
+    },
+  );
+
+  it('from 0.5 can resolve a merge warning that the release stored', async () => {
+    const [ana, bo] = await startGroup('0.5');
+    const { note, doubt, sides } = expectedOf('0.5').bo.doubts!.doubts.find(({ title }) => title === 'Hut')!;
+    await bo.call('doubts.settle', { note, doubt, take: sides[0].by?.name === 'Chen' ? 0 : 1 });
+    await expect.poll(() => readText(ana, note)).toBe('The hut costs 95.');
+    await expect.poll(() => ana.call('doubts.list', { note })).toMatchObject({ total: 0 });
+  });
+
+  it('from 0.1 recovers on one laptop, and the others keep exactly the text that it lacks', async () => {
+    const group = await startGroup('0.1');
+    const [ana, bo, chen] = group;
+    // The migrated logs differ, so electing a leader would leave the members with different notes.
+    const { cluster } = await ana.until('all are here', (status) => status.cluster?.reachable === 3);
+    expect(cluster).toMatchObject({ leader: null, lostMajority: { missing: [] } });
+
+    await ana.call('recover', { clusterName: 'Field team' });
+    await ana.until('her edit is committed', ({ waitingEdits }) => waitingEdits === 0);
+    // The others have not changed this note, so they must not offer it again.
+    const long = expectedOf('0.1').ana.notes.find(({ title }) => title === 'Long')!;
+    await ana.call('notes.delete', { note: long.note });
+    for (const other of [bo, chen]) {
+      const status = await other.until('it sees Ana', (each) => each.cluster?.elsewhere[0]?.type === 'behind');
+      await other.call('rejoin', { epoch: status.cluster!.elsewhere[0]!.epoch });
+    }
+    await everyoneVotes(group);
+    expect(group.map(({ status }) => status.phase.type)).toEqual(['member', 'member', 'member']);
+    await writeNote(chen, 'After the update');
+    await expectSameNotes(group);
+    expect(await titlesAndTexts(bo)).toContainEqual(['Untouched', 'The same everywhere. Ana waits.']);
+
+    const found = async (member: MemberProcess) => (await foundTextsOf(member)).map(({ text }) => text);
+    const newer = ['Ana has never seen this note.', 'Old news. Newer news.'];
+    expect(await found(bo)).toEqual(newer);
+    expect(await found(chen)).toEqual([...newer, 'Monday, Tuesday, Chen’s Friday and Saturday']);
+  });
+});

@@ -1,0 +1,95 @@
+import { readdir, writeFile } from 'node:fs/promises';
+import type { Locator } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { ControlClient } from '../../member/support/harness.ts';
+import { checkScreen } from '../support/appearance.ts';
+import { patienceMs, type DesktopApp } from '../support/desktop.ts';
+import { setUpDesktop } from '../support/set-up.ts';
+
+const desktop = setUpDesktop();
+const patience = { timeout: patienceMs };
+let app: DesktopApp;
+let member: ControlClient;
+beforeAll(async () => {
+  app = await desktop.start('Ana', '--no-mdns');
+  await app.createCluster('Team', 'Ana');
+  member = await app.connectToMember();
+});
+afterAll(() => member.close());
+
+async function openNote(title: string, insert: string): Promise<void> {
+  const { note } = await member.call('notes.create', { title });
+  await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }] });
+  await app.openNote(title);
+  await app.untilText(insert);
+}
+
+const leftOf = async (element: Locator): Promise<number> => (await element.boundingBox())!.x;
+
+it(
+  'an executable shows its real type whatever its label says, and the app asks before revealing it',
+  { tags: 'electron' },
+  async () => {
+    await writeFile(desktop.file('tool.exe'), 'only a sample');
+    const { name } = await member.call('files.add', { path: desktop.file('tool.exe') });
+    await openNote('Offer', `See\n\n[Offer\u202efdp.exe](attachments/${name})\n\nPress <kbd>F5</kbd> <mark>now</mark>`);
+    await expect.poll(() => app.get('file-chip').innerText(), patience).toMatch(/^\s*Offerfdp\.exe\s*Program \(EXE\)/);
+    await checkScreen(app, 'program-chip');
+
+    await app.electron.evaluate(({ app: main, dialog, shell }, downloads) => {
+      const events: string[] = [];
+      Object.assign(globalThis, { events });
+      main.setPath('downloads', downloads);
+      // The user cancels the first prompt and confirms the second.
+      dialog.showMessageBox = () => Promise.resolve({ response: events.push('asked') - 1, checkboxChecked: false });
+      shell.showItemInFolder = () => void events.push('shown');
+    }, desktop.file(''));
+    const untilEvents = (...events: string[]) =>
+      expect.poll(() => app.electron.evaluate('globalThis.events'), patience).toEqual(events);
+    await app.get('show-file').click();
+    await untilEvents('asked');
+    await app.get('show-file').click();
+    await untilEvents('asked', 'asked', 'shown');
+    expect(await readdir(desktop.file('Raftpad'))).toEqual(['Offer fdp.exe']);
+  },
+);
+
+it('every row of a Hebrew table starts on the right, even one with no Hebrew in it', async () => {
+  await openNote('Hebrew', 'ציוד\n\n| שם | כמות |\n|-|-|\n| rope | 2 |\n');
+  const [head, row] = [app.page.getByRole('columnheader'), app.page.getByRole('cell')];
+  expect(await leftOf(head.first())).toBeGreaterThan(await leftOf(head.last()));
+  expect(await leftOf(row.first())).toBe(await leftOf(head.first()));
+});
+
+it("clicking a summary's triangle folds its details", async () => {
+  await openNote('Details', 'Trip\n\n<details>\n<summary>Costs</summary>\n\nThree tents\n\n</details>\n');
+  const tents = app.get('editor').getByText('Three tents');
+  await tents.waitFor();
+  await app.page.locator('.cm-summary').click({ position: { x: 4, y: 10 } });
+  await tents.waitFor({ state: 'detached' });
+  await expect.poll(() => app.get('editor').innerText(), patience).toMatch(/Costs\s*…/);
+});
+
+it('Hebrew list items and their checkboxes are on the right in an exported page', { tags: 'electron' }, async () => {
+  await openNote('List', '- rope\n- [ ] אוהל\n');
+  await app.chooseInDialogs(desktop.file('list.html'));
+  await app.get('menu-button').click();
+  await app.get('export-note').click();
+  await app.get('format-html').press('Space');
+  await app.get('confirm-button').press('Enter');
+  await app.get('confirm-dialog').waitFor({ state: 'detached' });
+  const [english, hebrew, box] = await app.electron.evaluate(async ({ BrowserWindow }, file) => {
+    const viewer = new BrowserWindow({ width: 900, show: false, webPreferences: { partition: 'viewer' } });
+    await viewer.loadFile(file);
+    const edges = (await viewer.webContents.executeJavaScript(`
+      [...[...document.querySelectorAll('li')].map((item) => item.lastChild), document.querySelector('.box')].map((node) => {
+        const range = new Range();
+        range.selectNode(node);
+        return range.getBoundingClientRect().toJSON();
+      })`)) as { left: number; right: number }[];
+    viewer.destroy();
+    return edges;
+  }, desktop.file('list.html'));
+  expect(hebrew!.left - english!.right).toBeGreaterThan(400);
+  expect(box!.left).toBeGreaterThanOrEqual(hebrew!.right);
+});

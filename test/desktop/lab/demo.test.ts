@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { chromium, type Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { buildIfNeeded } from '../../../build/build.ts';
+import { DemoRun } from '../../cli/support/demo-run.ts';
+import { Shell } from '../../cli/support/shell.ts';
+import { step, story } from '../../support/story.ts';
+import { patienceMs } from '../support/desktop.ts';
+
+const names = ['Ana', 'Bo', 'Chen'];
+
+it("the demo's windows follow the four steps of its note", { ...story, tags: 'linux' }, async () => {
+  await buildIfNeeded(['command']);
+  const demo = new DemoRun(new Shell({}).start('demo', '--', '--remote-debugging-port=0', '--ozone-platform=x11'));
+  await demo.printed(/The demo is ready/);
+  const windows = new Map<string, Page>();
+  const findWindows = async (): Promise<void> => {
+    for (const name of names) if (!windows.has(name)) windows.set(name, await windowOf(join(demo.folders[0]!, name)));
+  };
+  const type = async (word: string): Promise<void> => {
+    const [page] = windows.values();
+    await page!.getByTestId('editor').press('Control+Home');
+    await page!.keyboard.insertText(`${word} `);
+  };
+  const untilAllShow = async (selector: string, hasText = ''): Promise<void> => {
+    for (const page of windows.values()) await page.locator(selector, { hasText }).first().waitFor();
+  };
+  const crashLeader = (): Promise<void> =>
+    expect.poll(async () => windows.delete(await demo.enter('crash leader', /(?<=Killed )\w+|no leader/))).toBe(true);
+
+  await step('all windows show the note once the demo is ready', async () => {
+    await findWindows();
+    for (const page of windows.values()) expect(await page.getByTestId('editor').innerText()).toContain('Raft');
+    await untilAllShow('[data-testid=raft-entry]');
+  });
+
+  await step('replication', async () => {
+    await type('One');
+    await untilAllShow('[data-testid=raft-entry][data-committed=true]', 'One');
+  });
+
+  await step('election', async () => {
+    await crashLeader();
+    await demo.printed(/leader +term/);
+    await type('Two');
+    await untilAllShow('[data-testid=editor]', 'Two One');
+  });
+
+  await step('lost majority', async () => {
+    await crashLeader();
+    await untilAllShow('[data-testid=raft-warning]');
+    await type('Three');
+  });
+
+  await step('catching up', async () => {
+    await demo.enter('restart', /(?:\w+ +(?:leader|follower) .*\d\n *){3}/);
+    await findWindows();
+    await untilAllShow('[data-testid=editor]', 'Three Two One');
+    await untilAllShow('[data-testid=saved][data-waiting="0"]');
+  });
+
+  await step('Ctrl+C leaves nothing behind', () => demo.expectCleanExit(0, () => demo.child.kill('SIGINT')));
+});
+
+async function windowOf(profileFolder: string): Promise<Page> {
+  const port = parseInt(readFileSync(join(profileFolder, 'DevToolsActivePort'), 'utf8'));
+  const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true, timeout: patienceMs });
+  const context = browser.contexts()[0]!;
+  context.setDefaultTimeout(patienceMs);
+  return context.pages()[0] ?? (await context.waitForEvent('page'));
+}

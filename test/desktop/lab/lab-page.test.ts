@@ -1,0 +1,130 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import { preview } from 'vite';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { outputDirectory } from '../../../build/project.ts';
+import { encodeRunFile, encodeRunLink } from '../../../src/api/checked-run/run-link.ts';
+import { exampleRun } from '../../api/checked-run/example-run.ts';
+import { expectAccessible } from '../support/appearance.ts';
+import { patienceMs } from '../support/desktop.ts';
+import { lessonButtons, lessonPassed } from '../support/lesson.ts';
+
+const folder = join(outputDirectory, 'lab');
+const onDisk = pathToFileURL(join(folder, 'index.html')).href;
+
+describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () => {
+  let browser: Browser;
+
+  beforeAll(async () => {
+    browser = await chromium.launch({ executablePath: process.env['RAFTPAD_BROWSER']! });
+  });
+  afterAll(() => browser.close());
+
+  async function open(address: string, options: BrowserContextOptions): Promise<Page> {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', ...options });
+    page.setDefaultTimeout(patienceMs);
+    await page.goto(address);
+    await page.getByTestId('lab-sentence').waitFor();
+    expect([...(await page.pageErrors()), ...(await page.consoleMessages()).map((each) => each.text())]).toEqual([]);
+    return page;
+  }
+
+  it('runs a lesson from disk on a phone, and remembers the language and terminology', async () => {
+    const page = await open(onDisk, {
+      viewport: { width: 390, height: 844 },
+      isMobile: true,
+      hasTouch: true,
+      locale: 'en',
+    });
+    expect(await page.evaluate('[innerWidth, document.documentElement.scrollWidth]')).toEqual([390, 390]);
+    await page.getByTestId('lab-faster').tap();
+    while ((await page.locator(lessonPassed).count()) === 0) await page.locator(lessonButtons).tap();
+    await page.getByTestId('lessons-button').tap();
+    await page.getByTestId('lesson-free').tap();
+    await page.getByTestId('lab-member').first().locator('.disc').tap();
+    await page.getByTestId('lab-facts').filter({ hasText: 'currentTerm' }).waitFor();
+    await page.screenshot({ path: 'test-results/screenshots/lab-page-phone.png' });
+    await expectAccessible({ page }, 'lab-page-phone');
+    await page.getByTestId('fault-stop').tap();
+    await page.locator('[data-testid=lab-member][data-role=off]').waitFor();
+    await page.getByTestId('language-zh-CN').tap();
+    await page.getByTestId('lab-words-raft').tap();
+    await page.reload();
+    await page.getByTestId('logs-legend').filter({ hasText: '集群配置' }).waitFor();
+    await page.close();
+  });
+
+  it("shows Figure 2 in a lecture hall: a leader's state, and a message's fields and rule", async () => {
+    const page = await open(`${onDisk}#5;2;300;time-out,0@0;cut,0,3@200;write,0,rope@208`, {
+      viewport: { width: 1920, height: 1080 },
+      permissions: ['clipboard-read', 'clipboard-write'],
+    });
+    const get = (id: string) => page.getByTestId(id);
+    const ofEach = (id: string, name: string) =>
+      get(id).evaluateAll((all, key) => all.map((each) => each.getAttribute(key)), name);
+    expect(await ofEach('lab-log', 'data-commit')).toEqual(['3', '3', '3', '2', '3']);
+    expect(await get('lab-value').allTextContents()).toEqual(['rope', 'rope', 'rope', '–', 'rope']);
+    expect(await get('lab-request').getAttribute('data-state')).toBe('answered');
+    expect((await get('lab-log').locator('.term').first().boundingBox())!.height).toBeGreaterThan(20);
+
+    await get('lab-member').first().press('Enter');
+    expect(await get('lab-facts').innerText()).toMatch(/votedFor\s+Ana\s+commitIndex\s+3\s+lastApplied\s+3/);
+    expect(await get('lab-progress').innerText()).toMatch(/Bo\s+4\s+3\s[^]*Dee\s+\d\s+2/);
+    await page.keyboard.press('Escape');
+
+    await get('lab-picture-diagram').click();
+    await page.locator('[data-testid=lab-arrows] .head.change').waitFor();
+    do await get('lab-arrows').press('ArrowUp');
+    while ((await get('lab-arrows').getAttribute('aria-label')) !== 'Message from Ana to Bo: Change');
+    await page.keyboard.press('Enter');
+    expect(await get('lab-facts').innerText()).toMatch(
+      /prevLogIndex\s+2\s+prevLogTerm\s+2\s+entries\s+3 · term 2 · rope/,
+    );
+    expect(await get('lab-outcome').innerText()).toContain('At Bo:');
+    await expectAccessible({ page }, 'lab-page-diagram');
+    await page.keyboard.press('Escape');
+
+    await get('menu-button').click();
+    await get('copy-moment').click();
+    await get('toast').waitFor();
+    expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(/^raftpad:\/\/practice#5;2;300;/);
+    await page.close();
+  });
+
+  it('shows a run of a student’s program from its link and from its file', async () => {
+    const page = await open(`${onDisk}#${await encodeRunLink(exampleRun)}`, { locale: 'zh-CN', colorScheme: 'dark' });
+    await page.getByTestId('run-to-breach').click();
+    await page.keyboard.press('ArrowRight');
+    expect(await page.getByTestId('lab-sentence').innerText()).toContain('Ana 成为任期 1 的领导者');
+    await expectAccessible({ page }, 'lab-page-run');
+    await page.getByTestId('menu-button').click();
+    await page.getByTestId('open-moment').click();
+    const buffer = Buffer.from(encodeRunFile({ ...exampleRun, seed: 4711 }));
+    await page.getByTestId('run-file').setInputFiles({ name: 'other.raftrun', mimeType: 'application/json', buffer });
+    await page.getByTestId('run').filter({ hasText: '4711' }).waitFor();
+    await page.close();
+  });
+
+  it('shares a link to a point in the run when served over HTTP, and respects reduced motion', async () => {
+    const server = await preview({ configFile: false, base: '/raft/', build: { outDir: folder } });
+    onTestFinished(() => server.close());
+    const permissions = ['clipboard-read', 'clipboard-write'];
+    const page = await open(server.resolvedUrls!.local[0]!, { permissions });
+    expect(await page.getByTestId('lab-play').getAttribute('data-playing')).toBe('false');
+    await expectAccessible({ page }, 'lab-page');
+    await page.getByTestId('lab-slower').click({ clickCount: 3 });
+    await page.getByTestId('lesson-bugs').click();
+    await page.getByTestId('bug-skip').click();
+    await page.getByTestId('bug-harm').waitFor();
+    await page.getByTestId('menu-button').click();
+    await page.getByTestId('copy-moment').click();
+    await page.getByTestId('toast').waitFor();
+
+    const link = await page.evaluate<string>('navigator.clipboard.readText()');
+    const other = await open(link, { locale: 'zh-CN', colorScheme: 'dark' });
+    expect(await other.getByTestId('bug-harm').innerText()).toContain('晨光');
+    await other.screenshot({ path: 'test-results/screenshots/lab-page.png' });
+    await expectAccessible({ page: other }, 'lab-page-zh-CN-dark');
+  });
+});

@@ -1,0 +1,106 @@
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { checkScreen } from '../support/appearance.ts';
+import type { DesktopApp } from '../support/desktop.ts';
+import { setUpDesktop } from '../support/set-up.ts';
+
+describe('a backup', () => {
+  const desktop = setUpDesktop({ noOtherNote: 'the tests count the notes of a backup' });
+  let ana: DesktopApp;
+  let bo: DesktopApp;
+  let file: string;
+
+  beforeAll(async () => {
+    [ana, bo] = await Promise.all([desktop.start('Ana', '--no-mdns'), desktop.start('Bo', '--no-mdns')]);
+    file = desktop.file('camp.raftpad');
+    await ana.createCluster('Field team', 'Ana');
+    await ana.createNote('Camp');
+    await ana.openNote('Camp');
+    await ana.type('two tents');
+    await ana.untilCommitted('two tents');
+    const member = await ana.connectToMember();
+    await member.call('backup.save', { path: file }).finally(() => member.close());
+  });
+
+  beforeEach(async () => {
+    await ana.reload();
+    await ana.get('sidebar').waitFor();
+  });
+
+  const outcome = (app: DesktopApp, text: string): Promise<void> =>
+    app.get('backup-outcome').filter({ hasText: text }).waitFor();
+
+  it('is saved to the chosen file, and asks before renaming a corrupt one', async () => {
+    const chosen = desktop.file('chosen.raftpad');
+    await ana.get('nav-settings').click();
+    await ana.chooseInDialogs(chosen);
+    await ana.get('save-backup').click();
+    await outcome(ana, 'Saved 1 note');
+    expect((await readFile(chosen)).subarray(0, 8).toString()).toBe('RAFTBKUP');
+
+    await writeFile(chosen, 'RAFTBKUP');
+    await ana.get('save-backup').click();
+    await ana.get('confirm-dialog').waitFor();
+    await checkScreen(ana, 'backup-in-the-way');
+    await ana.get('confirm-button').press('Enter');
+    await outcome(ana, 'chosen kept.raftpad');
+  });
+
+  it('can be restored as a new cluster under a different name', async () => {
+    await bo.get('create-laptop-name').fill('Bo');
+    await bo.chooseInDialogs(file);
+    await bo.get('restore-backup').click();
+    await bo.get('backup-facts').filter({ hasText: 'Field team' }).filter({ hasText: '1 note' }).waitFor();
+    await bo.get('restored-name').fill('Second camp');
+    await bo.get('confirm-button').click();
+    await bo.get('note-item').filter({ hasText: 'Camp' }).waitFor();
+    await bo.openNote('Camp');
+    await bo.untilText('two tents');
+    await bo.type(' and pegs');
+    await bo.untilCommitted('two tents and pegs');
+  });
+
+  it('restores only deleted notes when it is imported', async () => {
+    await ana.chooseInDialogs(file);
+    const importAll = async (): Promise<void> => {
+      await ana.get('nav-settings').click();
+      await ana.get('import-backup').click();
+      await ana.get('confirm-button').click();
+      await ana.get('confirm-dialog').waitFor({ state: 'detached' });
+    };
+    await importAll();
+    await outcome(ana, '0 notes were imported. 1 note was already here.');
+    await ana.openNote('Camp');
+    await ana.chooseInMenu('delete-note');
+    await ana.get('notes-empty').waitFor();
+    await importAll();
+    await outcome(ana, '1 note was imported.');
+    await ana.openNote('Camp');
+    await ana.untilText('two tents');
+  });
+
+  it('can be opened from the file manager', async () => {
+    await ana.electron.evaluate(({ app }, path) => {
+      app.emit('second-instance', {}, ['/usr/bin/raftpad', path], '/');
+    }, file);
+    await ana.get('backup-facts').filter({ hasText: 'Field team' }).waitFor();
+    await ana.get('confirm-button').click();
+    await ana.page.getByText('0 notes were imported. 1 note was already here.').waitFor();
+  });
+
+  it('cannot be saved by the page to a file that the person did not choose', async () => {
+    const outcome = await ana.page.evaluate<string>(`(async () => {
+      const port = await new Promise((resolve) => {
+        addEventListener('message', ({ data, ports }) => data === 'raftpad-member-port' && resolve(ports[0]));
+        void window.raftpad.connectMember();
+      });
+      const answer = new Promise((resolve) => {
+        port.onmessage = ({ data }) => data.id === 'x' && resolve(data.error?.data.code ?? 'done');
+      });
+      port.postMessage({ jsonrpc: '2.0', id: 'x', method: 'backup.save', params: { path: ${JSON.stringify(desktop.file('stolen.raftpad'))} } });
+      return answer;
+    })()`);
+    expect(outcome).toBe('file-unreadable');
+    expect(await readdir(desktop.file(''))).not.toContain('stolen.raftpad');
+  });
+});

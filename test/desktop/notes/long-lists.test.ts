@@ -1,0 +1,119 @@
+import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { Command } from '../../../src/notes/types.ts';
+import { fill } from '../../member/support/filled-log.ts';
+import { checkScreen } from '../support/appearance.ts';
+import type { DesktopApp } from '../support/desktop.ts';
+import { setUpDesktop } from '../support/set-up.ts';
+
+const length = 400;
+const maxRenderedRows = 60;
+const idOf = (number: number): string => number.toString(16).padStart(32, '0');
+
+/** As many notes, tags and deleted notes as `length`. The oldest note has that many versions, and all others link to it. */
+function* longLists(): Generator<Command> {
+  const hourMs = 3_600_000;
+  let atMs = Date.now() - 4 * length * hourMs;
+  yield { type: 'create-note', note: idOf(1), title: 'Handbook', atMs };
+  for (let base = 0; base < length; base += 1) {
+    const changes: [number, string][] = [[base === 0 ? 0 : 8, `Rule ${100 + base}`]];
+    yield { type: 'edit-note', note: idOf(1), base, sequence: base + 1, changes, atMs: (atMs += hourMs) };
+  }
+  for (let number = 2; number <= 2 * length; number += 1) {
+    const [note, text] = [idOf(number), `See [[Handbook]] #topic${number}`];
+    yield { type: 'create-note', note, title: `Day ${number}`, atMs: (atMs += hourMs) };
+    yield { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, text]], atMs };
+    if (number > length) yield { type: 'delete-note', note, base: 1, sequence: 2, atMs };
+  }
+}
+
+describe('a long list renders only the rows near the window', () => {
+  const desktop = setUpDesktop({ calm: 'an edit would move the oldest note to the top' });
+  let app: DesktopApp;
+
+  beforeAll(async () => {
+    const member = await desktop.members.startIn(join(desktop.dataFolder('Ana'), 'member'), { name: 'Ana' });
+    await member.call('create', { clusterName: 'Camp' });
+    await member.end('SIGTERM');
+    await fill(member, longLists());
+    app = await desktop.start('Ana', '--no-mdns');
+    await app.get('tag-item').nth(5).waitFor();
+  });
+
+  beforeEach(async () => {
+    await app.get('note-item').first().click();
+    await app.get('open-search').click();
+    await app.get('search-input').fill('rule');
+    await app.get('search-hit').filter({ hasText: 'Rule' }).click();
+    await untilInView(noteRow(1));
+  });
+
+  const noteRow = (number: number): Locator => app.page.locator(`[data-note="${idOf(number)}"]`);
+  const focused = (): Locator => app.page.locator(':focus');
+
+  async function untilInView(row: Locator): Promise<void> {
+    const textAtCentre = async (): Promise<string | undefined> => {
+      const { x, y, width, height } = (await row.boundingBox())!;
+      const element = `document.elementFromPoint(${x + width / 2}, ${y + height / 2})`;
+      return app.page.evaluate(`${element}?.closest('[data-row]')?.textContent`);
+    };
+    await expect.poll(textAtCentre).toContain(await row.textContent());
+  }
+
+  it('when the oldest note is opened, and tells a screen reader its position', async () => {
+    expect(await app.get('note-item').count()).toBeLessThan(maxRenderedRows);
+    await app.page.locator(`li[aria-posinset="${length}"][aria-setsize="${length}"]`).getByText('Handbook').waitFor();
+    await checkScreen(app, 'long-list');
+  });
+
+  it.each([
+    ['notes', null, 'note-item', /^Handbook/],
+    ['tags', null, 'tag-item', /topic400/],
+    ['backlinks', 'backlinks', 'backlink', /Day 2$/],
+    ['deleted notes', 'nav-bin', 'restore-note', /Day 401/],
+    ['versions', 'history-button', 'version', /Created the note/],
+  ])('while the keyboard moves to both ends of the %s', async (list, opener, testId, lastRow) => {
+    const [toLast, toFirst] = list === 'backlinks' ? ['ArrowUp', 'ArrowDown'] : ['End', 'Home'];
+    if (opener !== null) await app.get(opener).click();
+    await app.get(testId).nth(5).waitFor();
+    await app.get(testId).first().press(toLast);
+    await untilInView(app.page.locator('[data-row]:focus-within', { hasText: lastRow }));
+    await untilInView(app.get(testId).nth(-3));
+    expect(await app.get(testId).count()).toBeLessThan(maxRenderedRows);
+    await app.page.keyboard.press(toFirst);
+    await untilInView(app.get(testId).first().and(focused()));
+    await app.page.keyboard.press('Escape');
+  });
+
+  it('and keeps the focus and the selection of rows that have scrolled away', async () => {
+    await noteRow(3).click();
+    await app.page.mouse.wheel(0, -100_000);
+    await noteRow(10).waitFor({ state: 'detached' });
+    await app.page.keyboard.press('ArrowUp');
+    await untilInView(noteRow(4).and(focused()));
+
+    await noteRow(length).click({ modifiers: ['Shift'] });
+    await app
+      .get('selection')
+      .getByText(`${length - 3} notes selected`)
+      .waitFor();
+    await app.page.keyboard.press('ControlOrMeta+End');
+    expect(await noteRow(10).getAttribute('aria-pressed')).toBe('true');
+  });
+
+  it('and holds the visible rows still when a note is added above them', async () => {
+    await noteRow(1).focus();
+    for (let page = 0; page < 10; page += 1) await app.page.keyboard.press('PageUp');
+    await untilInView(noteRow(101).and(focused()));
+    await app.get('open-search').focus();
+    const before = (await noteRow(99).boundingBox())!;
+    const member = await app.connectToMember();
+    const { note } = await member.call('notes.create', { title: 'News' });
+    await app.get('note-item').filter({ hasText: 'News' }).waitFor();
+    expect(Math.abs((await noteRow(99).boundingBox())!.y - before.y)).toBeLessThan(2);
+    await member.call('notes.delete', { note });
+    await app.get('note-item').filter({ hasText: 'News' }).waitFor({ state: 'detached' });
+    member.close();
+  });
+});
