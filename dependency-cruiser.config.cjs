@@ -147,7 +147,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|visit/|word/|simulation/lab/|markdown/|notes/text/(common-ends|word-diff|finish|tokens|bare-text|splices|rebase|names|one-side|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|removed-threads|suggestions)\\.ts$)',
+          '^src/(api/|visit/|word/|simulation/lab/|markdown/|notes/text/(common-ends|word-diff|finish|tokens|bare-text|splices|rebase|names|one-side|own-text|restored-text|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads|removed-threads|suggestions)\\.ts$)',
           '^src/notes/(feature-levels|stamps/across-lines)\\.ts$',
           `^src/${smallCluster}`,
         ],

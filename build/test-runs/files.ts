@@ -39,7 +39,7 @@ export const slowUnitPaths = [
   'test/network/peers/',
   'test/network/transport/cut-connections',
   'test/sync/laptop/office-days',
-  'test/merge/merge-finely',
+  'test/merge/merge-rule-based',
   'test/merge/random/',
   'test/notes/revisions/deletions',
   'test/notes/revisions/replicas',

@@ -24,7 +24,7 @@ import { formattingKeys } from './commands/formatting.ts';
 import { deleteFrame, deleteLineMark, enterKeys, enterPairs } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
 import { moveKeys } from './commands/move-lines.ts';
-import { inputRules } from './commands/typed-signs.ts';
+import { inputRules } from './commands/input-rules.ts';
 import { afterTags } from './marks/behind-tags.ts';
 import { wholeMarksOnClipboard } from './marks/clipboard.ts';
 import { inputMethods } from './marks/composition.ts';

@@ -4,7 +4,7 @@ import type { EditorView } from '@codemirror/view';
 import { createContext, untrack } from 'svelte';
 import { forgetPlaces, migratePlaces, readingPlaceOf, returnToPlace, savePlace } from '../editor/reading-place.ts';
 import { removeEmptyNotes } from './notes/empty-notes.ts';
-import type { NavigationDirection, NavigationEntry } from './notes/note-trail.svelte.ts';
+import type { NavigationDirection, NavigationEntry } from './notes/navigation-history.svelte.ts';
 import { rememberedNotes, type EditedNote, type Pane, type Panes } from './notes/panes.svelte.ts';
 import { FilesState } from './files/files-state.svelte.ts';
 import { ImagesState } from './files/images-state.ts';

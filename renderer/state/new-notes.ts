@@ -1,7 +1,7 @@
 /** Creates and opens notes. Keystrokes typed while the member is still creating a note are buffered for it. */
 import { isWithin } from '../../src/markdown/tags/tag-names.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
-import { TypeAheadBuffer } from '../ui/input/early-keys.ts';
+import { TypeAheadBuffer } from '../ui/input/type-ahead-buffer.ts';
 import type { AppState } from './app-state.svelte.ts';
 import { textUnderTag } from './organizing/templates.ts';
 

@@ -1,6 +1,6 @@
 import type { Events, MemberStatus, Notice } from '../../src/api/contract.ts';
 import type { FailureCode, MemberConnection } from '../client/rpc.ts';
-import { hasOpenQuestion } from './open-places.ts';
+import { hasOpenQuestion } from './open-questions.ts';
 
 /** One-off notices, from the member or the window itself. */
 export type WindowNotice =

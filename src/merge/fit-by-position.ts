@@ -13,7 +13,7 @@ import { disturbs } from '../notes/text/disturbance.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { Splice } from '../notes/text/splices.ts';
 import { repetitionsIn } from './doubts/repetitions.ts';
-import { mergeFinely } from './merge-finely.ts';
+import { mergeFinely } from './merge-rule-based.ts';
 import { isRow } from './words/line-syntax.ts';
 
 /**

@@ -3,7 +3,7 @@
  * result, so any release can improve it without a new feature level.
  *
  * If the two sides edited different words of a paragraph, their changes are simply applied by position
- * (merge-by-position.ts). Otherwise the merge rules take over (merge-finely.ts). Either strategy only proposes lines:
+ * (merge-by-position.ts). Otherwise the merge rules take over (merge-rule-based.ts). Either strategy only proposes lines:
  * the gate (gate/gate.ts) stamps them, and corrects any result that would lose or invent words. Incompatible changes
  * are both kept as a conflict, and uncertain results get a merge warning. See docs/development/merging.md.
  */
@@ -13,7 +13,7 @@ import type { StampedNote } from '../notes/stamps/stamped-note.ts';
 import { mergeChecked, type CheckedMerge } from './gate/gate.ts';
 import { mergeIgnoringComments } from './ignoring-comments.ts';
 import { positionMerger } from './merge-by-position.ts';
-import { ruleBasedMerger } from './merge-finely.ts';
+import { ruleBasedMerger } from './merge-rule-based.ts';
 import type { Signer } from './passages/settle-passage.ts';
 import type { DeletionTest } from './places/places.ts';
 

@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { expect } from 'vitest';
 import type { CheckedMerge } from '../../src/merge/gate/gate.ts';
-import { mergeFinely } from '../../src/merge/merge-finely.ts';
+import { mergeFinely } from '../../src/merge/merge-rule-based.ts';
 import type { Signer } from '../../src/merge/passages/settle-passage.ts';
 import { logWriter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { EditName } from '../../src/notes/stamps/lines.ts';

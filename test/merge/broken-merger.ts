@@ -1,5 +1,5 @@
 import type { Merger, ProposedLine } from '../../src/merge/gate/proposal.ts';
-import { ruleBasedMerger } from '../../src/merge/merge-finely.ts';
+import { ruleBasedMerger } from '../../src/merge/merge-rule-based.ts';
 import { sign } from './apart.ts';
 
 export type Damage = (lines: readonly ProposedLine[]) => readonly ProposedLine[];

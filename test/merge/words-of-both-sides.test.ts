@@ -3,7 +3,7 @@ import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { mergeChecked } from '../../src/merge/gate/gate.ts';
 import { positionMerger } from '../../src/merge/merge-by-position.ts';
-import { ruleBasedMerger } from '../../src/merge/merge-finely.ts';
+import { ruleBasedMerger } from '../../src/merge/merge-rule-based.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../src/notes/stamps/steps.ts';

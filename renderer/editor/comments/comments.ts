@@ -6,7 +6,7 @@ import { activeField, draftsField, threadsField } from './threads.ts';
 import { versionsField } from './two-versions.ts';
 
 /**
- * Comment state and behaviour. The decorations are in `look.ts`.
+ * Comment state and behaviour. The decorations are in `decorations.ts`.
  *
  * Threads are stored in the note's text as hidden CriticMarkup, so they sync, merge and undo like any other edit. These
  * extensions parse the threads, track unsent drafts and open questions, and keep the marks intact during editing.

@@ -20,7 +20,7 @@ import { isSuggesting, notice } from '../suggesting/mode-state.ts';
 import { dropPosition } from './drop-position.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 import { insertText } from './insertion.ts';
-import { PendingInsertion, pendingInsertions } from './kept-places.ts';
+import { PendingInsertion, pendingInsertions } from './pending-insertions.ts';
 import { problems, setProblems } from './problems.ts';
 
 export interface DroppedFileWords {

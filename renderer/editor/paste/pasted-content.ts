@@ -10,7 +10,7 @@ import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
 import type { Content, Loss, Picture } from '../../../src/markdown/writing/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
 import { insertPasted, insertText } from './insertion.ts';
-import { PendingInsertion, pendingInsertions } from './kept-places.ts';
+import { PendingInsertion, pendingInsertions } from './pending-insertions.ts';
 import { cellsInText, pasteCells } from './pasted-cells.ts';
 import { setProblems } from './problems.ts';
 import { readPassage } from './references/copied-passage.ts';

@@ -19,7 +19,7 @@ import { chooseFiles, chooseImages } from '../../editor/paste/dropped-files.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { createNote, createUntitledNote } from '../../state/new-notes.ts';
-import { isUnhandledEscape } from '../../ui/input/free-escape.ts';
+import { isUnhandledEscape } from '../../ui/input/unhandled-escape.ts';
 import type { IconName } from '../../ui/icons.ts';
 import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
 import { changeEach, duplicateOf } from '../../state/organizing/note-actions.ts';

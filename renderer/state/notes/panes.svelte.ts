@@ -1,6 +1,6 @@
 import type { EditorView } from '@codemirror/view';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
-import { NavigationHistory } from './note-trail.svelte.ts';
+import { NavigationHistory } from './navigation-history.svelte.ts';
 
 /** The handle through which commands act on a visible note. `view` is null while the note is opening. */
 export interface EditedNote {

@@ -7,7 +7,7 @@ import type { DirectAction, PlayAction, PlayRefusal } from '../../api/checked-ru
 import { RunNetwork, type TimedFault } from '../../api/checked-run/run-network.ts';
 import type { Trial, TrialMove } from '../runs/trial.ts';
 import { recordOf } from '../search/record.ts';
-import { nextTimedAction } from './passing-time.ts';
+import { nextTimedAction } from './timed-actions.ts';
 
 export class PlayedTrial {
   readonly trial: Trial;

@@ -10,7 +10,7 @@ import type { ReplayVerdict } from '../../api/checked-run/play.ts';
 import type { CheckedRule, DamageKind } from '../../api/checked-run/rules.ts';
 import { faultsUntil, type TimedFault } from '../../api/checked-run/run-network.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm } from '../runs/calm.ts';
+import { Calm } from '../runs/liveness-phase.ts';
 import { Trial, type Letter, type TrialMove } from '../runs/trial.ts';
 import { PlayedTrial } from './played-trial.ts';
 

@@ -9,7 +9,7 @@ import {
 import type { LessonSteps, PlayedScene, ScenesAnswer } from '../../api/checked-run/play.ts';
 import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm, steadySeed } from '../runs/calm.ts';
+import { Calm, steadySeed } from '../runs/liveness-phase.ts';
 import type { Trial, TrialStep } from '../runs/trial.ts';
 import type { LessonMarks } from '../scenes/lesson-marks.ts';
 import { playScenes, sceneNames } from '../scenes/play-scenes.ts';

@@ -6,7 +6,7 @@
 import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
 import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RpcMessage } from '../protocol/protocol.ts';
-import { Calm, steadySeed } from '../runs/calm.ts';
+import { Calm, steadySeed } from '../runs/liveness-phase.ts';
 import type { Letter, Trial } from '../runs/trial.ts';
 import { LessonMarks } from './lesson-marks.ts';
 

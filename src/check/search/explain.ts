@@ -1,9 +1,9 @@
 /** Turns the first failed trial into one that a person can follow. */
 import type { Random } from '../../simulation/shared/random.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm } from '../runs/calm.ts';
+import { Calm } from '../runs/liveness-phase.ts';
 import { replay } from '../runs/replay.ts';
-import { Storm } from '../runs/storm.ts';
+import { Storm } from '../runs/fault-phase.ts';
 import { Trial } from '../runs/trial.ts';
 import { removableSteps, Shrinker } from './shrinker.ts';
 

@@ -1,8 +1,8 @@
 import { basicStages, checkStages, type CheckStage } from '../../api/checked-run/checked-run.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm, rivals } from '../runs/calm.ts';
-import { Storm } from '../runs/storm.ts';
+import { Calm, rivals } from '../runs/liveness-phase.ts';
+import { Storm } from '../runs/fault-phase.ts';
 import { Trial } from '../runs/trial.ts';
 
 export const usualRuns: Readonly<Record<CheckStage, number>> = {

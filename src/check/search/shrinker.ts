@@ -1,6 +1,6 @@
 /** Minimises a failed trial by delta debugging (Zeller, 1999). */
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm } from '../runs/calm.ts';
+import { Calm } from '../runs/liveness-phase.ts';
 import { replay } from '../runs/replay.ts';
 import { Trial, type TrialStep } from '../runs/trial.ts';
 

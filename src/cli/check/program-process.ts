@@ -2,7 +2,7 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ProgramEndedError, type ProgramEvent, type RaftProgram } from '../../check/protocol/protocol.ts';
-import { StderrCapture } from './prints-file.ts';
+import { StderrCapture } from './stderr-capture.ts';
 
 export interface ProcessOptions {
   readonly command: readonly string[];

@@ -12,7 +12,7 @@ import { requireOutsideDataDirectory } from './shared/user-files.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
 import type { FileWork } from './shared/file-work.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
-import { BackupDestination } from './backup-place.ts';
+import { BackupDestination } from './backup-destination.ts';
 import { startFromOwnCopy } from './own-cluster.ts';
 import { withLocalChanges } from './local-backup.ts';
 import type { Imported } from './import/add-notes.ts';

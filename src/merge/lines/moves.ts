@@ -16,7 +16,7 @@ import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { hasBodyText, splitMarker } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { findMovedLines } from './find-again.ts';
+import { findMovedLines } from './find-moved-lines.ts';
 
 interface Move {
   /** The place of the line in the old order. */

@@ -10,7 +10,7 @@ import { exchangeFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
 import { ping, reduceWindowUpdates, skipUnheardEvents } from '../transport/libp2p-patches.ts';
 import { networkLimits, protocols, type PeerDirectory } from '../types.ts';
-import { RelayedConnection, onStreamEnd } from './carried-connection.ts';
+import { RelayedConnection, onStreamEnd } from './relayed-connection.ts';
 import { decodeCarryAsk, encodeCarryAsk, type CarryAsk } from './carry-codec.ts';
 import { Lane } from './lane.ts';
 import type { NeighboursProtocol } from './neighbours-protocol.ts';

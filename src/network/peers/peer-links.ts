@@ -1,14 +1,14 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { relayOf } from '../carrying/carried-connection.ts';
+import { relayOf } from '../carrying/relayed-connection.ts';
 import type { PeerDiscovery, Reconnector } from '../discovery/peer-discovery.ts';
 import { ProtocolError } from '../errors.ts';
 import type { Notices } from '../shared/notices.ts';
 import type { Host } from '../transport/host.ts';
 import { protocols } from '../types.ts';
 import type { PeerFrame, PeerListener } from '../types.ts';
-import { RelayFallback } from './detours.ts';
+import { RelayFallback } from './relay-fallback.ts';
 import { PeerLink, type PeerDialer } from './peer-link.ts';
 
 /** `/raftpad/raft/1`: one link to each other member. Rejects everyone else. */

@@ -5,7 +5,7 @@ import { parseChanges } from '../../notes/text/change-json.ts';
 import { rebaseAll, type Edit } from '../../notes/text/rebase.ts';
 import type { AcceptedEdit, EditorId } from '../../notes/types.ts';
 import { appendEdit, composed, isEdit, type Listed, type NoteCommand, type WaitingEdit } from './listed-commands.ts';
-import type { TakenText } from './waiting-commands.ts';
+import type { TakenText } from './pending-commands.ts';
 
 /**
  * A private draft's edits, in the form they would have if they were still waiting. The draft only tracks lines, whereas

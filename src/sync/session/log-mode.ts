@@ -11,7 +11,7 @@ import { editTiming } from '../timing.ts';
 import type { AcceptedEdit, NoEffectReason } from '../../notes/types.ts';
 import type { DocumentChange } from './document-change.ts';
 import type { LateEdits } from './late-edits.ts';
-import type { LateLogEdits } from './late-for-log.ts';
+import type { LateLogEdits } from './late-log-edits.ts';
 import type { NoteCommand } from './listed-commands.ts';
 import { lostEdits } from './saved-session.ts';
 import type { LostEdits, SessionNotes } from './saved-session.ts';

@@ -5,7 +5,7 @@ import { mergeLines } from '../../notes/text/merge-lines.ts';
 import type { VersionAuthor } from '../../notes/text/second-version.ts';
 import { diffText } from '../../notes/text/text-diff.ts';
 import type { SessionNotes } from './saved-session.ts';
-import type { WaitingCommands } from './waiting-commands.ts';
+import type { WaitingCommands } from './pending-commands.ts';
 
 interface TextsApart {
   /** The confirmed text that the pending edits apply to. */

@@ -26,7 +26,7 @@ import { restoreSession } from './saved-session.ts';
 import type { LostEdits, SavedSession, SessionNotes, SessionParts, UnopenedSession } from './saved-session.ts';
 import type { SessionDraft, RecentChange } from './session-draft.ts';
 import { SessionState } from './session-state.ts';
-import { WaitingCommands } from './waiting-commands.ts';
+import { WaitingCommands } from './pending-commands.ts';
 
 export type OpenResult =
   { readonly type: 'open'; readonly session: NoteSession; readonly lost: LostEdits | null } | UnopenedSession;

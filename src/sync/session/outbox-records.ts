@@ -4,7 +4,7 @@
  *     NOTE          the pending commands, as JSON. Names the records of the draft, so it is written after them
  *     NOTE/draft/N  a record of the draft (saved-draft.ts)
  *     NOTE/base     at feature level 1: the text that the pending edits apply to, as JSON
- *     NOTE/late     the text on which late edits were typed (late-for-log.ts), as JSON
+ *     NOTE/late     the text on which late edits were typed (late-log-edits.ts), as JSON
  *
  * Two entries belong to no note:
  *

@@ -8,7 +8,7 @@ import { isRecord, parseWaiting } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
 import { receivedAfter, receivedFrom, type ReceivedUpdates } from './received-updates.ts';
 import { SessionDraft } from './session-draft.ts';
-import { WaitingCommands } from './waiting-commands.ts';
+import { WaitingCommands } from './pending-commands.ts';
 
 /** The part of the state machine that sessions need. Notes in the bin can be open too. */
 export type SessionNotes = Pick<

@@ -22,7 +22,7 @@ import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../../notes/types.ts';
 import { LateEdits } from './late-edits.ts';
 import { isCount, isRecord } from './listed-commands.ts';
-import { WaitingCommands, type TakenText } from './waiting-commands.ts';
+import { WaitingCommands, type TakenText } from './pending-commands.ts';
 
 /** A recent change of a draft. */
 export interface RecentChange extends Edit {

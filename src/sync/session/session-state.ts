@@ -9,14 +9,14 @@ import { documentChange, pendingRangesOf } from './document-change.ts';
 import type { DocumentChange, PendingRanges } from './document-change.ts';
 import type { KeptPositions } from './kept-positions.ts';
 import { LateEdits } from './late-edits.ts';
-import { LateLogEdits } from './late-for-log.ts';
+import { LateLogEdits } from './late-log-edits.ts';
 import { LocalDocument } from './local-document.ts';
 import type { LocalUpdate } from './local-document.ts';
 import { receivedAfter, type ReceivedUpdates } from './received-updates.ts';
 import type { SessionNotes, SessionParts } from './saved-session.ts';
 import type { SessionDraft } from './session-draft.ts';
 import { TurnTaking } from './turn-taking.ts';
-import type { WaitingCommands } from './waiting-commands.ts';
+import type { WaitingCommands } from './pending-commands.ts';
 
 /**
  * | from                | event                                                                       | to                  |

@@ -4,7 +4,7 @@ import type { Stream } from '@libp2p/interface';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { encodeCarryAsk, type CarryAsk } from '../../../src/network/carrying/carry-codec.ts';
 import { encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
-import { RelayFallback } from '../../../src/network/peers/detours.ts';
+import { RelayFallback } from '../../../src/network/peers/relay-fallback.ts';
 import { exchangeFrames } from '../../../src/network/transport/framing.ts';
 import { protocols } from '../../../src/network/types.ts';
 import { asLogIndex } from '../../../src/raft/types.ts';

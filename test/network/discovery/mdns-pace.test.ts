@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { KnownApps } from '../../../src/network/discovery/mdns/known-apps.ts';
-import { MdnsScheduler } from '../../../src/network/discovery/mdns/pace.ts';
+import { MdnsScheduler } from '../../../src/network/discovery/mdns/scheduler.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 

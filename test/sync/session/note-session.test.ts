@@ -4,7 +4,7 @@ import type { DocumentChange } from '../../../src/sync/session/document-change.t
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command, NotesEvent } from '../../../src/notes/types.ts';
-import { pieceLength, WaitingCommands } from '../../../src/sync/session/waiting-commands.ts';
+import { pieceLength, WaitingCommands } from '../../../src/sync/session/pending-commands.ts';
 import type { Machine } from '../../notes/support/commands.ts';
 import { machineWithNote, note } from '../../notes/support/commands.ts';
 

@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { WaitingCommands } from '../../../src/sync/session/waiting-commands.ts';
+import { WaitingCommands } from '../../../src/sync/session/pending-commands.ts';
 import { byVisitor } from '../../../src/notes/text/edit-authors.ts';
 import { note } from '../../notes/support/commands.ts';
 

@@ -5,7 +5,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { protectionsLevel } from '../../../../src/api/visits/visitor.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { absent } from './absent.ts';
+  import { absent } from './offline-members.ts';
   import { writeBlockerOf, loneVoter, observes, spareVoters } from '../../../client/quorum.ts';
 
   let { cluster }: { cluster: ClusterStatus } = $props();

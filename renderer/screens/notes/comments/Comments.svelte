@@ -10,7 +10,7 @@
   import { nextCard } from '../../../editor/comments/commands.ts';
   import { isOpenSuggestion } from '../../../editor/comments/decisions.ts';
   import type { DoubtCard } from '../../../editor/comments/doubts.ts';
-  import { cardAnchorSelector, watchCards } from '../../../editor/comments/look.ts';
+  import { cardAnchorSelector, watchCards } from '../../../editor/comments/decorations.ts';
   import { questionAt, questionsOf } from '../../../editor/comments/questions.ts';
   import {
     activate,

@@ -7,7 +7,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { isUnhandledEscape } from '../../../ui/input/free-escape.ts';
+  import { isUnhandledEscape } from '../../../ui/input/unhandled-escape.ts';
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { Steady } from '../../../ui/steady.svelte.ts';

@@ -11,7 +11,7 @@
   import { shortcutName } from '../../../ui/input/shortcuts.ts';
   import { actOnFile } from './file-actions.ts';
   import PictureState from './PictureState.svelte';
-  import { attachmentTooltip } from './whereabouts.ts';
+  import { attachmentTooltip } from './attachment-tooltip.ts';
 
   let { app, name, label }: { app: AppState; name: string; label: string } = $props();
   const t = $derived(i18n.messages.chips);

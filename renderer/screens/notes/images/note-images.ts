@@ -12,7 +12,7 @@ import { actOnFile } from './file-actions.ts';
 import FileDetails from './FileDetails.svelte';
 import Picture from './Picture.svelte';
 import PictureState from './PictureState.svelte';
-import { attachmentTooltip } from './whereabouts.ts';
+import { attachmentTooltip } from './attachment-tooltip.ts';
 
 /** Connects an editor to the images and files of the group. */
 export function noteImages(app: AppState): Extension {

@@ -24,7 +24,7 @@ import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ComparedLine } from './changed-lines.ts';
 import { outcomeLines } from './closed-thread-lines.ts';
-import { TopItems } from './first-in-order.ts';
+import { TopItems } from './top-items.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { TimedNotes } from './timed-notes.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';

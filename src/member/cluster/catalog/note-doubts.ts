@@ -12,7 +12,7 @@ import { noEffectError } from '../../raft/proposals.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { LocalNote } from '../editing/documents.ts';
-import type { DuplicateRestoreWatcher } from '../editing/mend-watch.ts';
+import type { DuplicateRestoreWatcher } from '../editing/duplicate-restore-watcher.ts';
 import { localTexts, sliceMs } from './local-texts.ts';
 import type { NoteListOptions } from './note-list.ts';
 

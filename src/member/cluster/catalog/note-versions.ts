@@ -15,7 +15,7 @@ import { ApiError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { changesOf, firstLocalIndex, localPast, localVersions, type LocalVersion } from '../editing/local-versions.ts';
-import type { DuplicateRestoreWatcher } from '../editing/mend-watch.ts';
+import type { DuplicateRestoreWatcher } from '../editing/duplicate-restore-watcher.ts';
 import { splicesBetween } from '../editing/replacement.ts';
 import { localClosedThreads } from '../editing/thread-records.ts';
 import type { NoteListOptions } from './note-list.ts';

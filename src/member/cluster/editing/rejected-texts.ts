@@ -7,7 +7,7 @@ import { errorCode } from '../../../storage/errors.ts';
 import type { FoundTextRecord, FoundTextStore } from '../../../storage/found-text-store.ts';
 import { backgroundDelay, type LaptopClock } from '../../../system/clock.ts';
 import { logger } from '../../../system/logger.ts';
-import { linkAttachments } from '../../disk/share-attachments.ts';
+import { linkAttachments } from '../../disk/link-attachments.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 

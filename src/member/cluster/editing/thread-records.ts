@@ -3,7 +3,7 @@ import { ChangeSet, type Text } from '@codemirror/state';
 import { Hasher, hashToHex } from '../../../notes/encoding/hash128.ts';
 import type { DocumentChange } from '../../../sync/session/document-change.ts';
 import type { NoteSession } from '../../../sync/session/note-session.ts';
-import { pieceLength } from '../../../sync/session/waiting-commands.ts';
+import { pieceLength } from '../../../sync/session/pending-commands.ts';
 import { applyThreadChanges, lengthOfThreads } from '../../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { BareText } from '../../../notes/text/bare-text.ts';

@@ -4,7 +4,7 @@ import type { ChangeSet } from '@codemirror/state';
 import { z } from 'zod';
 import type { PendingCommandsJson } from '../../../sync/session/listed-commands.ts';
 import { lostEdits } from '../../../sync/session/saved-session.ts';
-import { WaitingCommands } from '../../../sync/session/waiting-commands.ts';
+import { WaitingCommands } from '../../../sync/session/pending-commands.ts';
 import { parseChangesOfAnyLength, sameChanges } from '../../../notes/text/change-json.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { exists } from '../../../storage/archive.ts';

@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
-import { pieceLength } from '../../../sync/session/waiting-commands.ts';
+import { pieceLength } from '../../../sync/session/pending-commands.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { Cluster } from '../../cluster/cluster.ts';

@@ -1,6 +1,6 @@
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import { logger } from '../../../system/logger.ts';
-import { linkAttachments } from '../../disk/share-attachments.ts';
+import { linkAttachments } from '../../disk/link-attachments.ts';
 import type { FoundTextRecord } from '../../../storage/found-text-store.ts';
 import { findTexts } from './find-texts.ts';
 import type { MemberParts } from '../current-cluster.ts';

@@ -8,7 +8,7 @@ import { textsOnlyIn } from '../found/find-texts.ts';
 import { storeFoundTexts } from '../found/save-found-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes } from './abandoned-notes.ts';
-import { NoteReplayer } from './carry-notes.ts';
+import { NoteReplayer } from './note-replayer.ts';
 import { awaitRevocations, carryRevocations } from './carry-revocations.ts';
 import { NoteDelivery } from './note-delivery.ts';
 import { PermanentDeletions } from './permanent-deletions.ts';

@@ -7,7 +7,7 @@ import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../stora
 import type { KeptCopyRecord, MemberAddress, MemberFile, RejoinTerms, RepairRecord } from '../../../storage/types.ts';
 import type { DiskWait } from '../../disk/disk-wait.ts';
 import { requireRoom } from '../../disk/disk-trial.ts';
-import { linkAttachments } from '../../disk/share-attachments.ts';
+import { linkAttachments } from '../../disk/link-attachments.ts';
 import { ApiError } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
 import { recoveredElsewhere } from '../../cluster/membership/recovery/majority-recovery.ts';

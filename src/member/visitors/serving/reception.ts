@@ -15,7 +15,7 @@ import { VisitorEdits } from '../rights/visitor-edits.ts';
 import { VisitorPhotos } from '../rights/visitor-photos.ts';
 import { VisitorStatus } from '../rights/visitor-status.ts';
 import type { VisitorSocket } from './guarded-socket.ts';
-import { Turns } from './turns.ts';
+import { Turns } from './visitor-scheduler.ts';
 import { Visitor, type VisitorHost } from './visitor.ts';
 
 export interface ReceptionOptions {

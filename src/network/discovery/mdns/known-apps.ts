@@ -1,5 +1,5 @@
 import type { MemberId } from '../../../raft/types.ts';
-import type { KnownInstances } from './pace.ts';
+import type { KnownInstances } from './scheduler.ts';
 import { instanceName, knownForMs } from './packets.ts';
 
 /** What mDNS needs to know about the laptops that we have already found. */

@@ -21,7 +21,7 @@ import { InterfaceSocket } from './interface-socket.ts';
 import { KnownApps } from './known-apps.ts';
 import type { ConnectedApps } from './known-apps.ts';
 import { Libp2pMdns } from './libp2p-mdns.ts';
-import { MdnsScheduler } from './pace.ts';
+import { MdnsScheduler } from './scheduler.ts';
 import { encodeQuery, knownAnswersOf } from './packets.ts';
 
 export interface MdnsListener extends ConnectedApps {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EditCaller } from '../../../../src/sync/laptop/route.ts';
-import { pieceLength } from '../../../../src/sync/session/waiting-commands.ts';
+import { pieceLength } from '../../../../src/sync/session/pending-commands.ts';
 import { seeds } from '../../../support/seeded-random.ts';
 import { note } from '../../../notes/support/commands.ts';
 import { Office } from '../support/office.ts';

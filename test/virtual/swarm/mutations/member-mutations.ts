@@ -116,7 +116,7 @@ const rejoin: readonly MemberMutation[] = [
   },
   {
     name: 'A rejoin drops deletions',
-    file: 'member/lifecycle/rejoin/carry-notes.ts',
+    file: 'member/lifecycle/rejoin/note-replayer.ts',
     snippet: 'if (deletes) await',
     replacement: 'if (false) await',
     foundBy: { test: 'test/virtual/rejoin/work.test.ts' },

@@ -10,7 +10,7 @@ import type { RecoveryFacts } from '../../../../storage/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Absences } from './absences.ts';
-import type { NeighboursWithLeader } from './led-neighbours.ts';
+import type { NeighboursWithLeader } from './neighbours-with-leader.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
 import type { Consensus } from '../../../raft/consensus.ts';

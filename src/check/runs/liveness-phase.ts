@@ -8,8 +8,8 @@ import { nameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from '../rules/cluster-facts.ts';
 import { lastTerm } from '../rules/logs.ts';
 import { omissions } from '../rules/omissions.ts';
-import { workloadFor, type LeaderWorkload } from './errands.ts';
-import { someOf } from './storm.ts';
+import { workloadFor, type LeaderWorkload } from './leader-workload.ts';
+import { someOf } from './fault-phase.ts';
 import type { Trial, TrialMove } from './trial.ts';
 
 const latencyMs = 15;

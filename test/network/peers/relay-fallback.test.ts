@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { headStartMs } from '../../../src/network/peers/detours.ts';
+import { headStartMs } from '../../../src/network/peers/relay-fallback.ts';
 
 test('a classroom-sized cluster allows for slow handshakes before looking for a relay', () => {
   expect(headStartMs(39, false)).toBe(10_550);

@@ -7,7 +7,7 @@ import {
   secondCopy,
   type TrackedInsertion,
   type RestoredRange,
-} from './mends.ts';
+} from './restored-text.ts';
 
 /**
  * `restore` means that this laptop is restoring a version, and `merge` a change whose ranges may differ between

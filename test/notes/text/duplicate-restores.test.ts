@@ -1,6 +1,6 @@
 import { ChangeSet, Text, type ChangeSpec } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { DuplicateRestores, type EditSource } from '../../../src/notes/text/double-mends.ts';
+import { DuplicateRestores, type EditSource } from '../../../src/notes/text/duplicate-restores.ts';
 
 type Step = readonly [source: EditSource, change: ChangeSpec, atMs?: number];
 

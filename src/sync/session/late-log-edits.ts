@@ -6,7 +6,7 @@ import { diffText } from '../../notes/text/text-diff.ts';
 import type { AcceptedEdit, EditorId } from '../../notes/types.ts';
 import { LateEdits } from './late-edits.ts';
 import { isCount, isRecord } from './listed-commands.ts';
-import type { WaitingCommands } from './waiting-commands.ts';
+import type { WaitingCommands } from './pending-commands.ts';
 
 type LogPosition = Pick<WaitingCommands, 'version' | 'lastSequence'>;
 

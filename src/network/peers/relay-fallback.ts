@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '@libp2p/interface';
 import type { MemberId } from '../../raft/types.ts';
-import { relayOf } from '../carrying/carried-connection.ts';
+import { relayOf } from '../carrying/relayed-connection.ts';
 import { CarryProtocol } from '../carrying/carry-protocol.ts';
 import { NeighboursProtocol } from '../carrying/neighbours-protocol.ts';
 import type { Reconnector } from '../discovery/peer-discovery.ts';

@@ -6,7 +6,7 @@ import type { CheckedRun } from '../../api/checked-run/checked-run.ts';
 import type { DirectAction } from '../../api/checked-run/play.ts';
 import type { RunNetwork } from '../../api/checked-run/run-network.ts';
 import { Random } from '../../simulation/shared/random.ts';
-import { electionMs, heartbeatMs } from '../runs/calm.ts';
+import { electionMs, heartbeatMs } from '../runs/liveness-phase.ts';
 
 interface RunningTimer {
   readonly type: 'electionTimeout' | 'heartbeatTimeout';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TopItems } from '../../../../src/member/cluster/catalog/first-in-order.ts';
+import { TopItems } from '../../../../src/member/cluster/catalog/top-items.ts';
 
 const byDay = (a: { day: number }, b: { day: number }) => a.day - b.day;
 
