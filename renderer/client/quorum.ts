@@ -16,14 +16,14 @@ export function spareVoters(members: readonly Voter[]): number {
 }
 
 /** Why writes currently cannot reach a majority. */
-export type Hindrance = 'no-leader' | 'leader-unreachable' | 'no-room';
+export type WriteBlocker = 'no-leader' | 'leader-unreachable' | 'no-room';
 
 /** Returns null if the cluster is writable. */
 export function writeBlockerOf(cluster: {
   readonly writable: boolean;
   readonly leader: string | null;
   readonly members: readonly Pick<MemberLine, 'member' | 'self' | 'connected'>[];
-}): Hindrance | null {
+}): WriteBlocker | null {
   const { writable, leader, members } = cluster;
   if (writable) return null;
   if (leader === null) return 'no-leader';

@@ -1,6 +1,6 @@
 /**
  * Decides whether two concurrent changes can simply both be applied at their positions, or need the rules of
- * `mergeFinely`.
+ * `mergeRuleBased`.
  */
 import { ChangeSet, Text } from '@codemirror/state';
 import type { VersionWithFindings } from '../notes/stamps/findings.ts';
@@ -13,7 +13,7 @@ import { disturbs } from '../notes/text/disturbance.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { Splice } from '../notes/text/splices.ts';
 import { repetitionsIn } from './doubts/repetitions.ts';
-import { mergeFinely } from './merge-rule-based.ts';
+import { mergeRuleBased } from './merge-rule-based.ts';
 import { isRow } from './words/line-syntax.ts';
 
 /**
@@ -169,7 +169,7 @@ export function mergeByRules(base: Text, theirs: ChangeSet, own: ChangeSet): Ver
   const start = stampWhole('', base, { writer: 'base', step: 1 });
   const versionAfter = (changes: ChangeSet, writer: string): typeof start =>
     applyStep(start, changes, { writer, step: 1 }, { editor: writer, sequence: 1, atMs: 0 });
-  return mergeFinely(
+  return mergeRuleBased(
     versionAfter(theirs, 'theirs'),
     versionAfter(own, 'own'),
     () => ({ writer: 'merge', step: 1 }),

@@ -25,7 +25,7 @@ interface PartedVersion {
 }
 
 /**
- * Returns the merger for these two versions, or null if they need `mergeFinely`.
+ * Returns the merger for these two versions, or null if they need `mergeRuleBased`.
  *
  * @param arrived see `commonText`
  */
@@ -43,7 +43,7 @@ export function positionMerger(theirs: StampedNote, own: StampedNote, arrived: r
   // If a side's only new keystrokes have already reached the other side, the merge must not wait for a pause.
   const hasOnlyLateKeys = arrived.length > 0 && (theirs.text.eq(base) || own.text.eq(base));
   if (!hasOnlyLateKeys && !needsPositions(base, first.changes, second.changes)) return null;
-  // Versions don't record whether people took turns. Without a split, `mergeFinely` also merges a shared sentence
+  // Versions don't record whether people took turns. Without a split, `mergeRuleBased` also merges a shared sentence
   // correctly, and warns about it.
   const isSplit = splitsLine(base, first.changes, second.changes);
   const closeness = isSplit ? 'same-note' : 'apart';

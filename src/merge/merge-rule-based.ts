@@ -37,7 +37,7 @@ import { applyTagChanges, setAsideTagEdits } from './structure/tags.ts';
 import { DiffBudget } from './words/diff-budget.ts';
 
 /** Merges without trying a merge by position first. */
-export function mergeFinely(
+export function mergeRuleBased(
   theirs: StampedNote,
   own: StampedNote,
   nextStamp: () => Stamp,

@@ -12,7 +12,7 @@ import { decodeCommand, encodeCommand } from '../../src/member/raft/command-code
 import { savedSessions } from '../../src/sync/session/outbox-records.ts';
 import { decodeSnapshotMetadata, encodeSnapshotMetadata, restoreState } from '../../src/member/disk/restore-state.ts';
 import { readNotes } from '../../src/member/disk/salvage-notes.ts';
-import { WaitingCommands } from '../../src/sync/session/pending-commands.ts';
+import { PendingCommands } from '../../src/sync/session/pending-commands.ts';
 import { membersOf } from '../../src/raft/configuration.ts';
 import { openOutbox, salvageOutbox } from '../../src/storage/edit-outbox.ts';
 import { NewerFormatError } from '../../src/storage/errors.ts';
@@ -85,8 +85,8 @@ describe.each(directories)('The data directory $name of $release', ({ release, n
         string,
         unknown
       >;
-      expect({ base, received, records, ...WaitingCommands.restore(saved)?.toJSON() }).toMatchObject(commands);
-      if (draft !== undefined) expect(WaitingCommands.restore(draft.waiting)?.toJSON()).toMatchObject(draft.waiting);
+      expect({ base, received, records, ...PendingCommands.restore(saved)?.toJSON() }).toMatchObject(commands);
+      if (draft !== undefined) expect(PendingCommands.restore(draft.waiting)?.toJSON()).toMatchObject(draft.waiting);
     }
   });
 

@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { expect } from 'vitest';
 import type { CheckedMerge } from '../../src/merge/gate/gate.ts';
-import { mergeFinely } from '../../src/merge/merge-rule-based.ts';
+import { mergeRuleBased } from '../../src/merge/merge-rule-based.ts';
 import type { Signer } from '../../src/merge/passages/settle-passage.ts';
 import { logWriter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { EditName } from '../../src/notes/stamps/lines.ts';
@@ -50,7 +50,7 @@ export function merge(a: StampedNote, b: StampedNote, merger = 'merger', lost = 
 /** Also checks that the lines do not depend on the order of the versions or on who merges. */
 export function mergeBothWays(a: StampedNote, b: StampedNote, merger: string, lost = ''): CheckedMerge {
   const by = (writer: string, theirs: StampedNote, own: StampedNote): CheckedMerge =>
-    mergeFinely(
+    mergeRuleBased(
       theirs,
       own,
       () => ({ writer, step: Math.max(...[a, b].map(({ clock }) => nextStamp(clock, writer).step)) }),

@@ -1,6 +1,6 @@
 /** The members of a group, its log, and problems that keep it from working as usual. */
 import type { Damage } from '../../../src/api/contract.ts';
-import type { Hindrance } from '../../client/quorum.ts';
+import type { WriteBlocker } from '../../client/quorum.ts';
 import type { ShownChange, ShownDeparture } from '../../client/shown-change.ts';
 import { count, list, number, verb } from './grammar.ts';
 
@@ -24,7 +24,7 @@ export const groupEn = {
       'leader-unreachable':
         'The leader is unreachable. You can keep writing, and your text will be safe once it’s back.',
       'no-room': 'The disk is full here or on too many other laptops. New changes can’t be saved until space is freed.',
-    } satisfies Record<Hindrance, string>,
+    } satisfies Record<WriteBlocker, string>,
     leave: 'Leave the group',
     leaveTitle: (cluster: string): string => `Leave ${cluster}?`,
     leaveText:

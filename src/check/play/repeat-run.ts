@@ -10,7 +10,7 @@ import type { ReplayVerdict } from '../../api/checked-run/play.ts';
 import type { CheckedRule, DamageKind } from '../../api/checked-run/rules.ts';
 import { faultsUntil, type TimedFault } from '../../api/checked-run/run-network.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm } from '../runs/liveness-phase.ts';
+import { LivenessPhase } from '../runs/liveness-phase.ts';
 import { Trial, type Letter, type TrialMove } from '../runs/trial.ts';
 import { PlayedTrial } from './played-trial.ts';
 
@@ -59,9 +59,9 @@ export async function replayRun(
     const isComplete = damage?.kind !== 'progress' && omittedSteps === 0;
     return { ...repeated, verdict: verdictOf(run, repeated.played.run, isComplete) };
   }
-  const { played: storm, changedSteps } = await repeatSteps(program, { ...run, calm: null }, calm.afterStep);
-  if (storm.trial.damage === null) await new Calm(storm.trial, calm.seed).pass();
-  const played = new PlayedTrial(storm.trial, run.seed, []);
+  const { played: faultPhase, changedSteps } = await repeatSteps(program, { ...run, calm: null }, calm.afterStep);
+  if (faultPhase.trial.damage === null) await new LivenessPhase(faultPhase.trial, calm.seed).run();
+  const played = new PlayedTrial(faultPhase.trial, run.seed, []);
   return { played, changedSteps, verdict: verdictOf(run, played.run, true) };
 }
 

@@ -9,7 +9,7 @@ import {
 import type { LessonSteps, PlayedScene, ScenesAnswer } from '../../api/checked-run/play.ts';
 import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm, steadySeed } from '../runs/liveness-phase.ts';
+import { LivenessPhase, steadySeed } from '../runs/liveness-phase.ts';
 import type { Trial, TrialStep } from '../runs/trial.ts';
 import type { LessonMarks } from '../scenes/lesson-marks.ts';
 import { playScenes, sceneNames } from '../scenes/play-scenes.ts';
@@ -103,7 +103,7 @@ async function lessonOf(trial: Trial, marks: LessonMarks, seed: number): Promise
   const { calm, steps } = trial;
   const lastChange = steps.map(changesSomething).lastIndexOf(true) + 1;
   const endOfScene = calm === null ? steps.length : Math.max(calm.afterStep, lastChange);
-  if (calm === null && !trial.hasFailed) await new Calm(trial, steadySeed).pass();
+  if (calm === null && !trial.hasFailed) await new LivenessPhase(trial, steadySeed).run();
   const run = recordOf(trial, seed);
   if (trial.hasFailed) return run;
   const length = Math.max(endOfScene, marks.steps?.answer ?? 0);

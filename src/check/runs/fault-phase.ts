@@ -12,7 +12,7 @@ const clients = [1, 2, 3];
  * Only one side of a partition is active. The partition changes at random, especially just after an election or a
  * commit.
  */
-export class Storm {
+export class FaultPhase {
   readonly #trial: Trial;
   readonly #random: Random;
   /**
@@ -41,7 +41,7 @@ export class Storm {
     this.#partition();
   }
 
-  async blow(moves: number, isOver: () => boolean): Promise<void> {
+  async run(moves: number, isOver: () => boolean): Promise<void> {
     for (let count = 0; count < moves && !isOver(); count += 1) {
       if (this.#random.chance(0.04)) this.#partition();
       const transition = await this.#trial.perform(this.#nextMove());

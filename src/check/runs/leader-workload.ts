@@ -19,15 +19,15 @@ export interface LeaderWorkload {
 
 /** Returns null in a stage without commands. */
 export function workloadFor(trial: Trial, leader: number, side: readonly number[]): LeaderWorkload | null {
-  if (trial.hasClients) return new ClientErrand(trial.facts, leader);
-  return trial.hasCommands ? new CommandErrand(trial.facts, leader, side) : null;
+  if (trial.hasClients) return new ClientWorkload(trial.facts, leader);
+  return trial.hasCommands ? new CommandWorkload(trial.facts, leader, side) : null;
 }
 
 /**
  * The leader must commit its term's existing commands without being given another. Then all connected servers must
  * apply a new command.
  */
-class CommandErrand implements LeaderWorkload {
+class CommandWorkload implements LeaderWorkload {
   readonly #facts: ClusterFacts;
   readonly #leader: number;
   readonly #lateServers: Set<number>;
@@ -76,7 +76,7 @@ class CommandErrand implements LeaderWorkload {
 }
 
 /** Each client retries its last call, as if the response was lost. Then one client writes, and reads both keys. */
-class ClientErrand implements LeaderWorkload {
+class ClientWorkload implements LeaderWorkload {
   readonly #facts: ClusterFacts;
   readonly #leader: number;
   readonly #retries: CheckedRequest[];

@@ -28,12 +28,12 @@ interface Reign {
   readonly term: number;
   /** The leader, and the servers that have accepted one of its requests. */
   readonly reached: Set<number>;
-  readonly errand: LeaderWorkload | null;
+  readonly workload: LeaderWorkload | null;
   /** When all the work was finished. The leader must then outlast every election timer. */
   settledAtMs: number | null;
 }
 
-export class Calm {
+export class LivenessPhase {
   readonly #trial: Trial;
   readonly #random: Random;
   readonly #side: readonly number[];
@@ -57,7 +57,7 @@ export class Calm {
     trial.calm = { afterStep: trial.steps.length, servers: [...this.#side], seed };
   }
 
-  async pass(): Promise<void> {
+  async run(): Promise<void> {
     while (this.#trial.damage === null) {
       const problem = this.#followReign() ?? this.#missedDeadline();
       if (problem !== null) return this.#fail(problem);
@@ -86,8 +86,8 @@ export class Calm {
   }
 
   #newReign(leader: number, term: number): Reign {
-    const errand = workloadFor(this.#trial, leader, this.#side);
-    return { leader, term, reached: new Set([leader]), errand, settledAtMs: null };
+    const workload = workloadFor(this.#trial, leader, this.#side);
+    return { leader, term, reached: new Set([leader]), workload, settledAtMs: null };
   }
 
   #missedDeadline(): string | null {
@@ -97,9 +97,9 @@ export class Calm {
     const after = `After ${deadlineMs / 1000} seconds without faults`;
     if (reign === null) return `${after}, the servers have no lasting leader.`;
     const late = this.#unreachedServers(reign).map(nameOf).join(', ');
-    return reign.errand === null || reign.errand.isDone
+    return reign.workload === null || reign.workload.isDone
       ? `${after}, ${nameOf(reign.leader)} leads, but no AppendEntries has succeeded at ${late}.`
-      : `${after}, ${reign.errand.lack}.`;
+      : `${after}, ${reign.workload.lack}.`;
   }
 
   #unreachedServers({ reached }: Reign): number[] {
@@ -108,7 +108,7 @@ export class Calm {
 
   /** Advances time. Returns null if no timers are running and no messages are in flight. */
   #nextMove(): TrialMove | null {
-    const work = this.#reign?.errand?.nextMove(this.#nowMs) ?? null;
+    const work = this.#reign?.workload?.nextMove(this.#nowMs) ?? null;
     if (work !== null) return work;
     const [me, timerMs] = [...this.#timersMs].reduce((first, other) => (other[1] < first[1] ? other : first));
     const [arrival] = this.#flying;
@@ -138,8 +138,9 @@ export class Calm {
     const reign = this.#reign;
     if (reign === null) return;
     if (transition.event.event === 'AppendEntries' && transition.reply?.isYes) reign.reached.add(transition.me);
-    reign.errand?.note(transition);
-    if (this.#unreachedServers(reign).length === 0 && (reign.errand?.isDone ?? true)) reign.settledAtMs ??= this.#nowMs;
+    reign.workload?.note(transition);
+    if (this.#unreachedServers(reign).length === 0 && (reign.workload?.isDone ?? true))
+      reign.settledAtMs ??= this.#nowMs;
   }
 
   #noteOmissions(transition: Transition): void {

@@ -19,7 +19,7 @@ export const clientScenes: readonly PreparedScene[] = [
       await director.serve(bo, [chen], director.call(2, 'append'));
       await director.serve(bo, [chen], append);
       await director.lead(chen, [bo]);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   ...(['append', 'put'] as const).map((op): PreparedScene => ({
@@ -58,7 +58,7 @@ export const clientScenes: readonly PreparedScene[] = [
       await director.compact(bo);
       await director.restart(ana, bo, chen);
       await director.lead(bo, [ana]);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -82,7 +82,7 @@ export const clientScenes: readonly PreparedScene[] = [
       director.mark.answer();
       await director.serve(bo, [chen], director.call(1, 'append'));
       await director.exchange(bo, [ana]);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
 ];

@@ -6,7 +6,7 @@
 import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
 import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RpcMessage } from '../protocol/protocol.ts';
-import { Calm, steadySeed } from '../runs/liveness-phase.ts';
+import { LivenessPhase, steadySeed } from '../runs/liveness-phase.ts';
 import type { Letter, Trial } from '../runs/trial.ts';
 import { LessonMarks } from './lesson-marks.ts';
 
@@ -185,8 +185,8 @@ export class SceneDirector {
   }
 
   /** Ends the faults. The servers must then make progress. */
-  async calm(): Promise<void> {
-    if (!this.trial.hasFailed) await new Calm(this.trial, steadySeed).pass();
+  async checkLiveness(): Promise<void> {
+    if (!this.trial.hasFailed) await new LivenessPhase(this.trial, steadySeed).run();
   }
 
   /** Shows a leader a higher term, with a RequestVote whose reply is lost. */

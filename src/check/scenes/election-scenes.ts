@@ -14,7 +14,7 @@ export const electionScenes: readonly PreparedScene[] = [
       await director.exchange(ana, [chen]);
       await director.lead(bo, [ana]);
       await director.deliverLate();
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {

@@ -11,7 +11,7 @@ export const logScenes: readonly PreparedScene[] = [
       await director.command(ana, 2);
       director.mark.question();
       director.mark.answer(commitsWholeLog(ana));
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -23,7 +23,7 @@ export const logScenes: readonly PreparedScene[] = [
       await director.deliver(director.letters('AppendEntries', ana, bo).slice(-1));
       director.mark.question();
       director.mark.answer(commitsWholeLog(ana));
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -38,7 +38,7 @@ export const logScenes: readonly PreparedScene[] = [
       director.mark.around(receivesOldEntries(bo));
       await director.deliverLate();
       await director.restart(ana, bo, chen);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -142,7 +142,7 @@ export const logScenes: readonly PreparedScene[] = [
       await director.exchange(bo, [dee, eli]);
       await director.command(bo, 1);
       await director.deliverLate();
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -160,7 +160,7 @@ export const logScenes: readonly PreparedScene[] = [
       await director.deliver(director.letters('AppendEntriesReply', bo, ana));
       director.mark.answer();
       await director.exchange(ana, [dee]);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
 ];

@@ -19,7 +19,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.compact(chen);
       await director.deliverLate();
       await director.restart(ana, bo, chen);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -35,7 +35,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.exchange(ana, [chen], { holds: 'InstallSnapshot' });
       director.mark.around(receives(chen, 'InstallSnapshot'));
       await director.deliver([...entries, ...director.letters('InstallSnapshot', ana, chen)]);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -65,7 +65,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.exchange(bo, [ana]);
       await director.restart(ana);
       await director.lead(ana, [chen]);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -83,7 +83,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.compact(bo);
       await director.deliver(director.letters('InstallSnapshot', ana, chen));
       await director.lead(bo, [ana, chen]);
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -96,7 +96,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       await director.compact(chen);
       await director.command(ana, 2);
       director.mark.around(receives(chen, 'AppendEntries'));
-      await director.calm();
+      await director.checkLiveness();
     },
   },
   {
@@ -115,7 +115,7 @@ export const snapshotScenes: readonly PreparedScene[] = [
       director.mark.answer();
       await director.elect(ana, [bo]);
       await director.deliver(director.letters('InstallSnapshotReply', chen, ana));
-      await director.calm();
+      await director.checkLiveness();
     },
   },
 ];

@@ -1,9 +1,9 @@
 /** Turns the first failed trial into one that a person can follow. */
 import type { Random } from '../../simulation/shared/random.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm } from '../runs/liveness-phase.ts';
+import { LivenessPhase } from '../runs/liveness-phase.ts';
 import { replay } from '../runs/replay.ts';
-import { Storm } from '../runs/fault-phase.ts';
+import { FaultPhase } from '../runs/fault-phase.ts';
 import { Trial } from '../runs/trial.ts';
 import { removableSteps, Shrinker } from './shrinker.ts';
 
@@ -48,7 +48,7 @@ async function seekDamage(program: RaftProgram, broken: Trial, number: number, r
   const servers = continues || number % 10 === 1 ? broken.setUp.servers : 3;
   const trial = await Trial.begin(program, { ...broken.setUp, servers });
   if (continues) await replay(trial, broken.steps, { until: 'damage', hasStandIns: false });
-  await new Storm(trial, random).blow(continues ? 60 : 120, () => trial.damage !== null);
-  if (number % 10 === 9) await new Calm(trial, number).pass();
+  await new FaultPhase(trial, random).run(continues ? 60 : 120, () => trial.damage !== null);
+  if (number % 10 === 9) await new LivenessPhase(trial, number).run();
   return trial;
 }

@@ -1,8 +1,8 @@
 import { basicStages, checkStages, type CheckStage } from '../../api/checked-run/checked-run.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm, rivals } from '../runs/liveness-phase.ts';
-import { Storm } from '../runs/fault-phase.ts';
+import { LivenessPhase, rivals } from '../runs/liveness-phase.ts';
+import { FaultPhase } from '../runs/fault-phase.ts';
 import { Trial } from '../runs/trial.ts';
 
 export const usualRuns: Readonly<Record<CheckStage, number>> = {
@@ -31,11 +31,11 @@ export async function* playRuns(
 async function playRun(program: RaftProgram, stage: CheckStage, number: number, random: Random): Promise<Trial> {
   const servers = sizes[number % sizes.length] ?? 3;
   const moves = servers === 5 ? 240 : 120;
-  const endsCalmly = number % 3 === 0;
+  const checksLiveness = number % 3 === 0;
   const trial = await Trial.begin(program, { stage, servers });
-  const awaitsRivals = endsCalmly && trial.hasCommands && random.chance(0.5);
+  const awaitsRivals = checksLiveness && trial.hasCommands && random.chance(0.5);
   const isOver = () => trial.hasFailed || (awaitsRivals && rivals(trial.facts).length > 0);
-  await new Storm(trial, random).blow(endsCalmly && !awaitsRivals ? random.below(moves) : moves, isOver);
-  if (endsCalmly && !trial.hasFailed) await new Calm(trial, random.below(2 ** 32)).pass();
+  await new FaultPhase(trial, random).run(checksLiveness && !awaitsRivals ? random.below(moves) : moves, isOver);
+  if (checksLiveness && !trial.hasFailed) await new LivenessPhase(trial, random.below(2 ** 32)).run();
   return trial;
 }

@@ -10,7 +10,7 @@ import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import type { Trial, TrialBreach, TrialStep } from '../runs/trial.ts';
 
 /** A stuck liveness phase repeats itself for a thousand steps. This many are enough to show the pattern. */
-const shownCalmSteps = 20;
+const shownLivenessSteps = 20;
 
 /** The only rules involved in preventing two leaders in one term. */
 const rulesOfElections: readonly CheckedRule[] = [
@@ -30,7 +30,7 @@ const rulesOfElections: readonly CheckedRule[] = [
 export function recordOf(trial: Trial, seed: number): CheckedRun {
   const { setUp, calm, breaches, damage } = trial;
   const patternFrom = Math.max(calm?.afterStep ?? 0, ...breaches.map(({ step }) => step));
-  const wanted = damage?.kind === 'progress' ? patternFrom + shownCalmSteps : Infinity;
+  const wanted = damage?.kind === 'progress' ? patternFrom + shownLivenessSteps : Infinity;
   const length = Math.min(trial.steps.length, wanted, runLimits.steps);
   const [first = null, ...later] = causesFirst(trial)
     .slice(0, runLimits.breaches)

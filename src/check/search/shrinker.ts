@@ -1,6 +1,6 @@
 /** Minimises a failed trial by delta debugging (Zeller, 1999). */
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm } from '../runs/liveness-phase.ts';
+import { LivenessPhase } from '../runs/liveness-phase.ts';
 import { replay } from '../runs/replay.ts';
 import { Trial, type TrialStep } from '../runs/trial.ts';
 
@@ -63,7 +63,7 @@ export async function repeat(
 ): Promise<{ trial: Trial; standIns: number }> {
   const trial = await Trial.begin(program, setUp);
   const standIns = await replay(trial, steps, { until: damage === null ? 'breach' : 'damage', hasStandIns });
-  if (damage?.kind === 'progress' && calm !== null) await new Calm(trial, calm.seed).pass();
+  if (damage?.kind === 'progress' && calm !== null) await new LivenessPhase(trial, calm.seed).run();
   return { trial, standIns };
 }
 

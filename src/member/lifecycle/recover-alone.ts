@@ -39,7 +39,7 @@ export class RecoverAlone {
       if (cluster === null) throw noClusterError();
       // Check once up front to fail fast, because the neighbours may take several seconds to answer.
       cluster.planRecovery(clusterName);
-      await cluster.parts.ledNeighbours.answered();
+      await cluster.parts.neighboursWithLeader.answered();
       const plan = cluster.planRecovery(clusterName);
       await requireRoom(directory);
       await cluster.parts.documents.prepareRecovery();

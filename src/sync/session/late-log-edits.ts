@@ -6,9 +6,9 @@ import { diffText } from '../../notes/text/text-diff.ts';
 import type { AcceptedEdit, EditorId } from '../../notes/types.ts';
 import { LateEdits } from './late-edits.ts';
 import { isCount, isRecord } from './listed-commands.ts';
-import type { WaitingCommands } from './pending-commands.ts';
+import type { PendingCommands } from './pending-commands.ts';
 
-type LogPosition = Pick<WaitingCommands, 'version' | 'lastSequence'>;
+type LogPosition = Pick<PendingCommands, 'version' | 'lastSequence'>;
 
 /** Late edits on their way to the log. That can take days, so they are saved in the outbox. */
 export class LateLogEdits {

@@ -79,7 +79,7 @@ export class LogMode {
     return this.#state.waiting.settled(command);
   }
 
-  /** See `WaitingCommands.renumber`. */
+  /** See `PendingCommands.renumber`. */
   renumber(command: NoteCommand, notes: Pick<NotesState, 'lastSequence'>): boolean {
     const state = this.#state;
     return state.waiting.renumber(command, notes.lastSequence(state.note, state.waiting.editor));

@@ -5,7 +5,7 @@ import { mergeLines } from '../../notes/text/merge-lines.ts';
 import type { VersionAuthor } from '../../notes/text/second-version.ts';
 import { diffText } from '../../notes/text/text-diff.ts';
 import type { SessionNotes } from './saved-session.ts';
-import type { WaitingCommands } from './pending-commands.ts';
+import type { PendingCommands } from './pending-commands.ts';
 
 interface TextsApart {
   /** The confirmed text that the pending edits apply to. */
@@ -24,7 +24,7 @@ const maxRebasedEdits = 1_000;
  */
 export function mergeByLine(
   state: SessionNotes,
-  waiting: WaitingCommands,
+  waiting: PendingCommands,
   { base, present: { version, text }, author, nowMs }: TextsApart,
 ): { readonly ofLocal: ChangeSet; readonly hasTwoVersions: boolean } {
   const { note, editor, sentEdit } = waiting;

@@ -26,7 +26,7 @@ import { restoreSession } from './saved-session.ts';
 import type { LostEdits, SavedSession, SessionNotes, SessionParts, UnopenedSession } from './saved-session.ts';
 import type { SessionDraft, RecentChange } from './session-draft.ts';
 import { SessionState } from './session-state.ts';
-import { WaitingCommands } from './pending-commands.ts';
+import { PendingCommands } from './pending-commands.ts';
 
 export type OpenResult =
   { readonly type: 'open'; readonly session: NoteSession; readonly lost: LostEdits | null } | UnopenedSession;
@@ -80,14 +80,14 @@ export class NoteSession {
     title: string,
     atMs: number,
   ): NoteSession {
-    const waiting = new WaitingCommands(options.note, options.editor, 0, 0);
+    const waiting = new PendingCommands(options.note, options.editor, 0, 0);
     waiting.add({ type: 'create-note', title }, atMs);
     return new NoteSession({ waiting, confirmed: Text.empty, received: [] }, options.epoch);
   }
 
   /** Opens a note that only a neighbour has. */
   static ofDraft(draft: SessionDraft, epoch: string): NoteSession {
-    const waiting = new WaitingCommands(draft.waiting.note, draft.waiting.editor, 0, 0);
+    const waiting = new PendingCommands(draft.waiting.note, draft.waiting.editor, 0, 0);
     return new NoteSession({ waiting, confirmed: draft.version.text, received: [], draft }, epoch);
   }
 
@@ -408,7 +408,7 @@ export class NoteSession {
     return this.draft === null ? saved : { ...saved, draft: this.draft };
   }
 
-  #addText(command: Parameters<WaitingCommands['add']>[0], atMs: number): void {
+  #addText(command: Parameters<PendingCommands['add']>[0], atMs: number): void {
     this.#state.edits.add(command, atMs);
     if (this.draft !== null) this.#state.waiting.count();
     if (this.#state.mode.type === 'has-private-draft' && command.type === 'edit-note')

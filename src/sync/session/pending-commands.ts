@@ -56,7 +56,7 @@ export interface TakenText {
  * behind it are coalesced. Pending edits are rebased over remote ones exactly as in the state machine, so the local
  * text stays consistent with the log.
  */
-export class WaitingCommands {
+export class PendingCommands {
   readonly note: NoteId;
   readonly editor: EditorId;
   #version: number;
@@ -84,10 +84,10 @@ export class WaitingCommands {
   }
 
   /** Restores the result of `toJSON`. Returns null if the JSON is invalid. */
-  static restore(json: unknown): WaitingCommands | null {
+  static restore(json: unknown): PendingCommands | null {
     const saved = parseWaiting(json);
     if (saved === null) return null;
-    const restored = new WaitingCommands(saved.note, saved.editor, saved.version, saved.sequence);
+    const restored = new PendingCommands(saved.note, saved.editor, saved.version, saved.sequence);
     restored.#commands = saved.commands;
     restored.#inFlight = saved.inFlight;
     restored.sendAgain();

@@ -8,7 +8,7 @@ import { isRecord, parseWaiting } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
 import { receivedAfter, receivedFrom, type ReceivedUpdates } from './received-updates.ts';
 import { SessionDraft } from './session-draft.ts';
-import { WaitingCommands } from './pending-commands.ts';
+import { PendingCommands } from './pending-commands.ts';
 
 /** The part of the state machine that sessions need. Notes in the bin can be open too. */
 export type SessionNotes = Pick<
@@ -39,7 +39,7 @@ export interface SavedSession {
 }
 
 export interface SessionParts {
-  readonly waiting: WaitingCommands;
+  readonly waiting: PendingCommands;
   /** The text of the note at `waiting.version`. */
   readonly confirmed: Text;
   readonly received: readonly ReceivedUpdates[];
@@ -56,7 +56,7 @@ type RestoredSession = SessionParts & { readonly type: 'open'; readonly lost: Lo
 
 export function restoreSession(state: SessionNotes, options: SavedSession): RestoredSession | UnopenedSession {
   const { note, editor, saved = null, willSend = false, mustOpen = false } = options;
-  const waiting = WaitingCommands.restore(saved);
+  const waiting = PendingCommands.restore(saved);
   const present = state.document(note) ?? state.deletedDocument(note);
   let received = receivedFrom(saved);
   const draft = savedDraft(saved);
@@ -71,7 +71,7 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   const { version, text } = present;
   // Sequence numbers that never reached the log must be reused, because the note doesn't accept gaps.
   const startAnew = (owner: EditorId, lost: LostEdits | null): RestoredSession => {
-    const fresh = new WaitingCommands(note, owner, version, state.lastSequence(note, owner));
+    const fresh = new PendingCommands(note, owner, version, state.lastSequence(note, owner));
     return { type: 'open', waiting: fresh, confirmed: text, received, lost };
   };
   if (waiting?.note !== note) return startAnew(editor, saved === null ? null : { reason: 'damaged', text: '' });
@@ -117,7 +117,7 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
 /** Returns the text that saved edits insert, or the whole text of a draft. Returns null if there are none or they are invalid. */
 export function unsentText(saved: unknown): string | null {
   if (savedDraft(saved) !== null) return savedText(saved);
-  const changes = WaitingCommands.restore(saved)?.changes() ?? null;
+  const changes = PendingCommands.restore(saved)?.changes() ?? null;
   return changes === null ? null : lostEdits('note-deleted', changes).text;
 }
 
@@ -125,7 +125,7 @@ export function unsentText(saved: unknown): string | null {
 export function savedText(saved: unknown): string | null {
   const draft = savedDraft(saved);
   if (draft !== null) return draft.waiting.localText(draft.version.text).toString();
-  const waiting = WaitingCommands.restore(saved);
+  const waiting = PendingCommands.restore(saved);
   const base = waiting === null ? null : savedBase(saved, waiting);
   return waiting === null || base === null ? null : waiting.localText(base).toString();
 }
@@ -133,7 +133,7 @@ export function savedText(saved: unknown): string | null {
 /** Returns the title of a saved draft, or the pending new title. */
 export function savedTitle(saved: unknown): string | null {
   const draft = savedDraft(saved);
-  return draft?.waiting.title ?? draft?.version.title.text ?? WaitingCommands.restore(saved)?.title ?? null;
+  return draft?.waiting.title ?? draft?.version.title.text ?? PendingCommands.restore(saved)?.title ?? null;
 }
 
 /** Returns the edit in flight, if no other change is saved. */
@@ -157,7 +157,7 @@ export function lostEdits(reason: LostEdits['reason'], changes: ChangeSet): Lost
  * crash fall between the entry's in-flight edit and its other commands. Anything else means that the entry is a stale
  * copy, whose commands may since have been sent.
  */
-function isOlderCopy(state: SessionNotes, waiting: WaitingCommands, missed: readonly AcceptedEdit[] | null): boolean {
+function isOlderCopy(state: SessionNotes, waiting: PendingCommands, missed: readonly AcceptedEdit[] | null): boolean {
   if (waiting.sentEdit !== null && !isSentEditAccepted(state, waiting, missed)) return true;
   const lastEditAtMs = state.lastEditAtMs(waiting.note, waiting.editor);
   return waiting.unnumbered.some(({ atMs }) => atMs <= lastEditAtMs);
@@ -165,7 +165,7 @@ function isOlderCopy(state: SessionNotes, waiting: WaitingCommands, missed: read
 
 function isSentEditAccepted(
   state: SessionNotes,
-  { note, editor, sentEdit }: WaitingCommands,
+  { note, editor, sentEdit }: PendingCommands,
   missed: readonly AcceptedEdit[] | null,
 ): boolean {
   if (sentEdit === null) return false;
@@ -193,7 +193,7 @@ function withoutCoveredDraft(
 }
 
 /** Returns the saved base text if the pending edits apply to it. */
-function savedBase(saved: unknown, waiting: WaitingCommands): Text | null {
+function savedBase(saved: unknown, waiting: PendingCommands): Text | null {
   if (!isRecord(saved) || !isRecord(saved['base'])) return null;
   const { version, text } = saved['base'];
   const fits = version === waiting.version && typeof text === 'string' && text.length === waiting.changes()?.length;

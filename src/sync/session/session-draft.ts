@@ -22,7 +22,7 @@ import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../../notes/types.ts';
 import { LateEdits } from './late-edits.ts';
 import { isCount, isRecord } from './listed-commands.ts';
-import { WaitingCommands, type TakenText } from './pending-commands.ts';
+import { PendingCommands, type TakenText } from './pending-commands.ts';
 
 /** A recent change of a draft. */
 export interface RecentChange extends Edit {
@@ -61,7 +61,7 @@ export class SessionDraft {
   /** This laptop's writer IDs about which a version vector has made a false claim. */
   readonly #distrusted = new Set<Writer>();
   #version: StampedNote;
-  #waiting: WaitingCommands;
+  #waiting: PendingCommands;
   #committed: StampedNote | null = null;
   /** The change from `#committed` to the draft, computed lazily. */
   #uncommitted: ChangeDesc | null = null;
@@ -73,7 +73,7 @@ export class SessionDraft {
   #late: LateEdits | null = null;
 
   /** `waiting` applies to the text of `version`. */
-  constructor(version: StampedNote, waiting: WaitingCommands, secret: number, firstLogStep: number) {
+  constructor(version: StampedNote, waiting: PendingCommands, secret: number, firstLogStep: number) {
     this.secret = secret;
     this.firstLogStep = firstLogStep;
     this.#version = version;
@@ -90,7 +90,7 @@ export class SessionDraft {
   ): SessionDraft {
     return new SessionDraft(
       version,
-      new WaitingCommands(note, editor, 0, writer.newSequences()),
+      new PendingCommands(note, editor, 0, writer.newSequences()),
       writer.secret,
       firstLogStep,
     );
@@ -100,7 +100,7 @@ export class SessionDraft {
   static restore(json: unknown): SessionDraft | null {
     if (!isRecord(json)) return null;
     const version = json['version'] as StampedNote;
-    const waiting = WaitingCommands.restore(json['waiting']);
+    const waiting = PendingCommands.restore(json['waiting']);
     if (waiting === null || (waiting.changes()?.length ?? version.text.length) !== version.text.length) return null;
     const count = (value: unknown): number => (isCount(value) ? value : 0);
     const draft = new SessionDraft(version, waiting, count(json['secret']), count(json['firstLogStep']));
@@ -117,7 +117,7 @@ export class SessionDraft {
     return versionId(this.#version.clock);
   }
 
-  get waiting(): WaitingCommands {
+  get waiting(): PendingCommands {
     return this.#waiting;
   }
 
@@ -235,7 +235,7 @@ export class SessionDraft {
     const { note, editor } = this.#waiting;
     this.take(this.#waiting.takeText(), writer, false);
     // A restored outbox must not reuse its sequence numbers.
-    this.#waiting = new WaitingCommands(note, editor, 0, writer.newSequences());
+    this.#waiting = new PendingCommands(note, editor, 0, writer.newSequences());
   }
 
   /** Like `takeWaiting`, for a tag rename or removal. No other commands may be pending. */
@@ -248,7 +248,7 @@ export class SessionDraft {
       this.changedHere();
       this.#lastChange = { editor, atMs };
     }
-    this.#waiting = new WaitingCommands(note, editor, 0, writer.newSequences());
+    this.#waiting = new PendingCommands(note, editor, 0, writer.newSequences());
   }
 
   /** Turns commands into local steps. `wasProposed` means that `sent` was proposed to the log. */

@@ -16,7 +16,7 @@ import { receivedAfter, type ReceivedUpdates } from './received-updates.ts';
 import type { SessionNotes, SessionParts } from './saved-session.ts';
 import type { SessionDraft } from './session-draft.ts';
 import { TurnTaking } from './turn-taking.ts';
-import type { WaitingCommands } from './pending-commands.ts';
+import type { PendingCommands } from './pending-commands.ts';
 
 /**
  * | from                | event                                                                       | to                  |
@@ -48,7 +48,7 @@ interface HeldDraft {
 /** The state shared by all of a session's modes. Internal to this folder. */
 export class SessionState {
   readonly note: NoteId;
-  readonly waiting: WaitingCommands;
+  readonly waiting: PendingCommands;
   readonly document: LocalDocument;
   readonly turns = new TurnTaking();
   mode: SessionMode;
@@ -74,7 +74,7 @@ export class SessionState {
   }
 
   /** The queue for new edits and renames. */
-  get edits(): WaitingCommands {
+  get edits(): PendingCommands {
     return this.draft?.waiting ?? this.waiting;
   }
 

@@ -4,7 +4,7 @@ import type { DocumentChange } from '../../../src/sync/session/document-change.t
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command, NotesEvent } from '../../../src/notes/types.ts';
-import { pieceLength, WaitingCommands } from '../../../src/sync/session/pending-commands.ts';
+import { pieceLength, PendingCommands } from '../../../src/sync/session/pending-commands.ts';
 import type { Machine } from '../../notes/support/commands.ts';
 import { machineWithNote, note } from '../../notes/support/commands.ts';
 
@@ -292,7 +292,7 @@ describe('pending edits', () => {
   });
 
   it('require that accepted edits are processed in order', () => {
-    const waiting = new WaitingCommands(note, 'me', 3, 0);
+    const waiting = new PendingCommands(note, 'me', 3, 0);
     expect(() =>
       waiting.applied({ version: 5, editor: 'x', sequence: 1, changes: [], continues: false }, ChangeSet.empty(0)),
     ).toThrow(/version 3/);

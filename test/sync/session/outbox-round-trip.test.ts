@@ -1,10 +1,10 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { WaitingCommands } from '../../../src/sync/session/pending-commands.ts';
+import { PendingCommands } from '../../../src/sync/session/pending-commands.ts';
 import { byVisitor } from '../../../src/notes/text/edit-authors.ts';
 import { note } from '../../notes/support/commands.ts';
 
-type NewCommand = Parameters<WaitingCommands['add']>[0];
+type NewCommand = Parameters<PendingCommands['add']>[0];
 
 const changes = ChangeSet.of({ from: 1, to: 2, insert: 'two\nlines' }, 4);
 const place = { passage: 'chairs', prefix: 'We need ', suffix: ' soon.', line: 3 };
@@ -24,11 +24,11 @@ const examples: { [Type in NewCommand['type']]: Extract<NewCommand, { type: Type
 };
 const variants: NewCommand[] = [{ type: 'delete-note', base: null }, { type: 'begin-revision' }];
 
-const restarted = (waiting: WaitingCommands) => WaitingCommands.restore(JSON.parse(JSON.stringify(waiting)));
+const restarted = (waiting: PendingCommands) => PendingCommands.restore(JSON.parse(JSON.stringify(waiting)));
 
 describe.each([...Object.values(examples), ...variants])('$type', (command) => {
-  function queued(): WaitingCommands {
-    const waiting = new WaitingCommands(note, 'Ana', 7, 3);
+  function queued(): PendingCommands {
+    const waiting = new PendingCommands(note, 'Ana', 7, 3);
     waiting.add(command, 1_000);
     return waiting;
   }

@@ -31,7 +31,7 @@ export const attribute = (element: HtmlElement, name: string): string | null =>
 
 export const classesOf = (element: HtmlElement): string => attribute(element, 'class') ?? '';
 
-export function integer(element: HtmlElement, name: string): number | null {
+export function integerAttribute(element: HtmlElement, name: string): number | null {
   const value = Number.parseInt(attribute(element, name) ?? '');
   return Number.isSafeInteger(value) ? value : null;
 }

@@ -1,6 +1,6 @@
 /** Reads list markers, which every app encodes differently. */
 import type { Item } from '../../../../src/markdown/writing/content.ts';
-import { attribute, childrenOf, classesOf, find, integer, textOf, type HtmlElement } from './elements.ts';
+import { attribute, childrenOf, classesOf, find, integerAttribute, textOf, type HtmlElement } from './elements.ts';
 import type { Style } from './styles.ts';
 
 type Marker = Pick<Item, 'number' | 'isTicked' | 'level'>;
@@ -14,16 +14,16 @@ export class ListCounter {
 
   /** `outer` is a list that contains this one directly, without an item between them. */
   constructor(list: HtmlElement, outer: ListCounter | null) {
-    this.level = integer(list, 'data-indent') ?? (outer === null ? 0 : outer.level + 1);
+    this.level = integerAttribute(list, 'data-indent') ?? (outer === null ? 0 : outer.level + 1);
     this.#isNumbered = list.tagName === 'ol';
     this.#step = attribute(list, 'reversed') === null ? 1 : -1;
-    this.#next = integer(list, 'start') ?? (this.#step === 1 ? 1 : childrenOf(list, 'li').length);
+    this.#next = integerAttribute(list, 'start') ?? (this.#step === 1 ? 1 : childrenOf(list, 'li').length);
   }
 
   markerOf(item: HtmlElement): Marker {
-    const number = integer(item, 'value') ?? this.#next;
+    const number = integerAttribute(item, 'value') ?? this.#next;
     this.#next = number + this.#step;
-    const named = integer(item, 'data-aria-level') ?? integer(item, 'aria-level');
+    const named = integerAttribute(item, 'data-aria-level') ?? integerAttribute(item, 'aria-level');
     const indent = Number(/\bql-indent-(\d)/.exec(classesOf(item))?.[1] ?? 0);
     const isNumbered = this.#isNumbered && (attribute(item, 'data-list') ?? 'ordered') === 'ordered';
     const level = named === null ? this.level + indent : named - 1;

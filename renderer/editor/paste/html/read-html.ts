@@ -3,7 +3,7 @@ import { followsReference, hasWriterComments, isFootnoteNumber, isOfficeComment 
 import { codeOf } from './code.ts';
 import type { Block, Content, Look, Loss, Picture, Run } from '../../../../src/markdown/writing/content.ts';
 import { nestItems, openableAddress } from '../../../../src/markdown/writing/content.ts';
-import { attribute, childrenOf, classesOf, integer, isElement, parseHtml, textOf } from './elements.ts';
+import { attribute, childrenOf, classesOf, integerAttribute, isElement, parseHtml, textOf } from './elements.ts';
 import type { HtmlElement, HtmlNode } from './elements.ts';
 import { Flow, type Border } from './flow.ts';
 import { formulaOf } from './formulas.ts';
@@ -137,7 +137,8 @@ class Reader {
   #readPicture(element: HtmlElement, style: Style, context: Context, flow: Flow): void {
     const description = (attribute(element, 'alt') ?? '').replace(/\s+/g, ' ').trim();
     const source = (attribute(element, 'src') ?? '').trim();
-    const width = integer(element, 'width') ?? Number(/^([\d.]+)px$/.exec(style.get('width') ?? '')?.[1] ?? Infinity);
+    const width =
+      integerAttribute(element, 'width') ?? Number(/^([\d.]+)px$/.exec(style.get('width') ?? '')?.[1] ?? Infinity);
     // Chat apps use images for emoji, and Google Docs uses them for checkboxes.
     if (
       /^(?::[\w+-]+:|[\p{Extended_Pictographic}\p{Emoji_Component}]+)$/u.test(description) &&
@@ -172,12 +173,12 @@ const markerOf = (item: HtmlElement, list: ListCounter | null): ReturnType<ListC
   list?.markerOf(item) ?? { number: null, isTicked: tickOf(item), level: 0 };
 
 function lossOf(element: HtmlElement): Loss | null {
-  if (element.tagName === 'svg') return (integer(element, 'width') ?? 0) > 2 * iconSize ? 'pictures' : null;
+  if (element.tagName === 'svg') return (integerAttribute(element, 'width') ?? 0) > 2 * iconSize ? 'pictures' : null;
   return media.test(element.tagName) ? 'media' : null;
 }
 
 function headingLevel(element: HtmlElement): number | null {
-  const named = attribute(element, 'role') === 'heading' ? (integer(element, 'aria-level') ?? 2) : null;
+  const named = attribute(element, 'role') === 'heading' ? (integerAttribute(element, 'aria-level') ?? 2) : null;
   const level = Number(/^h([1-6])$/.exec(element.tagName)?.[1] ?? named ?? (classesOf(element) === 'MsoTitle' ? 1 : 0));
   return level > 0 ? Math.min(level, 6) : null;
 }

@@ -4,7 +4,7 @@
  */
 import { tableLimits } from '../../../../src/markdown/grammar/tables.ts';
 import type { ColumnAlignment, Block, CellContent, Table } from '../../../../src/markdown/writing/content.ts';
-import { attribute, childrenOf, find, integer, type HtmlElement } from './elements.ts';
+import { attribute, childrenOf, find, integerAttribute, type HtmlElement } from './elements.ts';
 
 export interface CellReader {
   isHidden(element: HtmlElement): boolean;
@@ -37,8 +37,9 @@ export function tableOf(table: HtmlElement, reader: CellReader): Table {
       let column = 0;
       for (const cell of childrenOf(row, 'td', 'th')) {
         while (rows[at]?.[column] !== undefined) column += 1;
-        const width = Math.max(1, integer(cell, 'colspan') ?? 1);
-        const height = integer(cell, 'rowspan') === 0 ? Infinity : Math.max(1, integer(cell, 'rowspan') ?? 1);
+        const width = Math.max(1, integerAttribute(cell, 'colspan') ?? 1);
+        const height =
+          integerAttribute(cell, 'rowspan') === 0 ? Infinity : Math.max(1, integerAttribute(cell, 'rowspan') ?? 1);
         const covered = rows.slice(at, at + height);
         cells += width * covered.length;
         if (cells > maxCells) throw new RangeError('The table is too large.');
@@ -67,7 +68,7 @@ export function withoutTitle(table: Table, element: HtmlElement): Block[] {
     .flat()
     .slice(0, 1)
     .flatMap((row) => childrenOf(row, 'td', 'th'));
-  const width = cell === undefined || other !== undefined ? 0 : (integer(cell, 'colspan') ?? 1);
+  const width = cell === undefined || other !== undefined ? 0 : (integerAttribute(cell, 'colspan') ?? 1);
   const [title, ...rows] = table.rows;
   const isTitle = width > 1 && width >= table.alignments.length && rows.length > 1;
   return isTitle ? [...(title?.[0] ?? []), { ...table, rows }] : [table];

@@ -5,7 +5,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { protectionsLevel } from '../../../../src/api/visits/visitor.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { absent } from './offline-members.ts';
+  import { offlineMembers } from './offline-members.ts';
   import { writeBlockerOf, loneVoter, observes, spareVoters } from '../../../client/quorum.ts';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
@@ -19,8 +19,8 @@
   // With an even number of voters, one can still give up its vote gracefully.
   const keepsVotes = $derived(cluster.votes === 'keep' && voters % 2 === 1);
   const lone = $derived(loneVoter(cluster.members));
-  const away = $derived(absent(cluster.members, (member) => app.member.nameOf(member)));
-  const hindrance = $derived(writeBlockerOf(cluster));
+  const away = $derived(offlineMembers(cluster.members, (member) => app.member.nameOf(member)));
+  const blocker = $derived(writeBlockerOf(cluster));
   const outdated = $derived(cluster.featureLevel.heldBackBy.map(({ member }) => app.member.nameOf(member)));
 </script>
 
@@ -33,9 +33,7 @@
     <span class="warn">{t.observers.waitsFor(app.member.nameOf(host.member))}</span>
   {:else if lone === null}
     {t.cluster.standing(voters, fullMembers.length - voters, spareVoters(cluster.members), keepsVotes)}
-    <span class:warn={hindrance !== null}
-      >{hindrance === null ? t.cluster.writable : t.cluster.notWritable[hindrance]}</span
-    >
+    <span class:warn={blocker !== null}>{blocker === null ? t.cluster.writable : t.cluster.notWritable[blocker]}</span>
   {:else if lone.self}
     <span class="warn">{t.attendance.decidesHere}</span>
   {:else}

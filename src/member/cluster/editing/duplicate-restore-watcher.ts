@@ -8,7 +8,7 @@ import { ApiError } from '../../errors.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
-export interface MendWatchOptions {
+export interface DuplicateRestoreWatcherOptions {
   readonly clock: LaptopClock;
   readonly self: string;
   readonly documents: Pick<Documents, 'local' | 'edit'>;
@@ -27,12 +27,12 @@ interface Watched {
  * edit, so it needs no feature level, and only one of the two laptops has to support it.
  */
 export class DuplicateRestoreWatcher {
-  readonly #options: MendWatchOptions;
+  readonly #options: DuplicateRestoreWatcherOptions;
   /** Each entry lives as long as its note's session. */
   readonly #watched = new WeakMap<LocalNote, Watched>();
   readonly stop: () => void;
 
-  constructor(options: MendWatchOptions) {
+  constructor(options: DuplicateRestoreWatcherOptions) {
     this.#options = options;
     this.stop = options.memberEvents.documentChanged.listen((event) => this.#changed(event));
   }

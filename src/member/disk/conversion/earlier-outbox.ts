@@ -4,7 +4,7 @@ import type { ChangeSet } from '@codemirror/state';
 import { z } from 'zod';
 import type { PendingCommandsJson } from '../../../sync/session/listed-commands.ts';
 import { lostEdits } from '../../../sync/session/saved-session.ts';
-import { WaitingCommands } from '../../../sync/session/pending-commands.ts';
+import { PendingCommands } from '../../../sync/session/pending-commands.ts';
 import { parseChangesOfAnyLength, sameChanges } from '../../../notes/text/change-json.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { exists } from '../../../storage/archive.ts';
@@ -40,7 +40,7 @@ export async function convertEdits(
       if (text !== null) unplaced.set(id, lostEdits('damaged', text).text);
     } else if (edits.length > 0) {
       // The converted note has no record of its editors, so sequence numbers start over.
-      const commands = new WaitingCommands(id, saved.editor, note.version, 0);
+      const commands = new PendingCommands(id, saved.editor, note.version, 0);
       for (const changes of edits) commands.add({ type: 'edit-note', changes, continues: false }, nowMs);
       waiting.push(commands.toJSON());
     }

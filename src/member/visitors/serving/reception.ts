@@ -15,7 +15,7 @@ import { VisitorEdits } from '../rights/visitor-edits.ts';
 import { VisitorPhotos } from '../rights/visitor-photos.ts';
 import { VisitorStatus } from '../rights/visitor-status.ts';
 import type { VisitorSocket } from './guarded-socket.ts';
-import { Turns } from './visitor-scheduler.ts';
+import { VisitorScheduler } from './visitor-scheduler.ts';
 import { Visitor, type VisitorHost } from './visitor.ts';
 
 export interface ReceptionOptions {
@@ -55,7 +55,7 @@ export class Reception {
 
   constructor(options: ReceptionOptions) {
     const { clock, events, shared } = options;
-    const turns = new Turns(clock, () => this.#visitors.size >= crowd.visitors);
+    const scheduler = new VisitorScheduler(clock, () => this.#visitors.size >= crowd.visitors);
     this.#options = options;
     this.#host = {
       clock,
@@ -67,7 +67,7 @@ export class Reception {
       edits: new VisitorEdits(options.saveLinks),
       photos: new VisitorPhotos(options.saveLinks),
       searches: new SerialQueue(),
-      ownTurn: () => turns.next(),
+      ownTurn: () => scheduler.next(),
     };
   }
 

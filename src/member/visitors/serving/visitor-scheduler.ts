@@ -6,7 +6,7 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 const roundMs = 50;
 
 /** Schedules visitors' work in time slices, so that it does not delay heartbeats. */
-export class Turns {
+export class VisitorScheduler {
   readonly #clock: LaptopClock;
   readonly #isCrowded: () => boolean;
   readonly #queue = new SerialQueue();

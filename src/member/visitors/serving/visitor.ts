@@ -15,7 +15,7 @@ import type { VisitorSocket } from './guarded-socket.ts';
 export interface VisitorHost extends VisitorParts {
   /** See `VisitorWelcome`. */
   readonly hostKey: string;
-  /** See `Turns`. */
+  /** See `VisitorScheduler`. */
   ownTurn(): Promise<void>;
 }
 

@@ -25,7 +25,7 @@ export interface MajorityRecoveryOptions {
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
   readonly connected: ConnectedPeers;
   readonly absences: Absences;
-  readonly ledNeighbours: Pick<NeighboursWithLeader, 'any'>;
+  readonly neighboursWithLeader: Pick<NeighboursWithLeader, 'any'>;
   readonly directory: MemberDirectory;
 }
 
@@ -67,7 +67,7 @@ export class MajorityRecovery {
 
   /** Returns null if there is a leader, or enough members are connected to elect one. */
   lostMajority(nowMs: number): LostMajority | null {
-    const { network, consensus, directory, absences, ledNeighbours } = this.#options;
+    const { network, consensus, directory, absences, neighboursWithLeader } = this.#options;
     const { configuration } = consensus.status();
     if (this.#hasMajority() || !isMember(configuration, network.self)) {
       this.#lostSinceMs = null;
@@ -75,7 +75,7 @@ export class MajorityRecovery {
     }
     this.#lostSinceMs ??= nowMs;
     const missing = fullMembersOf(configuration).filter((member) => !this.#isHere(member));
-    const led = ledNeighbours.any();
+    const led = neighboursWithLeader.any();
     return {
       sinceMs: this.#lostSinceMs,
       missing: missing.map((member) => ({
@@ -115,7 +115,7 @@ export class MajorityRecovery {
   }
 
   #requireLostMajority(typedName: string): void {
-    const { network, identity, consensus, directory, ledNeighbours } = this.#options;
+    const { network, identity, consensus, directory, neighboursWithLeader } = this.#options;
     const { leader, configuration, lastIndex } = consensus.status();
     const refused = (reason: string): ApiError => new ApiError('refused', `${reason} Nothing was changed.`);
     if (isObserver(configuration, network.self)) {
@@ -128,7 +128,7 @@ export class MajorityRecovery {
       const subject = leader === network.self ? 'This laptop' : directory.nameOf(leader);
       throw refused(`${subject} is the leader, so the cluster has a majority and needs no recovery.`);
     }
-    const led = ledNeighbours.any();
+    const led = neighboursWithLeader.any();
     if (led !== null) {
       throw refused(
         `${directory.nameOf(led)} reaches the leader, so the cluster still works. A recovery would split it.`,
@@ -191,7 +191,7 @@ export class MajorityRecovery {
       clusterId: this.#options.identity.id,
       epoch: this.claim().epoch ?? null,
       facts: this.facts(),
-      hasMajority: this.#hasMajority() || this.#options.ledNeighbours.any() !== null,
+      hasMajority: this.#hasMajority() || this.#options.neighboursWithLeader.any() !== null,
       isKnown: (peer) => this.#isKnown(peer) && !isObserver(configuration, peer),
     });
   }

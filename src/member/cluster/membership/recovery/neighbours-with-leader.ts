@@ -6,7 +6,7 @@ import type { Consensus } from '../../../raft/consensus.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 
-export interface LedNeighboursOptions {
+export interface NeighboursWithLeaderOptions {
   readonly clock: LaptopClock;
   readonly notes: Pick<NotesState, 'featureLevel'>;
   readonly consensus: Pick<Consensus, 'status' | 'slowness'>;
@@ -33,11 +33,11 @@ const checkMs = 100;
  * protocol, so it also covers neighbours running earlier releases.
  */
 export class NeighboursWithLeader {
-  readonly #options: LedNeighboursOptions;
+  readonly #options: NeighboursWithLeaderOptions;
   readonly #answers = new Map<MemberId, LeaderAnswer>();
   #reported: MemberId | null = null;
 
-  constructor(options: LedNeighboursOptions) {
+  constructor(options: NeighboursWithLeaderOptions) {
     this.#options = options;
   }
 
