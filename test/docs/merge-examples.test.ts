@@ -7,7 +7,7 @@ import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence, type EditName } from '../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { finished } from '../../src/notes/state/state-digest.ts';
+import { finish } from '../../src/notes/text/finish.ts';
 import { isVersionHeading } from '../../src/notes/text/second-version.ts';
 import { boHeading, committed, log, sign } from '../merge/apart.ts';
 import { examplesInBlocks, examplesInTables } from './support/merge-page.ts';
@@ -55,7 +55,7 @@ function tagEditIn(deed: string): TagEdit | null {
 
 function retagged(note: StampedNote, tagEdit: TagEdit, editor: string, writer: string): StampedNote {
   const edit = { ...editBy(editor), sequence: mechanicalSequence };
-  const { steps } = finished(planTagEdit(note.text, tagEdit))!;
+  const { steps } = finish(planTagEdit(note.text, tagEdit))!;
   return steps.reduce(
     (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
     note,

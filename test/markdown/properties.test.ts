@@ -4,7 +4,7 @@ import { frontMatterOf } from '../../src/markdown/grammar/front-matter.ts';
 import { linkTitlesIn } from '../../src/markdown/link-titles.ts';
 import { tagsAndLinksOf } from '../../src/markdown/note-contents.ts';
 import { hadTagBefore } from '../../src/markdown/tags/earlier-reading.ts';
-import { finished } from '../../src/notes/state/state-digest.ts';
+import { finish } from '../../src/notes/text/finish.ts';
 import { titleKey } from '../../src/notes/text/tags-and-links.ts';
 
 const note = (yaml: string, text = 'Text'): string => `---\n${yaml}\n---\n${text}`;
@@ -110,7 +110,7 @@ it.each([
   [note('tags: a、work'), false],
   [note('title: a: b\n```', '#work'), false],
 ])('release 0.4 found #work in %j: %s', (text, wasFound) => {
-  expect([tagsOf(text).some((tag) => tag.startsWith('work')), finished(hadTagBefore(text, 'work'))]).toEqual([
+  expect([tagsOf(text).some((tag) => tag.startsWith('work')), finish(hadTagBefore(text, 'work'))]).toEqual([
     true,
     wasFound,
   ]);
@@ -122,5 +122,5 @@ it.each([
   ['tags: work/a plan', true],
   ['tags: work', true],
 ])('a #work link created by 0.4 shows a note with the bare words %j: %s', (yaml, isShown) => {
-  expect(finished(hadTagBefore(note(yaml), 'work'))).toBe(isShown);
+  expect(finish(hadTagBefore(note(yaml), 'work'))).toBe(isShown);
 });

@@ -6,7 +6,7 @@ import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { ShownText } from '../../src/markdown/shown-text.ts';
 import { tagChanges, type TagEdit } from '../../src/markdown/tags/tag-edits.ts';
 import { hasTag } from '../../src/markdown/tags/tag-names.ts';
-import { finished } from '../../src/notes/state/state-digest.ts';
+import { finish } from '../../src/notes/text/finish.ts';
 import { oneSeed } from '../support/seeded-random.ts';
 import { randomLine } from './support/random-notes.ts';
 
@@ -56,7 +56,7 @@ it('adding, moving, renaming and removing tags changes no other shown word', () 
       for (const each of edits) {
         if (each.type === 'move' && !hasTag(tagsAndLinksOf(source).tags, each.tag)) continue;
         const text = Text.of(source.split('\n'));
-        const after = finished(tagChanges(text, each))!.apply(text).toString();
+        const after = finish(tagChanges(text, each))!.apply(text).toString();
         const tags = tagsAndLinksOf(after).tags.map((tag) => `${tag}/`);
         if (each.type === 'remove') expect(tags.filter((tag) => tag.startsWith(`${each.tag}/`))).toEqual([]);
         if (each.type === 'move') expect(tags.some((tag) => tag.startsWith(`${each.to}/`))).toBe(true);

@@ -6,7 +6,7 @@ import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence } from '../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { finished } from '../../src/notes/state/state-digest.ts';
+import { finish } from '../../src/notes/text/finish.ts';
 import { committed, editBy, log, merge } from './apart.ts';
 import { noticeOf, paste, shown, stories, typed, type Action, type Notice } from './typing.ts';
 
@@ -18,7 +18,7 @@ function after(base: string, editor: string, actions: readonly (Action | TagEdit
   return actions.reduce((note, action) => {
     if (typeof action === 'string' || 'paste' in action) return typed(note, editor, [action], writer);
     const edit = { ...editBy(editor), sequence: mechanicalSequence };
-    return finished(planTagEdit(note.text, action))!.steps.reduce(
+    return finish(planTagEdit(note.text, action))!.steps.reduce(
       (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
       note,
     );

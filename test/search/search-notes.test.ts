@@ -10,7 +10,7 @@ import { sieveParts, WordSieve } from '../../src/search/word-sieve.ts';
 import { searchNotes } from '../../src/search/search-notes.ts';
 import { SearchedText } from '../../src/search/searched-text.ts';
 import { excerptAround, searchWords, wordRanges } from '../../src/search/words.ts';
-import { finished } from '../../src/notes/state/state-digest.ts';
+import { finish } from '../../src/notes/text/finish.ts';
 import { randomLine } from '../markdown/support/random-notes.ts';
 
 const filler = 'Nothing of interest here. '.repeat(20);
@@ -22,7 +22,7 @@ function search(query: string, notes: Readonly<Record<string, string>>, limit = 
     title,
     text: Text.of(text.split('\n')),
   }));
-  const found = finished(searchNotes(searchable, queryWithOperators(query), limit, new SearchCache(1_000_000)));
+  const found = finish(searchNotes(searchable, queryWithOperators(query), limit, new SearchCache(1_000_000)));
   return found.map(({ title, text, match }) =>
     match === null ? title : `${title}: ${text.sliceString(...match.place)}`,
   );
@@ -129,7 +129,7 @@ it('the plain-text fast path finds everything that the parser does', () => {
         .split(/\s+/)
         .join(' ')
         .trim();
-      const searched = finished(SearchedText.of(Text.of(source.split('\n'))));
+      const searched = finish(SearchedText.of(Text.of(source.split('\n'))));
       expect(searched.find([shown])).not.toBeNull();
     }),
     { numRuns: 200 },

@@ -27,11 +27,3 @@ export class DigestCapture {
     return hashToHex(hasher.number(this.#parts.length).finish());
   }
 }
-
-/** Runs all steps and returns the result. */
-export function finished<Result>(steps: Generator<void, Result>): Result {
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
-}

@@ -8,6 +8,7 @@ import { derivedId } from '../stamps/lines.ts';
 import type { StampFormat } from '../stamps/stamp-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { Doubt } from '../text/doubts.ts';
+import { finish } from '../text/finish.ts';
 import { applied, noEffect } from './applied.ts';
 import type { Applied } from './applied.ts';
 import { InviteTable } from './invite-table.ts';
@@ -23,7 +24,7 @@ import { Roster } from './roster.ts';
 import { StagedMerges } from './staged-merges.ts';
 import type { MergeCommand } from './staged-merges.ts';
 import { StateCapture } from './state-capture.ts';
-import { DigestCapture, finished } from './state-digest.ts';
+import { DigestCapture } from './state-digest.ts';
 import type { Hashing } from './state-digest.ts';
 import type { Tombstone } from './tombstone.ts';
 import type {
@@ -394,7 +395,7 @@ export class NotesState {
    * everything; use `captureDigest` to do that incrementally.
    */
   digest(): string {
-    return finished(this.captureDigest().steps());
+    return finish(this.captureDigest().steps());
   }
 
   /** Captures the current state to calculate its digest in steps. `apply` can be called between two steps. */

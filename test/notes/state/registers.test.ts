@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ownRegisters } from '../../../src/notes/state/registers.ts';
-import { finished } from '../../../src/notes/state/state-digest.ts';
+import { finish } from '../../../src/notes/text/finish.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { limits } from '../../../src/notes/types.ts';
 import { Machine, noEffect } from '../support/commands.ts';
@@ -50,7 +50,7 @@ describe('registers', () => {
     set(bytes(1));
     const late = machine.captureDigest().steps();
     set(bytes(3));
-    expect(finished(late)).toBe(expected);
+    expect(finish(late)).toBe(expected);
     expect(machine.digest()).toBe(restoreState(machine.capture().chunks()).digest());
   });
 

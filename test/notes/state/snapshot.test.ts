@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { chunkLength } from '../../../src/notes/state/state-capture.ts';
 import { SnapshotError } from '../../../src/notes/encoding/snapshot-error.ts';
 import { stepsBack } from '../../../src/notes/revisions/versions.ts';
-import { finished } from '../../../src/notes/state/state-digest.ts';
+import { finish } from '../../../src/notes/text/finish.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState, StateRestorer } from '../../../src/notes/state/state-restorer.ts';
 import type { ApplyContext, Command } from '../../../src/notes/types.ts';
@@ -258,8 +258,7 @@ describe('the digest', () => {
         const go = (all: boolean): void => {
           for (const capture of [...underWay]) {
             capture.due -= 1;
-            const step =
-              capture.due > 0 && !all ? capture.steps.next() : { done: true, value: finished(capture.steps) };
+            const step = capture.due > 0 && !all ? capture.steps.next() : { done: true, value: finish(capture.steps) };
             if (step.done !== true) continue;
             expect(step.value).toBe(capture.expected);
             underWay.splice(underWay.indexOf(capture), 1);
@@ -291,7 +290,7 @@ describe('the digest', () => {
     const late = machine.captureDigest().steps();
     late.next();
     for (let n = limits.historyLength; n < limits.historyLength + 600; n += 1) edit(n);
-    expect(finished(late)).toBe(expected);
+    expect(finish(late)).toBe(expected);
     expect(machine.digest()).toBe(restoreState(machine.capture().chunks()).digest());
   });
 });

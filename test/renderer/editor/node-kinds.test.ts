@@ -9,7 +9,7 @@ import { bodyParser } from '../../../src/markdown/grammar/note-parser.ts';
 import { nodeKinds, type NodeName } from '../../../src/markdown/node-kinds.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { finished } from '../../../src/notes/state/state-digest.ts';
+import { finish } from '../../../src/notes/text/finish.ts';
 import { isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 
@@ -75,7 +75,7 @@ async function whatWorks(example: string): Promise<string> {
     if (found !== null && found.options.length > 0) works.push(typed);
   }
   const group = new GroupNames([{ name: 'Ana' }]);
-  const { tasks, mentions } = finished(agendaInSteps(text('@Ana'), { name: 'Ana', group }));
+  const { tasks, mentions } = finish(agendaInSteps(text('@Ana'), { name: 'Ana', group }));
   if (mentions.length + tasks.flatMap(({ people }) => people).length > 0) works.push('mention');
   const marked = mentionsWithin(stateAfter('@Ana'), { from: 0, to: text('@Ana').length }, group);
   expect(marked).toHaveLength(works.includes('mention') ? 1 : 0);

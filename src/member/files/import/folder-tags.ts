@@ -1,7 +1,7 @@
 /** Raftpad has no folders, so an import can turn them into nested tags. */
 import { signInWord, tagAt } from '../../../markdown/grammar/tag-spelling.ts';
 import { tagParagraph } from '../../../markdown/tags/tag-edits.ts';
-import { finished } from '../../../notes/state/state-digest.ts';
+import { finish } from '../../../notes/text/finish.ts';
 
 const maxTagLength = 99;
 const letter = String.raw`\p{L}\p{N}_\p{Extended_Pictographic}`;
@@ -24,6 +24,6 @@ export function tagNameOf(path: string): string {
 
 export function withFolderTag(text: string, tag: string): string {
   if (tag === '') return text;
-  const { from, insert } = finished(tagParagraph(text, tag));
+  const { from, insert } = finish(tagParagraph(text, tag));
   return text.slice(0, from) + insert + text.slice(from);
 }
