@@ -56,7 +56,7 @@ it.each<[string, string, string[]]>([
   expect(mentions.map(({ from, to, name }) => `${text.slice(from, to)}: ${name}`)).toEqual(expected);
 });
 
-it('signatures and name words survive a rename', () => {
+it('after a rename, a former name still resolves to its owner, and its words are still recognised', () => {
   const renamed = groupOf("Annie < Ana Núñez-O'Hara < Bo, Bo, Dee’s Mac");
   expect(["Ana Núñez-O'Hara", 'Bo', 'Eve'].map((name) => renamed.presentName(name))).toEqual(['Annie', 'Bo', 'Eve']);
   expect(['Annie’s', 'Nunez', 'O’Hara', 'Dee', 'Anni'].filter((word) => !renamed.hasWord(word))).toEqual(['Anni']);
@@ -100,7 +100,7 @@ it("a task's ID survives ticking, comments and other edits, and differs between 
   expect(idsOf('Today\n\n- [x] Call\n- [ ] {==Call==}{>>Who?<<}')).toEqual(ids);
 });
 
-it("a mention's line keeps its spaces but drops its comments", () => {
+it('the excerpt for a mention omits comments but keeps the spaces around them', () => {
   expect(agendaOf('First\nAsk {==her==}{>>Why @Bo?<<} and @Ana today\nLast').mentions).toMatchObject([
     { text: 'Ask her and @Ana today' },
   ]);
@@ -119,7 +119,7 @@ it.each<[string, string[] | undefined]>([
   ['Ask @Bo', undefined],
   ['Meet @ ', undefined],
   ['ana@b', undefined],
-])('%j suggests %j', (typed, names) => {
+])('typing %j suggests the names %j', (typed, names) => {
   expect(suggestMentions(typed, ['Ana Lee', 'Bo', '陈明'])?.names).toEqual(names);
 });
 

@@ -42,7 +42,7 @@ it('a link works after many unclosed brackets', () => {
 it.each([
   ['a definition', `[a]: https://a.org/${'a'.repeat(50_000)}\n\n`, '[a]\n\n'],
   ['a heading', `# a${'-'.repeat(50_000)}\n\n`, '[[#a]]\n\n'],
-])('thousands of links do not repeat the long URL of %s without limit', (_, target, link) => {
+])('the exported HTML stays bounded when thousands of links refer to %s with a very long URL', (_, target, link) => {
   const note = ParsedNote.of(target + link.repeat(2_000));
   const places = placesOf(note);
   const html = noteHtml(note, { ...standaloneHtml, linkToNote: () => findPlace(places, 'a')?.anchor ?? null });

@@ -107,7 +107,7 @@ it.each([
   expect(place && text.slice(place.from, place.to)).toBe(target);
 });
 
-it('a column has room for its longest shown word, and a row with more cells adds columns', () => {
+it('a table column fits its longest visible word, and a row with extra cells adds columns', () => {
   const note = ParsedNote.of('| a | b |\n|-|:-:|\n| 1201.50 | [c](https://example.org/long) | d |');
   const columns = columnsOf(note.tree.topNode.firstChild!.firstChild!, note);
   expect(columns.map(({ least, alignment }) => `${least} ${alignment}`)).toEqual(['5 start', '2 center', '2 start']);

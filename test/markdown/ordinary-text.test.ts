@@ -67,7 +67,7 @@ describe('HTML in a note', () => {
   });
 });
 
-describe('Details', () => {
+describe('<details> blocks', () => {
   const costs = '<details><summary>Costs</summary><p>Tent</p></details>';
 
   it.each([
@@ -88,19 +88,19 @@ describe('Details', () => {
     expect(htmlOf(text)).toBe(html);
   });
 
-  it('work in a cell', () => {
+  it('work inside a table cell', () => {
     const html = htmlOf('| a |\n|-|\n| <details><summary>Costs</summary> Tent </details> |');
     expect(html).toContain('<td><details><summary>Costs</summary>Tent</details></td>');
   });
 
-  it('show their text without the tags in the editor, and are open on the clipboard', () => {
+  it('hide their tags in the editor, and are expanded when copied as HTML', () => {
     const text = '<details><summary><b>Costs</b></summary>Tent</details>';
     expect(editorText(text)).toBe('Costs\nTent');
     expect(clipboardHtml(text)).toContain('<details open>');
   });
 });
 
-describe('An indented fence', () => {
+describe('An indented code fence', () => {
   it.each([
     ['  ```\n  if a:\n      b\n c\n  ```', 'if a:\n    b\nc'],
     ['   ~~~\n   a\n\n    b\n~~~', 'a\n\n b'],

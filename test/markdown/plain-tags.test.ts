@@ -11,7 +11,7 @@ it.each([
   ['tags: ["trip"]', false],
   ['tags: trip\n  food', false],
   ['"tags": trip', false],
-])('%j can do without the YAML parser: %s', (properties, isPlain) => {
+])('the tags in %j can be read without the YAML parser: %s', (properties, isPlain) => {
   expect(hasOnlyPlainTags(`---\n${properties}\n`)).toBe(isPlain);
 });
 

@@ -58,11 +58,11 @@ it.each([
   ['\nAgenda: boats\n', undefined],
   ['A heading', undefined],
   ['tags: a\n\nThe closing line is missing.\n', undefined],
-])('%j between two lines of dashes is %s as properties', (yaml, syntax) => {
+])('the front matter %j is classified as %s', (yaml, syntax) => {
   expect(frontMatterOf(note(yaml))?.syntax).toBe(syntax);
 });
 
-it('a page shows broken properties as plain lines, and never as a heading', () => {
+it('an exported page shows malformed properties as plain lines, never as a heading', () => {
   expect(markdownToHtml(note('title: Q1: <plans>\nby: Ana'))).toBe(
     '<p>title: Q1: &lt;plans&gt;<br>\nby: Ana</p>\n<p>Text</p>\n',
   );
@@ -121,6 +121,6 @@ it.each([
   ['tags: plan work', false],
   ['tags: work/a plan', true],
   ['tags: work', true],
-])('a #work link created by 0.4 shows a note with the bare words %j: %s', (yaml, isShown) => {
+])('a #work link created by 0.4 shares a note with the unquoted tags %j: %s', (yaml, isShown) => {
   expect(finish(hadTagBefore(note(yaml), 'work'))).toBe(isShown);
 });

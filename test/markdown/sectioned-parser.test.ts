@@ -76,7 +76,7 @@ it('code at the start of a text becomes a paragraph when its indentation is dele
   expect(nodesOf(sectioned.parse(text.slice(2), fragments))).toEqual(nodesOf(whole.parse(text.slice(2))));
 });
 
-it('a quote continues below a reused footnote that has a blank line', () => {
+it('incremental parsing continues a block quote after a reused footnote that contains a blank line', () => {
   const text = `> - a\n>   [^1]: ${'b '.repeat(70)}\n>  \n>   c\n>\n>   d`;
   const change = { fromA: text.length, toA: text.length, fromB: text.length, toB: text.length + 1 };
   const fragments = TreeFragment.applyChanges(TreeFragment.addTree(sectioned.parse(text)), [change]);
@@ -99,7 +99,7 @@ it('a parse that stops early reuses its last section too, and a later parse comp
   expect(nodesOf(sectioned.parse(text, TreeFragment.addTree(after, [], true)))).toEqual(nodesOf(whole.parse(text)));
 });
 
-it('a change in a long text leaves the other sections as they are', () => {
+it('reparsing a long text after a change reuses the unaffected sections', () => {
   const text = 'A paragraph of a long note.\n\n'.repeat(1_000);
   const before = sectioned.parse(text);
   const at = text.length / 2;

@@ -13,7 +13,7 @@ const properties = (tags: string): string => `---\ntags: ${tags}\n---\nText`;
 it.each([
   ...['#|work', 'a\n#wo|rk b', '#a #Work|', '#work-|', '#work/|', '#work/plan|', '**#work|**', '计划#work|'],
   ...['work|', '[a, wo|rk]', '[work |]', 'work pl|', '\n  - work|'].map(properties),
-])('the cursor may still change the tag in %j', (marked) => {
+])('the tag in %j counts as still being typed', (marked) => {
   expect(isAtWork(marked)).toBe(true);
 });
 

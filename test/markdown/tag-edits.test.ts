@@ -23,7 +23,7 @@ it.each([
   [`#{==trip==}${comment}/spain`, `#{==travel==}${comment}/spain`],
   ['#trip #travel #food', '#travel #food'],
   ['- [ ] Pack #trip\n- [ ] Book #travel', '- [ ] Pack #travel\n- [ ] Book #travel'],
-])('a rename turns %j into %j', (before, after) => {
+])('renaming a tag turns %j into %j', (before, after) => {
   expect(edited(before, { type: 'rename', tag: 'trip', to: 'travel' })).toBe(after ?? before);
 });
 
@@ -34,7 +34,7 @@ it.each([
   ['tag: roadtrip, trip', 'tag: roadtrip, travel'],
   ['tags: #food #trip', 'tags: #food #travel'],
   ['tags: [trip, travel]', 'tags: [travel]'],
-])('a rename turns the properties %j into %j', (before, after) => {
+])('renaming a tag turns the properties %j into %j', (before, after) => {
   expect(edited(withProperties(before), { type: 'rename', tag: 'trip', to: 'travel' })).toBe(withProperties(after));
 });
 
@@ -44,7 +44,7 @@ it('a rename can change case, nest a tag under itself, and preserve a tag that f
   expect(edited('#旅行#计划', { type: 'rename', tag: '旅行', to: 'trip' })).toBe('#trip #计划');
 });
 
-it('a move skips a note that someone has already moved elsewhere, and is idempotent', () => {
+it('moving a note to another tag is idempotent, and is skipped if someone has already moved it elsewhere', () => {
   expect(edited('#travel', { type: 'move', tag: 'trip', to: 'home' })).toBeUndefined();
   expect(edited('#home', { type: 'move', tag: 'trip', to: 'home' })).toBe('#home');
 });
@@ -74,7 +74,7 @@ it.each([
   ['Our #trip begins. A long #trip. 下次#trip 带上', 'Our trip begins. A long trip. 下次trip 带上'],
   [`{==#trip==}${comment}`, `{==trip==}${comment}`],
   ['`#trip` #trips', '`#trip` #trips'],
-])('a removal turns %j into %j', (before, after) => {
+])('removing a tag turns %j into %j', (before, after) => {
   expect(edited(before, { type: 'remove', tag: 'trip' })).toBe(after);
 });
 
@@ -90,7 +90,7 @@ it.each([
   ['tags: trip, New York, food', 'tags: New York, food'],
   ['tags: [trip, New York]', 'tags: [New York]'],
   ['tags: 旅行、trip、美食', 'tags: 旅行、美食'],
-])('a removal turns the properties %j into %j', (before, after) => {
+])('removing a tag turns the properties %j into %j', (before, after) => {
   expect(edited(withProperties(before), { type: 'remove', tag: 'trip' })).toBe(withProperties(after));
 });
 
@@ -113,7 +113,7 @@ it.each([
   ['#trip #home/garden', 'home', '#home/garden'],
   ['#trip #trip/spain/food', 'trip/spain', '#trip/spain/food'],
   [withProperties('tags: [a, trip]'), 'trip/spain', withProperties('tags: [a, trip/spain]')],
-])('a move of %j to %s gives %j', (before, to, after) => {
+])('moving the note %j to the tag %s produces %j', (before, to, after) => {
   expect(edited(before, { type: 'move', tag: 'trip', to })).toBe(after);
 });
 
@@ -122,7 +122,7 @@ it.each([
   ['Go #news', 'Go #news'],
   ['Go #n-ew', 'Go #n-ew'],
   ['Go', 'Go'],
-])('a late tag change turns %j into %j', (present, after) => {
+])('a tag change computed for an older text turns %j into %j', (present, after) => {
   const earlier = textOf('Go #new');
   const splices = lateSplices(ChangeSet.of({ from: 4, to: 7, insert: 'old' }, 7), earlier, textOf(present));
   expect(ChangeSet.of(splices, present.length).apply(textOf(present)).toString()).toBe(after);

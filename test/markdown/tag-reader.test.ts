@@ -30,7 +30,7 @@ const piece = fc.constantFrom(
   ...['%%', '<!--', '-->', '---\n', 'tags: c\n', '|', '\n-|-\n', '[^1]: ', '[x]: ', '{==', '==}'],
 );
 
-it('a reader that parses only the changed sections finds the same tags as the index of all notes', () => {
+it('the incremental tag reader finds the same tags as a full parse', () => {
   const edits = fc.array(fc.tuple(fc.nat(), fc.nat(2), fc.array(piece, { maxLength: 2 })), {
     minLength: 12,
     maxLength: 12,

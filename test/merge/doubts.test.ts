@@ -20,7 +20,7 @@ describe('a merge stores a warning', () => {
       ['Invoice to Okafor with 20 % off', 'Invoice to Okafor', 'Invoice to Meier with 20 % off'],
     ],
     [
-      'only for that sentence of a paragraph',
+      'for just the affected sentence of a paragraph',
       ['Go at nine. The hut costs 80. Bring tea.', ['{nine>ten}', '{hut>inn}'], ['{80>95}', '{tea>soup}']],
       ['The inn costs 95.', 'The inn costs 80.', 'The hut costs 95.'],
     ],
@@ -35,12 +35,12 @@ describe('a merge stores a warning', () => {
       ['Invoice to Meyer by mail', 'Invoice to Meyer by post', 'Invoice to Meier by mail'],
     ],
     [
-      'for a tick of a task that has grown by another task',
+      'for a ticked task that the other side extended',
       ['- [ ] Buy milk', ['[{ >x}'], ['milk{> and eggs}']],
       ['- [x] Buy milk and eggs', '- [x] Buy milk', '- [ ] Buy milk and eggs'],
     ],
     [
-      'for a line under another heading',
+      'for a line that ends up under a different heading',
       ['# Food\n- rice\n# Gear\n- tent\n', ['{# Gear\n- tent\n>}'], ['tent{>\n- stove}']],
       ['- stove', null, '- stove'],
     ],
@@ -59,10 +59,10 @@ describe('a merge stores a warning', () => {
 });
 
 it.each<[string, Example]>([
-  ['a mended typing error', ['Teh hut costs 80.', ['{Teh>The}'], ['{80>95}']]],
-  ['a tick and a detail', ['- [ ] Book the bus', ['[{ >x}'], ['bus{> for 14}']]],
-  ['two more names', ['Coming: Ana, Bo and Dee', ['Ana{>, Eva}'], ['Bo{>, Finn}']]],
-  ['an equal item', ['- tea\n', ['tea{>\n- milk}'], ['tea{>\n- milk}']]],
+  ['a corrected typo', ['Teh hut costs 80.', ['{Teh>The}'], ['{80>95}']]],
+  ['a ticked task that gained a detail', ['- [ ] Book the bus', ['[{ >x}'], ['bus{> for 14}']]],
+  ['two names added to a list', ['Coming: Ana, Bo and Dee', ['Ana{>, Eva}'], ['Bo{>, Finn}']]],
+  ['an identical new item', ['- tea\n', ['tea{>\n- milk}'], ['tea{>\n- milk}']]],
   ['a changed item that the other side has deleted', ['- Pay 12\n- Pack\n', ['{- Pay 12\n>}'], ['{12>15}']]],
 ])('a merge stores no warning for %s', (_name, example) => {
   expect(merged(example).doubts).toEqual([]);
@@ -83,7 +83,7 @@ describe('near-duplicate text', () => {
     ['a short sentence', 'Bring warm clothes.', 'Please bring warm clothes!'],
     ['five words', 'The meeting starts at nine.', 'The meeting starts at ten.'],
     ['a short Chinese sentence', '记得带伞。', '记得带雨伞。'],
-    ['spaces and case', '- 2 kg apples', '- 2kg Apples'],
+    ['differences in spacing and case', '- 2 kg apples', '- 2kg Apples'],
     ['two sentences', `${bus} Bring warm clothes.`, `${sameBus} Please bring warm clothes.`],
     ['a hard-wrapped sentence', bus, bus.replace(' north', '\nnorth')],
     ['Chinese spaces and punctuation', '我们用Python写脚本,然后测试.', '我们用 Python 写脚本，然后测试。'],
@@ -91,7 +91,7 @@ describe('near-duplicate text', () => {
     ['a Chinese rewording', '请大家周五之前提交报告。', '请大家在周五前提交报告。'],
     ['a task', '- [ ] Book a bus for Friday', '- [ ] Book the bus for Friday morning'],
     ['a section', '## Gear\n- tent\n- stove\n- two mats\n- long rope', '## Gear\n- tent\n- gas stove\n- two mats\n- long rope'],
-  ])('produces a single choice for %s', (_name, ana, bo) => {
+  ])('produces a single warning for %s', (_name, ana, bo) => {
     expect(cardsOf(bothAdd(ana, bo))).toEqual([['repeated', ana, bo]]);
   });
 
@@ -100,9 +100,9 @@ describe('near-duplicate text', () => {
     ['tasks', '- [ ] Send the signed invoice to Meier by post', '- [ ] Send the signed invoice to Okafor by post'],
     ['Chinese tasks', '- [ ] 把这个月的发票寄给王丽', '- [ ] 把这个月的发票寄给李明'],
     ['rows', '| Ana | bus ticket to Porto | 3 |', '| Bo | bus ticket to Porto | 3 |'],
-    ['equal expenses', '- bus ticket to Porto 3', '- bus ticket to Porto 3'],
-    ['items with letters', '- Clean the room A', '- Clean the room B'],
-    ['two directions', '- Train from Porto to Lisbon', '- Train from Lisbon to Porto'],
+    ['identical expenses', '- bus ticket to Porto 3', '- bus ticket to Porto 3'],
+    ['lettered items', '- Clean the room A', '- Clean the room B'],
+    ['outward and return journeys', '- Train from Porto to Lisbon', '- Train from Lisbon to Porto'],
     ['short sentences', 'Ana brings the tent.', 'Bo brings the tent.'],
     ['days', '## Monday\n- feed the cats\n- water the plants', '## Friday\n- feed the cats\n- water the plants'],
     ['forms', '## Visit\nPlace: main office\nName: Meier\nPaid: no', '## Visit\nPlace: main office\nName: Okafor\nPaid: no'],
@@ -115,12 +115,12 @@ describe('near-duplicate text', () => {
     expect(cardsOf([bus, ['{nine>six}'], ['{nine>two}']])).toEqual([]);
   });
 
-  it('is flagged at the later of two distant copies', () => {
+  it('is flagged at the second copy if the two are far apart', () => {
     const base = `Top\n\n${'Other words. '.repeat(30)}\n\nEnd`;
     expect(cardsOf([base, [`Top{>\n\n${bus}}`], [`End{>\n\n${sameBus}}`]])).toEqual([['repeated', null, sameBus]]);
   });
 
-  it('in one paragraph is not merged by position, and each choice keeps the words between the copies', () => {
+  it('within one paragraph is not merged by position, and choosing either copy keeps the words between them', () => {
     const base = 'We go. It is far. Bring tea.';
     const [ana, bo] = [[`go. {>${bus} }`], [`tea.{> ${sameBus}}`]];
     const byPosition = (changes: Change[]): unknown =>
@@ -142,10 +142,10 @@ describe('a merge warning says what happened', () => {
     ['once for a deleted block', [base, [`{${gear}>}`], ['{1>4}', '{2>5}', 'rope{>\n- axe}', '{3>6}']], [['deleted', null, '- tent 4\n- axe\n- mats 5\n- stove 6']]],
     ['for each of two deleted blocks', ['# A\n# B\n- x 1\n# C\n# D\n- y 2', ['{# B\n- x 1\n>}', '{\n# D\n- y 2>}'], ['{1>3}', '{2>4}']], [['deleted', null, '- x 3'], ['deleted', null, '- y 4']]],
     ['for all new lines of a deleted section', [base, ['rope{>\n- axe\n- saw}'], [`{${gear}>}`]], [['displaced', '- axe\n- saw', null]]],
-    ['if the next heading has taken the line of a deleted one', ['# Party\n- cake 1\n# Tasks', ['{Party>Tasks}', '{\n- cake 1>}', '{\n# Tasks>}'], ['{1>2}']], [['deleted', null, '- cake 2']]],
+    ['if a deleted heading was overwritten with the next one', ['# Party\n- cake 1\n# Tasks', ['{Party>Tasks}', '{\n- cake 1>}', '{\n# Tasks>}'], ['{1>2}']], [['deleted', null, '- cake 2']]],
     ['in code', ['```\na = 1\nb = 2\n```', ['{1>5}'], ['{2>6}']], [['code', 'a = 5', 'a = 1']]],
-    ['in two new programs with one long line', ['Top', ['Top{>\n```\ndef f(a, b, c, d, e, g):\n  one\n```}'], ['Top{>\n~~~\ndef f(a, b, c, d, e, g):\n  two\n~~~}']], [['code', 'def f(a, b, c, d, e, g):', null]]],
-    ['to a label', ['See\n[map]', ['See{>\n[map]: a.org/x}'], ['[map]{>\n[map]: b.org/y}']], [['label', null, '[map]: b.org/y']]],
+    ['in two new code blocks that share a long line', ['Top', ['Top{>\n```\ndef f(a, b, c, d, e, g):\n  one\n```}'], ['Top{>\n~~~\ndef f(a, b, c, d, e, g):\n  two\n~~~}']], [['code', 'def f(a, b, c, d, e, g):', null]]],
+    ['to a link label that is defined twice', ['See\n[map]', ['See{>\n[map]: a.org/x}'], ['[map]{>\n[map]: b.org/y}']], [['label', null, '[map]: b.org/y']]],
   ])('%s', (_name, example, cards) => {
     expect(cardsOf(example)).toEqual(cards);
   });

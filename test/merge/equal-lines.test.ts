@@ -10,26 +10,26 @@ function bothAdd(name: string, base: string, added: string, times: 1 | 2): Story
 
 // prettier-ignore
 stories('identical new lines', [
-  ...bothAdd('an item counts once', '- tea', '\n- milk', 1),
-  ...bothAdd('a numbered item counts once', '1. tea', '\n2. milk', 1),
-  ...bothAdd('a Chinese item that begins with a numeral counts once', '- 茶', '\n- 三明治', 1),
-  ...bothAdd('a heading with a date counts once', 'Log', '\n## 2026-03-14', 1),
-  ...bothAdd('an expense counts twice', '- stamps 5', '\n- bus ticket 3 EUR', 2),
-  ...bothAdd('a row with an amount counts twice', '| bread | 4 |', '\n| bus | 3 |', 2),
-  ...bothAdd('a task with an amount counts twice', '- [ ] Shop', '\n- [ ] Pay Eva 30', 2),
-  ...bothAdd('a plain line with a time counts twice', 'Calls', '\n14:30 Meier', 2),
-  ...bothAdd('an amount in words counts twice', '- tea', '\n- two coffees', 2),
-  ...bothAdd('a Chinese amount counts twice', '- 午饭', '\n- 打车三十元', 2),
-  ...bothAdd('two expenses count twice', '- stamps 5', '\n- bus 3\n- tea 2', 2),
-  ['a filled form with an amount counts twice', 'Log', [paste('g{>\n## Taxi\nFare: 30}')], [paste('g{>\n## Taxi\nFare: 30}')], 'Log\n## Taxi\nFare: 30\n## Taxi\nFare: 30', 'silent'],
-  ['a list counts by line', '- tea', [paste('a{>\n- milk\n- bus 3}')], [paste('a{>\n- milk\n- bus 3}')], '- tea\n- milk\n- bus 3\n- bus 3', 'doubt'],
-  ['an expense counts twice at different places', '- tea 1\n- jam 2', [paste('1{>\n- bus 3}')], [paste('2{>\n- bus 3}')], '- tea 1\n- bus 3\n- jam 2\n- bus 3', 'silent'],
-  ['an empty item gets one item', '- ', ['- {>milk}'], ['- {>milk}'], '- milk', 'doubt'],
-  ['an empty item gets two expenses', '- ', ['- {>bus 3}'], [paste('- {>bus 3}')], '- bus 3\n- bus 3', 'doubt'],
-  ['an empty row gets two expenses', '| | |', [paste('|{ | > bus | 3 }')], [paste('|{ | > bus | 3 }')], '| bus | 3 |\n| bus | 3 |', 'doubt'],
-  ['both stay under different headings', '# Mon\n# Tue', [paste('Mon{>\n- feed}')], [paste('Tue{>\n- feed}')], '# Mon\n- feed\n# Tue\n- feed', 'silent'],
-  ['a corrected amount counts once', 'Hall 800\nEnd', ['{800>700}'], ['{800>700}'], 'Hall 700\nEnd', 'silent'],
-  ['also if both write its line anew', 'Catering 800\nEnd', ['{Catering 800\n>}', paste('{>Catering 700\n}End')], ['{Catering 800\n>}', paste('{>Catering 700\n}End')], 'Catering 700\nEnd', 'doubt'],
+  ...bothAdd('a list item is deduplicated', '- tea', '\n- milk', 1),
+  ...bothAdd('a numbered item is deduplicated', '1. tea', '\n2. milk', 1),
+  ...bothAdd('a Chinese item that begins with a numeral is deduplicated', '- 茶', '\n- 三明治', 1),
+  ...bothAdd('a heading with a date is deduplicated', 'Log', '\n## 2026-03-14', 1),
+  ...bothAdd('an expense is kept twice', '- stamps 5', '\n- bus ticket 3 EUR', 2),
+  ...bothAdd('a row with an amount is kept twice', '| bread | 4 |', '\n| bus | 3 |', 2),
+  ...bothAdd('a task with an amount is kept twice', '- [ ] Shop', '\n- [ ] Pay Eva 30', 2),
+  ...bothAdd('a plain line with a time is kept twice', 'Calls', '\n14:30 Meier', 2),
+  ...bothAdd('an amount in words is kept twice', '- tea', '\n- two coffees', 2),
+  ...bothAdd('a Chinese amount is kept twice', '- 午饭', '\n- 打车三十元', 2),
+  ...bothAdd('two expenses are each kept twice', '- stamps 5', '\n- bus 3\n- tea 2', 2),
+  ['a completed form with an amount is kept twice', 'Log', [paste('g{>\n## Taxi\nFare: 30}')], [paste('g{>\n## Taxi\nFare: 30}')], 'Log\n## Taxi\nFare: 30\n## Taxi\nFare: 30', 'silent'],
+  ['a list is deduplicated line by line', '- tea', [paste('a{>\n- milk\n- bus 3}')], [paste('a{>\n- milk\n- bus 3}')], '- tea\n- milk\n- bus 3\n- bus 3', 'doubt'],
+  ['an expense added in different places is kept twice', '- tea 1\n- jam 2', [paste('1{>\n- bus 3}')], [paste('2{>\n- bus 3}')], '- tea 1\n- bus 3\n- jam 2\n- bus 3', 'silent'],
+  ['the same word typed into an empty item is deduplicated', '- ', ['- {>milk}'], ['- {>milk}'], '- milk', 'doubt'],
+  ['the same expense typed into an empty item is kept twice', '- ', ['- {>bus 3}'], [paste('- {>bus 3}')], '- bus 3\n- bus 3', 'doubt'],
+  ['the same expense pasted into an empty row is kept twice', '| | |', [paste('|{ | > bus | 3 }')], [paste('|{ | > bus | 3 }')], '| bus | 3 |\n| bus | 3 |', 'doubt'],
+  ['both copies are kept if they are under different headings', '# Mon\n# Tue', [paste('Mon{>\n- feed}')], [paste('Tue{>\n- feed}')], '# Mon\n- feed\n# Tue\n- feed', 'silent'],
+  ['the same correction to an amount is applied once', 'Hall 800\nEnd', ['{800>700}'], ['{800>700}'], 'Hall 700\nEnd', 'silent'],
+  ['the same correction is applied once even if both sides rewrite the line', 'Catering 800\nEnd', ['{Catering 800\n>}', paste('{>Catering 700\n}End')], ['{Catering 800\n>}', paste('{>Catering 700\n}End')], 'Catering 700\nEnd', 'doubt'],
 ]);
 
 /** Both people paste a form at the end, and fill it in. */
@@ -43,10 +43,10 @@ const visit = '\n\n## Visit\nPlace: office\nName: ?\nPaid: no';
 const steps = '\n- [ ] Keys\n- [ ] Badge\n- [ ] Laptop';
 
 // prettier-ignore
-stories('new blocks that differ stay whole', [
+stories('similar new blocks are not interleaved', [
   form('a section', visit, ['?', 'Meier'], ['?', 'Okafor']),
   form('different fields', visit, ['?', 'Meier'], ['no', 'yes']),
-  form('a form that one leaves empty', visit, ['Name: ?', 'Name: Meier'], ['?', '']),
+  form('a form that one person leaves empty', visit, ['Name: ?', 'Name: Meier'], ['?', '']),
   form('a section with empty lines', visit.replaceAll('e\n', 'e\n\n'), ['?', 'Meier'], ['?', 'Okafor']),
   form('a Chinese form', '\n\n## 拜访\n地点：办公室\n姓名：？\n已付：否', ['？', '王丽'], ['？', '李明']),
   form('a table', '\n\n| what | value |\n| - | - |\n| Place | office |\n| Name | ? |', ['?', 'Meier'], ['?', 'Okafor']),
@@ -55,7 +55,7 @@ stories('new blocks that differ stay whole', [
   form('a list of fields', '\n- Place: office\n- Name: ?', ['?', 'Meier'], ['?', 'Okafor'], 'doubt'),
   form('a checklist', steps, ['[ ] Keys', '[x] Keys'], ['[ ] Badge', '[x] Badge'], 'doubt'),
   ['typed sections', 'Log', ['g{>\n## Call\nby phone\nMeier}'], ['g{>\n## Call\nby phone\nOkafor}'], inAnyOrder('Log', '\n## Call\nby phone\nMeier', '\n## Call\nby phone\nOkafor'), 'silent'],
-  ['lines below an equal paste', 'Log', [paste('g{>\n## Call\nby phone}'), 'phone{>\nMeier}'], [paste('g{>\n## Call\nby phone}'), 'phone{>\nOkafor}'], inAnyOrder('Log', '\n## Call\nby phone\nMeier', '\n## Call\nby phone\nOkafor'), 'silent'],
+  ['lines typed below identical pasted text', 'Log', [paste('g{>\n## Call\nby phone}'), 'phone{>\nMeier}'], [paste('g{>\n## Call\nby phone}'), 'phone{>\nOkafor}'], inAnyOrder('Log', '\n## Call\nby phone\nMeier', '\n## Call\nby phone\nOkafor'), 'silent'],
 ]);
 
 const food = '## Food\n- tea\n- bread\n\n';
@@ -67,8 +67,8 @@ const restore = (text: string): Action => paste(`{>${text}}##`);
 stories('text that two people paste appears once', [
   ['a paragraph, on both sides of an empty line', 'One.\n\nThree.', [paste('One.{>\n\nTwo.}')], [paste('{>Two.\n\n}Three')], 'One.\n\nTwo.\n\nThree.', 'doubt'],
   ['an overwritten note', 'x', [paste(`{x>${minutes}}`)], ['{x>}', paste(`{>${minutes}}`)], minutes, 'doubt'],
-  ['a section in which one types on', '## End', [restore(food)], [restore(food), 'tea{> and milk}'], `${food.replace('tea', 'tea and milk')}## End`, 'doubt'],
-  ['a section, at different places', '## A\n## B', [paste(`{>${food}}## A`)], [paste(`{>${food}}## B`)], [`${food}## A\n## B`, `## A\n${food}## B`], 'doubt'],
+  ['a section that one person then edits', '## End', [restore(food)], [restore(food), 'tea{> and milk}'], `${food.replace('tea', 'tea and milk')}## End`, 'doubt'],
+  ['a section pasted in different places', '## A\n## B', [paste(`{>${food}}## A`)], [paste(`{>${food}}## B`)], [`${food}## A\n## B`, `## A\n${food}## B`], 'doubt'],
 ]);
 
 // prettier-ignore

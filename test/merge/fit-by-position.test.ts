@@ -27,14 +27,14 @@ it.each<[string, string, Change, Change, Closeness | 'never']>([
   ['a replaced name in one sentence', 'Bo pays ten', ['', 'Eva', 'Bo'], ['ten', ' for lunch'], 'never'],
   ['a replaced digit in one sentence', 'Pay 120 to Bo', ['12', '5', '0'], ['Bo', ' today'], 'never'],
   ['marks in one sentence', 'one two three', ['', '`'], ['two', '{>>Why?<<}'], 'never'],
-  ['a tick and more words', '- [ ] Buy milk. Soon', ['[', 'x', ' '], ['Soon', ' or never'], 'never'],
-  ['equal items', '- tea\n- rice\n- salt', ['tea', '\n- milk'], ['salt', '\n- milk'], 'never'],
+  ['ticking a task and adding words', '- [ ] Buy milk. Soon', ['[', 'x', ' '], ['Soon', ' or never'], 'never'],
+  ['identical items', '- tea\n- rice\n- salt', ['tea', '\n- milk'], ['salt', '\n- milk'], 'never'],
 ])('%s', (_name, base, theirs, own, needed) => {
   expect(neededCloseness(base, theirs, own)).toBe(needed);
   expect(neededCloseness(base, own, theirs)).toBe(needed);
 });
 
-it("does not continue typing in front of a colleague's new line, even at the same position", () => {
+it('continued typing is not merged by position if a colleague inserted a whole line at the same place', () => {
   const base = Text.of(['Tent', '']);
   const insertion = (insert: string): ChangeSet => ChangeSet.of({ from: base.length, insert }, base.length, '\n');
   const own = { changes: insertion('Soap'), continues: true };

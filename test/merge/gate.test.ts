@@ -71,19 +71,19 @@ describe('a passage becomes a conflict if a rule', () => {
     ['drops a Chinese character', 'Top\n可以去', [top], ['{>不}可'], writes('不', ''), `Trip\n可以去\n${quote('Bo', '不可以去')}`],
     ['drops a word that the other side added elsewhere', 'Do go\nDo stay', ['{>not }stay'], ['{>not }go'], writes('not ', ''), `Do go\n${quote('Bo', 'Do not go')}\nDo not stay`],
     ['drops a line that nobody touched', 'Top\n- tea\nEnd', [top], ['End{>.}'], drops('- tea'), `Trip\n\n${quote('Eva', '- tea')}\nEnd.`],
-    ['drops a new line that also stands elsewhere', 'Top\n# A\n# B\n- tea', [top], ['A{>\n- tea}'], drops('- tea'), `Trip\n# A\n\n${quote('Bo', '- tea')}\n# B\n- tea`],
-    ['takes “room 1” for the beginning of “room 12”', '- hall', ['hall{>\n- room 12}'], ['{>- room 1\n}'], drops('- room 1'), `\n${quote('Bo', '- room 1')}\n- hall\n- room 12`],
-    ['glues two words', 'Ana cooks. Go', ['{Ana>Eva}'], ['Go{> on}'], writes('Go on', 'Goon'), `Ana cooks. Go on\n${quote('Ana', 'Eva cooks. Go')}`],
-    ['harms a second version', 'At nine', ['{nine>ten}'], ['{nine>six sharp}'], writes(' sharp', ''), `At ten\n${quote('Bo', 'At six')}\n${quote('Bo', 'At six sharp')}`],
-    ['harms a property', '---\nby: Ana\n---\nTop', [top], ['Ana{>, Bo}'], writes(', Bo', ''), `---\nby: Ana\n---\n\n${quote('Bo', 'by: Ana, Bo')}\nTrip`],
-    ['harms a line whose tag is removed, which stays away', '- idea #work', ['{ #work>}'], ['{>good }idea'], writes('good ', ''), `- idea\n${quote('Bo', '- good idea work')}`],
+    ['drops a new line that also appears elsewhere', 'Top\n# A\n# B\n- tea', [top], ['A{>\n- tea}'], drops('- tea'), `Trip\n# A\n\n${quote('Bo', '- tea')}\n# B\n- tea`],
+    ['mistakes “room 1” for a prefix of “room 12”', '- hall', ['hall{>\n- room 12}'], ['{>- room 1\n}'], drops('- room 1'), `\n${quote('Bo', '- room 1')}\n- hall\n- room 12`],
+    ['runs two words together', 'Ana cooks. Go', ['{Ana>Eva}'], ['Go{> on}'], writes('Go on', 'Goon'), `Ana cooks. Go on\n${quote('Ana', 'Eva cooks. Go')}`],
+    ["damages a conflict's quoted version", 'At nine', ['{nine>ten}'], ['{nine>six sharp}'], writes(' sharp', ''), `At ten\n${quote('Bo', 'At six')}\n${quote('Bo', 'At six sharp')}`],
+    ['damages a property', '---\nby: Ana\n---\nTop', [top], ['Ana{>, Bo}'], writes(', Bo', ''), `---\nby: Ana\n---\n\n${quote('Bo', 'by: Ana, Bo')}\nTrip`],
+    ['damages a line whose tag was removed (the tag is not restored)', '- idea #work', ['{ #work>}'], ['{>good }idea'], writes('good ', ''), `- idea\n${quote('Bo', '- good idea work')}`],
   ])('%s', (_name, base, ana, bo, damage, text) => {
     const { note, findings, isMended } = mergeBadly(base, ana, bo, damage);
     expect([note.text.toString(), findings[0]?.kind, isMended]).toEqual([text, 'two-versions', true]);
   });
 });
 
-it("a removed laptop's line stays withheld, even if it contains the lost word", () => {
+it("the gate does not restore a removed laptop's line, even if it contains a word that the merge lost", () => {
   const start = byEva('Top\nPay Bo');
   const draft = edited(edited(start, 'Bo', ['Bo{> today}']), 'Ed', ['Top{>\nPay Ed}'], 'Bo');
   const ana = edited(start, 'Ana', ['{Top>Trip}'], log);
@@ -111,7 +111,7 @@ it('a tag that one side turned into a plain word survives as a word', () => {
   expect(note.text.toString()).toContain('camp');
 });
 
-it('a word that a rule invents does not appear', () => {
+it('the gate removes a word that a rule invents', () => {
   const { note, isMended } = mergeBadly('Top\nDo go', ['{Top>Trip}'], ['go{> now}'], writes('Do', 'Do not'));
   expect([note.text.toString(), isMended]).toEqual(['Trip\nDo go now', true]);
 });
@@ -126,8 +126,8 @@ it.each<[string, Change[], Change[], string]>([
 
 describe('if each side is missing a different copy of some words', () => {
   it.each<[string, string, Change, Change, string]>([
-    ['an item stays', '- milk\n- tea\n- milk', '{- milk\n>}', '{\n- milk>}', 'milk'],
-    ['a sentence stays', 'Pack up. Pay Bo.\n\nGo on. Pay Bo.', 'up.{ Pay Bo.>}', 'on.{ Pay Bo.>}', 'Pay Bo.'],
+    ['one copy of a list item is kept', '- milk\n- tea\n- milk', '{- milk\n>}', '{\n- milk>}', 'milk'],
+    ['one copy of a sentence is kept', 'Pack up. Pay Bo.\n\nGo on. Pay Bo.', 'up.{ Pay Bo.>}', 'on.{ Pay Bo.>}', 'Pay Bo.'],
   ])('%s', (_name, base, ana, bo, kept) => {
     const start = byEva(base);
     const { note, findings } = mergeAs('Bo', edited(start, 'Ana', [ana], log), edited(start, 'Bo', [bo]));
@@ -136,9 +136,9 @@ describe('if each side is missing a different copy of some words', () => {
 
   // prettier-ignore
   it.each<[string, string, Change, Change, string]>([
-    ['a common word goes', 'A very long way\nA very big hut', '{very >}long', '{very >}big', 'A long way\nA big hut'],
-    ['the items of two days go', '# Mon\n- run\n# Tue\n- run', 'Mon{\n- run>}', 'Tue{\n- run>}', '# Mon\n# Tue'],
-    ['the values of two rows go', '| bus | open |\n| hut | open |', 'bus | {open>}', 'hut | {open>}', '| bus |  |\n| hut |  |'],
+    ['both copies of a common word are deleted', 'A very long way\nA very big hut', '{very >}long', '{very >}big', 'A long way\nA big hut'],
+    ['items under different headings are both deleted', '# Mon\n- run\n# Tue\n- run', 'Mon{\n- run>}', 'Tue{\n- run>}', '# Mon\n# Tue'],
+    ['values in different rows are both deleted', '| bus | open |\n| hut | open |', 'bus | {open>}', 'hut | {open>}', '| bus |  |\n| hut |  |'],
   ])('%s', (_name, base, ana, bo, text) => {
     const start = byEva(base);
     expect(mergeAs('Bo', edited(start, 'Ana', [ana], log), edited(start, 'Bo', [bo])).note.text.toString()).toBe(text);
@@ -165,14 +165,14 @@ describe('if each side is missing a different copy of some words', () => {
   });
 });
 
-describe('order', () => {
+describe('line order', () => {
   const swapped = <Item>([first, second, ...rest]: readonly Item[]): Item[] => [second!, first!, ...rest];
 
   it.each<[string, Damage]>([
     ['lines', swapped],
     ['texts', (lines) => swapped(lines).map(({ text }, i) => ({ ...lines[i]!, text }))],
     ['IDs', (lines) => swapped(lines).map(({ id }, i) => ({ ...lines[i]!, id }))],
-  ])('a rule that swaps two %s reverses neither the text nor the IDs', (_name, damage) => {
+  ])('is restored, for both text and IDs, if a rule swaps two %s', (_name, damage) => {
     const start = byEva('- unplug\n- open\n- fuse\n- close');
     const [ana, bo] = [edited(start, 'Ana', ['{fuse>bulb}'], log), edited(start, 'Bo', ['{close>shut}'])];
     const { note } = mergeChecked(ana, bo, () => stamp, sign, brokenMerger(damage));
@@ -186,7 +186,7 @@ describe('order', () => {
   it.each([
     ['Bo', 'Dee'],
     ['Dee', 'Bo'],
-  ])('a line that %s moves stays there through two merges, while %s splits a paragraph', (mover, splitter) => {
+  ])('keeps a move by %s through two merges, while %s splits a paragraph', (mover, splitter) => {
     const start = byEva('We go. We stay.\n\nSteps\n- open\n- unplug\n- fuse\n\nLunch is free.');
     for (const move of [
       ['{- open\n>}', '{>- open\n}- fuse'],
@@ -198,7 +198,7 @@ describe('order', () => {
     }
   });
 
-  it('a new line that has followed a moved section stays there in the next merge', () => {
+  it('keeps a new line with its moved section through a second merge', () => {
     const start = byEva('# Food\n- tea\n# Gear\n- rope\nEnd');
     const added = edited(start, 'Ana', ['tea{>\n- milk}'], log);
     const moved = edited(start, 'Bo', ['{# Food\n- tea\n>}', '{># Food\n- tea\n}End']);

@@ -38,8 +38,8 @@ function commentedOn(note: StampedNote, words: string, writer: string): StampedN
 
 describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
   it.each([
-    ['keeps no deleted item', '- tents\n- rope\n- soup', ['{- rope\n>}'], '- tents\n- «»soup'],
-    ['keeps no deleted row', '| a |\n| - |\n| rope |\n| b |', ['{| rope |\n>}'], '| a |\n| - |\n| «»b |'],
+    ['does not revive a deleted item', '- tents\n- rope\n- soup', ['{- rope\n>}'], '- tents\n- «»soup'],
+    ['does not revive a deleted row', '| a |\n| - |\n| rope |\n| b |', ['{| rope |\n>}'], '| a |\n| - |\n| «»b |'],
     ['follows a moved item', '- rope\n- tents', ['{- rope\n>}', 'tents{>\n- rope}'], '- tents\n- «rope»'],
     [
       'follows a joined paragraph',
@@ -68,7 +68,7 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
   });
 });
 
-it('each version of a conflict has a thread once, even if the comment changes their order', () => {
+it('a thread appears once in each version of a conflict, even if the comment changes their order', () => {
   const base = committed('Bring rope and tea');
   const ana = edited(base, 'Ana', ['{rope>long ladders}']);
   const dee = edited(base, 'Dee', ['{rope>tents}']);
@@ -77,7 +77,7 @@ it('each version of a conflict has a thread once, even if the comment changes th
   expect(versions.map((line) => line.match(/Why\?/g)?.length)).toEqual([1, 1]);
 });
 
-it('a thread appears once if only the merge with comments has a conflict', () => {
+it('a thread is not duplicated when the texts conflict with their comments but not without them', () => {
   const base = committed(withThreads('Bring «rope» on Friday'));
   const [ana, bo] = [edited(base, 'Ana', ['{Friday>Monday}']), edited(base, 'Bo', ['{Friday>Sunday}'])];
   const stamp = nextStamp(ana.clock, 'merger');

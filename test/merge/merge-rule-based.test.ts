@@ -23,13 +23,13 @@ it('a replace-all merges with an edit to one item', () => {
   expect(mergedText(ana, bo)).toBe(text.replaceAll('Lisbon', 'Porto').replace('103 from Porto', '$& (ask Eva)'));
 });
 
-it('the base is the newest text that both sides have seen', () => {
+it('the merge base is the newest text that both sides have seen', () => {
   const shared = edited(committed('We meet at nine. Bo cooks.'), 'Ana', ['{nine>ten}']);
   const [ana, bo] = [edited(shared, 'Ana', ['{ten>nine}']), edited(shared, 'Bo', ['{cooks>drives}'], log)];
   expect(mergedText(ana, bo)).toBe('We meet at nine. Bo drives.');
 });
 
-it('a line without a base becomes a conflict, and each button keeps one whole version', () => {
+it('a line with no merge base becomes a conflict, and either version can be kept intact', () => {
   const base = committed('Top\nWe meet at nine. Bo cooks.\nEnd');
   const bo = { ...edited(base, 'Bo', ['{cooks>drives}']), earlier: [] };
   const { text } = merge(edited(base, 'Ana', ['{nine>ten}'], log), bo).note;
@@ -85,7 +85,7 @@ it('a line that is retyped after being deleted is kept', () => {
   expect(mergedText(ana, bo)).toBe('- coffee\n- milk');
 });
 
-it.each([log, 'Chen'])('a pasted line is kept if its cut reached %s and was then replayed', (writer) => {
+it.each([log, 'Chen'])('a cut-and-pasted line survives if the cut had already reached %s and is replayed in a draft', (writer) => {
   const base = committed('- milk\n- tea');
   const [cut, edit] = [changesOf(base, '{- milk\n>}'), editBy('Bo')];
   const arrived = applyStep(base, cut, nextStamp(base.clock, writer), edit);
@@ -93,7 +93,7 @@ it.each([log, 'Chen'])('a pasted line is kept if its cut reached %s and was then
   expect(mergedText(arrived, bo)).toBe('- tea\n- milk');
 });
 
-it('a split that arrived and was replayed loses no words, even if the two copies give the ID to different halves', () => {
+it('a line split that is both committed and replayed loses no words, even if each copy keeps the line ID on a different half', () => {
   const [base, edit] = [committed('Tent Rope'), editBy('Bo')];
   const longer = edited(base, 'Ana', ['Rope{>s}'], log);
   const arrived = applyStep(longer, changesOf(longer, 'Tent{ >\n}'), nextStamp(longer.clock, log), edit);
@@ -103,8 +103,8 @@ it('a split that arrived and was replayed loses no words, even if the two copies
 });
 
 it.each([
-  ['another word', 'at {nine>ten}', 'Top\nSee [[Trip]] at ten'],
-  ['the link itself', 'Plan{>|this}', 'Top\nSee [[Plan|this]] at nine'],
+  ['an edit to another word', 'at {nine>ten}', 'Top\nSee [[Trip]] at ten'],
+  ['an edit to the link itself', 'Plan{>|this}', 'Top\nSee [[Plan|this]] at nine'],
   ['a deletion of the line', '{\nSee [[Plan]] at nine>}', 'Top'],
 ])('an updated link and %s merge without a warning', (_name, change, merged) => {
   const base = committed('Top\nSee [[Plan]] at nine');
@@ -120,7 +120,7 @@ it('each part of a split line gets a warning if the other side moved and reworde
   expect(note.doubts.map(({ text }) => text)).toEqual(['Pack the tent\nlock the door']);
 });
 
-it('only the authors of a flagged line are told where it is', () => {
+it("a merge warning's position is reported only to the line's authors", () => {
   const base = committed('Top\nThe Lisbon hotel costs 80');
   const { note, findings } = merge(edited(base, 'Ana', ['{Lisbon>Porto}']), edited(base, 'Bo', ['{80>95}']));
   const places = ['Ana', 'Bo', 'Chen'].map((member) => summarize(findingsAbout(findings, member), note).doubtAt);

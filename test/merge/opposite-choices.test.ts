@@ -57,7 +57,7 @@ it.each<[VersionChoice, string[], VersionChoice, string[]]>([
   ['both', [], 'first', []],
   ['first', ['ten.{> Bring tea.}'], 'second', []],
   ['first', [], 'second', ['eight.{> Bring tea.}']],
-])('no chosen version is lost with %s %j against %s %j', (ana, anaEdits, bo, boEdits) => {
+])('neither choice is lost if Ana keeps %s and edits %j, while Bo keeps %s and edits %j', (ana, anaEdits, bo, boEdits) => {
   const sides = [
     edited(chosen(sentence, 'Ana', ana), 'Ana', anaEdits),
     edited(chosen(sentence, 'Bo', bo), 'Bo', boEdits),

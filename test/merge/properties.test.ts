@@ -46,7 +46,7 @@ it.each<[string, Change[], Change[], object, string]>([
   ['tags: [a, b]', ['{ [a, b]>\n  - a\n  - c}'], ['b{>, d}'], { tags: ['a', 'c', 'd'] }, 'Text'],
   ['tags:\n  - x\n  - b', ['{b>c}'], ['{b>d}', '{>  - c\n}  - x'], { tags: ['c', 'd', 'x'] }, 'Text'],
   ['day: 1', ['1{>\ntags: [a]}'], ['{>tags:\n- b\n}day'], { day: 1, tags: ['a', 'b'] }, 'Text'],
-])('%j stays valid after %j and %j', (yaml, ana, bo, properties, below) => {
+])('the properties %j are still valid after merging the edits %j and %j', (yaml, ana, bo, properties, below) => {
   expect(read(merged(yaml, ana, bo))).toEqual([properties, below]);
 });
 
@@ -64,7 +64,7 @@ it.each([
   ['first', '---\nstatus: final\nday: 1\n---\nText'],
   ['second', '---\nstatus: review\nday: 1\n---\nText'],
   ['both', '---\nstatus: final\nday: 1\n---\nstatus: review\nText'],
-] as const)('a person keeps the %s version of a property', (choice, result) => {
+] as const)('a property conflict can be resolved by keeping the %s version', (choice, result) => {
   const { text } = merged('status: draft\nday: 1', ['{draft>final}'], ['{draft>review}']);
   const splices = keepPropertyVersion(propertyVersionsAt(text, text.line(5))!, choice);
   expect(ChangeSet.of(splices, text.length).apply(text).toString()).toBe(result);

@@ -16,13 +16,13 @@ describe('merging while words are half-typed gives the same result as merging on
   // prettier-ignore
   const list: [name: string, base: string, a: Action[], b: Action[]][] = [
     ['different words', 'Chen writes the text on Monday', ['Chen {>or Dee }'], ['{Monday>Friday}']],
-    ['two sums', 'Catering 800', ['{800>700}'], ['{800>950}']],
+    ['two amounts', 'Catering 800', ['{800>700}'], ['{800>950}']],
     ['the same correction', 'Open on Wendesday at noon', ['{Wendesday>Wednesday}'], ['{Wendesday>Wednesday}']],
     ['two sentences', 'The van is booked.', ['.{> Ines drives.}'], ['.{> It is red.}']],
     ['one empty item', 'Buy\n- ', ['- {>egg}'], ['- {>eggplant}']],
     ['two new items', '- tea', ['tea{>\n- egg}'], ['tea{>\n- eggplant}']],
     ['one cell', '| Monday |  |', ['y | {>Dan}'], ['y | {>Daniela}']],
-    ['a tick and another task', '- [ ] Buy milk', ['{Buy milk>Call the bank}'], ['[{ >x}]']],
+    ['ticking a task and replacing it', '- [ ] Buy milk', ['{Buy milk>Call the bank}'], ['[{ >x}]']],
     ['a heading in a paragraph', 'We leave at nine. Lunch is soup.', ['.{ >\n\n## Food\n\n}'], ['{soup>rice}']],
     ['a move and a tick', '- [ ] Pack\n- [ ] Pay', ['{\n- [ ] Pay>}', { paste: '{>- [ ] Pay\n}' }], ['[{ >x}] Pay']],
     ['two joins', 'We leave on Friday.\n\nThe bus waits.\n\nWe eat soup.', ['y.{\n\n> }'], ['s.{\n\n> }']],
@@ -51,7 +51,7 @@ describe('merging while words are half-typed gives the same result as merging on
     );
   });
 
-  it('but a version that a person has dropped stays dropped', () => {
+  it('except that a conflict version that someone discarded does not come back', () => {
     const base = committed('Meet on Monday');
     const states = keystrokes(base, 'Ana', ['{Monday>Thursday}'], log);
     const early = merged(states.at(-2)!, typed(base, 'Bo', ['{Monday>Friday}']));
@@ -63,7 +63,7 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
   it.each([
     ['alone', 'Bring the mi', 'mi{>l}', 'mil{>k}', [], 'Bring the milk'],
     ['with another change in the line', 'Bring the mi', 'mi{>l}', 'mil{>k}', ['{Bring>Buy}'], 'Buy the milk'],
-    ['with words behind it', 'Bring tea', 'tea{> and mi}', 'mi{>lk}', ['mi{> please}'], 'Bring tea and milk please'],
+    ['with words added after it', 'Bring tea', 'tea{> and mi}', 'mi{>lk}', ['mi{> please}'], 'Bring tea and milk please'],
     ['in an empty item', '- ', '- {>e}', 'e{>gg}', ['{->*}'], '* egg'],
     ['in a new line', 'Top', 'Top{>\nmi}', 'mi{>lk}', ['{>oat }mi'], 'Top\noat milk'],
   ])('%s', (_name, text, sent, rest, ofAna, result) => {
@@ -88,19 +88,19 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
       );
   });
 
-  it('but having the same author does not make two words the same', () => {
+  it('but a separately typed word by the same author is not mistaken for a half-typed one', () => {
     const base = committed('- ');
     const [short, long] = [typed(base, 'Bo', ['- {>egg}'], log), typed(base, 'Bo', ['- {>eggplant}'])];
     expect(shown(merged(short, long))).toBe('- egg\n- eggplant');
   });
 });
 
-describe.each(writers)('conflict versions are listed side by side, with edits in %s', (writer) => {
+describe.each(writers)('conflict versions are never nested (edits ordered by %s)', (writer) => {
   const base = committed('Top\nWe meet at nine.\nEnd');
   const two = merged(typed(base, 'Dee', ['{nine>ten}']), typed(base, 'Bo', ['{nine>eight}']));
   const withThird = (change: string): StampedNote => merged(two, typed(base, 'Ana', [change], writer));
 
-  it('a third version is another quote', () => {
+  it('a third version is added as a second quote', () => {
     expect(shown(withThird('{nine>noon}'))).toBe('Top\nWe meet at eight. ‖ We meet at noon. ‖ We meet at ten.\nEnd');
   });
 
@@ -116,12 +116,12 @@ describe.each(writers)('conflict versions are listed side by side, with edits in
     expect(shown(withThird('nine.{>\n- Be early}'))).toBe(shown(two).replace('End', '- Be early\nEnd'));
   });
 
-  it('two changes within a quote give two quotes', () => {
+  it('conflicting changes to a quoted version produce two separate quotes', () => {
     const note = merged(typed(two, 'Ana', ['{eight>six}'], writer), typed(two, 'Bo', ['{eight>seven}']));
     expect(shown(note)).toBe('Top\nWe meet at seven. ‖ We meet at six. ‖ We meet at ten.\nEnd');
   });
 
-  it("the last quote's buttons act on the first version, and leave the other quote alone", () => {
+  it('resolving the last quote against the first version leaves the other quote alone', () => {
     const three = withThird('{nine>noon}');
     const [first, middle, last] = three.text.toString().match(/We meet.*/g)!;
     const pair = (a: string): string => [a, middle].sort().join(' ‖ ');
@@ -148,11 +148,11 @@ describe('a merge that another partition also performed is not a new change', ()
   // prettier-ignore
   const changes: [name: string, a: Action[], b: Action[]][] = [
     ['merged words', ['{nine>ten}'], ['{red>blue}']],
-    ['two versions', ['{nine>ten}'], ['{nine>eight}']],
-    ['a split and a word', ['nine.{ >\n}'], ['{red>blue}']],
+    ['a conflict', ['{nine>ten}'], ['{nine>eight}']],
+    ['a split and a changed word', ['nine.{ >\n}'], ['{red>blue}']],
     ['two entries', ['{Pay>Call the bank}'], ['[{ >x}]']],
     ['a move and a tick', ['{- [ ] Pay\n>}', { paste: 'tea{>\n- [ ] Pay}' }], ['[{ >x}]']],
-    ['an equal item', ['tea{>\n- milk}'], ['tea{>\n- milk}']],
+    ['an identical item', ['tea{>\n- milk}'], ['tea{>\n- milk}']],
   ];
   const settlements: [name: string, settle: (note: StampedNote) => StampedNote][] = [
     ['untouched', (note) => note],
@@ -178,7 +178,7 @@ describe('a merge that another partition also performed is not a new change', ()
     }
   });
 
-  it.each(['first', 'second', 'both'] as const)('three versions, of which a person keeps the %s', (choice) => {
+  it.each(['first', 'second', 'both'] as const)('a three-version conflict stays resolved after someone chooses %s', (choice) => {
     const [ana, bo, chen] = ['ten', 'eight', 'noon'].map((time) => typed(base, time, [`{nine>${time}}`]));
     const inRoom = (room: string): StampedNote => merge(merge(ana!, bo!, room).note, chen!, room).note;
     const settled = choose(inRoom('Room1'), 3, choice);
@@ -192,7 +192,7 @@ describe('a merge that another partition also performed is not a new change', ()
     expect(shown(merged(settled, second))).toBe('Top\nWe meet at ten. The tent is red.\n- [x] Pay now\nEnd');
   });
 
-  it('but an edit to its result is', () => {
+  it('but a later edit to the merged text is a new change', () => {
     const [ana, bo] = [typed(base, 'Ana', ['{nine>ten}']), typed(base, 'Bo', ['{red>blue}'])];
     const deleted = inLog(replaceAll(merge(ana, bo, 'Room1').note, ''));
     const changed = typed(merge(ana, bo, 'Room2').note, 'Dee', ['{tent>boat}']);
@@ -203,9 +203,9 @@ describe('a merge that another partition also performed is not a new change', ()
 describe('after two laptops have merged the same changes', () => {
   it.each([
     ['joins the parts again', ['.{\n> }Hurry']],
-    ['joins them, and writes on', ['.{\n> }Hurry', '{We>All}']],
+    ['joins them and keeps typing', ['.{\n> }Hurry', '{We>All}']],
     ['joins them, and shortens the second one', ['.{\n> }Hurry', 'Hurry{ up now>}']],
-    ['cuts the second part, and pastes it behind the first', ['\n{Hurry up now!>}', 'leave.{> Hurry up now!}']],
+    ['cuts the second part and pastes it after the first', ['\n{Hurry up now!>}', 'leave.{> Hurry up now!}']],
   ])('a split loses no words if someone %s', (_name, changes) => {
     const line = 'We pack the tent and leave. Hurry up now!';
     const base = committed(`Trip\n${line}\nCall Eva`);

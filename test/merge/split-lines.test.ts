@@ -9,16 +9,16 @@ stories('new lines do not come between the parts of a split line', [
   ['a line below a new paragraph', 'We go at six. Be there.', ['six.{ >\n\n}'], ['there.{>\nOr call.}'], 'We go at six.\n\nBe there.\nOr call.', 'silent'],
   ['a paragraph above', 'Trip\nHi all. We go at six.', ['all.{ >\n}'], ['Trip{>\n\nBy Bo}'], 'Trip\n\nBy Bo\nHi all.\nWe go at six.', 'silent'],
   ['children of a split item', '- rice and beans, tea\n- salt', ['beans{, >\n- }'], ['tea{>\n  - green\n  - black}'], '- rice and beans\n- tea\n  - green\n  - black\n- salt', 'doubt'],
-  ['a split of each neighbour', 'We go at six. Be there.\nIt rains. Bring your boots.', ['six.{ >\n\n}'], ['rains.{ >\n}'], 'We go at six.\n\nBe there.\nIt rains.\nBring your boots.', 'silent'],
+  ['splits in two adjacent lines', 'We go at six. Be there.\nIt rains. Bring your boots.', ['six.{ >\n\n}'], ['rains.{ >\n}'], 'We go at six.\n\nBe there.\nIt rains.\nBring your boots.', 'silent'],
   ['an item between two split ones', '- rice and beans, tea\n- oil, salt and pepper', ['beans{, >\n- }', 'oil{, >\n- }'], ['tea{>\n- milk}'], '- rice and beans\n- tea\n- milk\n- oil\n- salt and pepper', 'silent'],
   ['Chinese', '我们六点出发。要带：', ['。{>\n}'], ['：{>\n- 茶}'], '我们六点出发。\n要带：\n- 茶', 'silent'],
 ]);
 
 // prettier-ignore
 stories('a line that happens to look like part of a split', [
-  ['keeps its code whole', 'Use port 80', ['{80>443\n```\ndeny 80\nallow all\n```}'], ['80{>\nAsk Eva.}'], 'Use port 443\n```\ndeny 80\nallow all\n```\nAsk Eva.', 'silent'],
-  ['takes no item into a new section', '- milk for the kids', ['{ for the kids>}', 'milk{>\n\n## Games for the kids\n- cards}'], ['kids{>\n- bread}'], '- milk\n- bread\n\n## Games for the kids\n- cards', 'silent'],
-  ['stands once if both have added it', '- green tea', ['{tea>beans\n- black tea}'], ['tea{>\n- black tea}'], '- green beans\n- black tea', 'doubt'],
+  ['does not break up its code block', 'Use port 80', ['{80>443\n```\ndeny 80\nallow all\n```}'], ['80{>\nAsk Eva.}'], 'Use port 443\n```\ndeny 80\nallow all\n```\nAsk Eva.', 'silent'],
+  ['does not pull an item into a new section', '- milk for the kids', ['{ for the kids>}', 'milk{>\n\n## Games for the kids\n- cards}'], ['kids{>\n- bread}'], '- milk\n- bread\n\n## Games for the kids\n- cards', 'silent'],
+  ['appears once if both sides added it', '- green tea', ['{tea>beans\n- black tea}'], ['tea{>\n- black tea}'], '- green beans\n- black tea', 'doubt'],
 ]);
 
 // prettier-ignore

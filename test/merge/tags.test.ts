@@ -52,31 +52,31 @@ describe('renaming or removing a tag neither revives nor duplicates text', () =>
     ['a removal from a property and a new tag', properties, [remove('work')], ['club{>, soup}'], '---\ntags: [club, soup]\n---\nText'],
     ['a removal of the only property tag and a new one', '---\ntags: work\n---', [remove('work')], ['work{>, soup}'], '---\ntags: soup\n---'],
     ['a rename and new words', ideas, [toOffice], ['{an>a good}'], 'Ideas\n- a good idea #office\n- a plan'],
-    ['a removal and words behind the tag', ideas, [remove('work')], ['#work{> (Eva)}'], 'Ideas\n- an idea work (Eva)\n- a plan'],
+    ['a removal and words added after the tag', ideas, [remove('work')], ['#work{> (Eva)}'], 'Ideas\n- an idea work (Eva)\n- a plan'],
     ['a rename and a rewritten line', ideas, [toOffice], ['{an idea>call the bank today}'], 'Ideas\n- call the bank today #office\n- a plan'],
     ['a rename and a tick', '- [ ] Pay #work', [toOffice], ['[{ >x}]'], '- [x] Pay #office'],
     ['a rename and a move', ideas, [toOffice], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea #office'],
     ['a rename and a split', 'We plan a lot. It is for #work', [toOffice], ['lot.{ >\n\n}'], 'We plan a lot.\n\nIt is for #office'],
-    ['a rename and a tag within it', ideas, [toOffice], ['#work{>/soon}'], 'Ideas\n- an idea #office/soon\n- a plan'],
-    ['a rename of a parent and another child', '- a #work/x', [toOffice], ['/{x>y}'], '- a #office/y'],
+    ['a rename and a new child tag', ideas, [toOffice], ['#work{>/soon}'], 'Ideas\n- an idea #office/soon\n- a plan'],
+    ['a renamed parent and a changed child', '- a #work/x', [toOffice], ['/{x>y}'], '- a #office/y'],
     ['a rename into a child', `${ideas} #work`, [rename('work', 'work/old')], ['{an>my}'], 'Ideas\n- my idea #work/old\n- a plan #work/old'],
     ['a rename and a new line with the tag', ideas, [toOffice], ['plan{>\n- more #work}'], 'Ideas\n- an idea #office\n- a plan\n- more #office'],
     ['a rename and the tag in new code', ideas, [toOffice], ['plan{> `#work`}'], 'Ideas\n- an idea #office\n- a plan `#work`'],
     ['a rename and another tag in its place', ideas, [toOffice], ['#{work>home}'], 'Ideas\n- an idea #home\n- a plan'],
-    ['a rename and a further property tag', properties, [toOffice], ['club{>, home}'], '---\ntags: [office, club, home]\n---\nText'],
+    ['a rename and a tag added to the property', properties, [toOffice], ['club{>, home}'], '---\ntags: [office, club, home]\n---\nText'],
     ['the same rename', ideas, [toOffice], [toOffice], 'Ideas\n- an idea #office\n- a plan'],
     ['two renames, of which the later one wins', properties, [toOffice], [rename('work', 'job')], '---\ntags: [job, club]\n---\nText'],
     ['a rename and a removal', ideas, [remove('work')], [toOffice], 'Ideas\n- an idea work\n- a plan'],
     ['a merge into a tag that is removed', 'Do #work in the #office now', [toOffice], [remove('office')], 'Do #work in the #work now'],
     ['a merge of a parent and its child', '#work #work/x #office', [toOffice], ['{>#new }#work'], '#new #office/x #office'],
     ['renames of two tags', '- a #work #club', [toOffice], [rename('club', 'choir')], '- a #office #choir'],
-    ['a removed line of tags, and a further tag', 'Text\n\n#work', [remove('work')], ['#work{> #soon}'], 'Text\n#soon'],
-    ['but a new tag before a removal stays', ideas, ['#work{> #soon}', remove('work')], [remove('work')], 'Ideas\n- an idea work #soon\n- a plan'],
-    ['but a new tag before a rename follows a move', ideas, ['#work{> #soon}', toOffice], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea #office #soon'],
-    ['but a new tag that is renamed keeps a line', ideas, ['plan{> #soon}', rename('soon', 'now')], ['{\n- a plan>}'], `${ideas} #now`, 'doubt'],
-    ['but marks before a rename stay', ideas, ['{>**}an', 'an{>**}', toOffice], ['{idea>aim}'], 'Ideas\n- **an** aim #office\n- a plan', 'doubt'],
-    ['but words before a rename keep a line', ideas, ['{an>my}', toOffice], [dropIdea], 'Ideas\n- my idea #office\n- a plan', 'doubt'],
-    ['but a tag that a person changes keeps a line', ideas, [paste('#{work>done}')], [dropIdea], 'Ideas\n- an idea #done\n- a plan', 'doubt'],
+    ['a removed line of tags and a tag added to it', 'Text\n\n#work', [remove('work')], ['#work{> #soon}'], 'Text\n#soon'],
+    ['but a tag added before a removal is kept', ideas, ['#work{> #soon}', remove('work')], [remove('work')], 'Ideas\n- an idea work #soon\n- a plan'],
+    ['but a tag added before a rename follows a move', ideas, ['#work{> #soon}', toOffice], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea #office #soon'],
+    ['but adding and then renaming a tag wins over a deletion', ideas, ['plan{> #soon}', rename('soon', 'now')], ['{\n- a plan>}'], `${ideas} #now`, 'doubt'],
+    ['but formatting added before a rename is kept', ideas, ['{>**}an', 'an{>**}', toOffice], ['{idea>aim}'], 'Ideas\n- **an** aim #office\n- a plan', 'doubt'],
+    ['but an edit made before a rename wins over a deletion', ideas, ['{an>my}', toOffice], [dropIdea], 'Ideas\n- my idea #office\n- a plan', 'doubt'],
+    ['but editing a tag by hand wins over a deletion', ideas, [paste('#{work>done}')], [dropIdea], 'Ideas\n- an idea #done\n- a plan', 'doubt'],
   ];
   it.each(list.map((each) => [each[0], each] as const))('%s', (_name, [, base, ana, bo, result, notice = 'silent']) => {
     for (const [anasWriter, bosWriter] of writers) {
@@ -85,7 +85,7 @@ describe('renaming or removing a tag neither revives nor duplicates text', () =>
     }
   });
 
-  it('an edited line that picks up a rename from a second partition still counts as edited for a third', () => {
+  it('an edited line still wins over a deletion after an earlier merge renamed its tag', () => {
     const both = merge(after(ideas, 'Ana', [toOffice], 'Ana'), after(ideas, 'Bo', ['{an>my}'], 'Bo')).note;
     expect(shown(merge(both, after(ideas, 'Chen', [dropIdea], log), 'Chen').note)).toContain('- my idea #office');
   });
@@ -99,11 +99,11 @@ stories('a tag that someone removed from a note does not come back', [
   ['as a child', 'Top\n- a #work/x', ['{\n- a #work/x>}'], ['/{x>y}'], 'Top\n- a work/y', 'doubt'],
   ['with a moved line', ideas, [dropIdea], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea work', 'doubt'],
   ['with an emptied item', ideas, ['{an idea #work>}'], ['{an>my}'], 'Ideas\n- my idea work\n- a plan', 'silent'],
-  ['in a second version', 'Meet at nine #work', ['{nine #work>ten}'], ['{nine>eight}'], 'Meet at eight work ‖ Meet at ten', 'two-versions'],
+  ['in a conflict', 'Meet at nine #work', ['{nine #work>ten}'], ['{nine>eight}'], 'Meet at eight work ‖ Meet at ten', 'two-versions'],
   ['with a changed property', '---\ntags: [work]\nby: Ana\n---', ['{tags: [work]\n>}'], ['work{>, club}'], '---\ntags: [club]\nby: Ana\n---', 'doubt'],
   ['in Chinese', '想法\n- 主意 #工作', ['{\n- 主意 #工作>}'], ['{>好}主意'], '想法\n- 好主意 工作', 'doubt'],
   ['but stays if the note still has it', `${ideas} #work`, [dropIdea], ['{an>my}'], 'Ideas\n- my idea #work\n- a plan #work', 'doubt'],
-  ['but can be written anew', ideas, [dropIdea], ['plan{> #work}'], 'Ideas\n- a plan #work', 'silent'],
+  ['but can be typed again', ideas, [dropIdea], ['plan{> #work}'], 'Ideas\n- a plan #work', 'silent'],
 ]);
 
 describe.each([
@@ -113,10 +113,10 @@ describe.each([
   ['items', '- one #a\n- two #b\n- three #c #old'],
   ['a property', '---\ntags: [a, b, c, old]\n---\nText'],
   ['a property with quotes', '---\ntags: ["#a", "b", c, old]\n---\nText'],
-  ['a property with dashes', '---\ntags:\n  - a\n  - b\n  - c\n  - old\n---\nText'],
+  ['a property with a block list', '---\ntags:\n  - a\n  - b\n  - c\n  - old\n---\nText'],
   ['a property and the text', '---\ntags: a, b\n---\nSee #a here\nSee #b there\n\n#c #old'],
-  ['equal children', '#a/x #b/x #c/x #old'],
-  ['other children', '#a #a/x #b #b/y #c #old'],
+  ['tags with the same children', '#a/x #b/x #c/x #old'],
+  ['tags with different children', '#a #a/x #b #b/y #c #old'],
 ])('opposing tag changes in %s', (_where, base) => {
   const [aToB, bToA] = [rename('a', 'b'), rename('b', 'a')];
   const tagsOf = ({ text }: StampedNote): string => {
@@ -126,12 +126,12 @@ describe.each([
 
   it.each<[string, (Action | TagEdit)[], (Action | TagEdit)[], RegExp]>([
     ['keep one tag', [aToB], [bToA], /^[ab]c$/],
-    ['keep one if a side types on', [aToB, 'old{>er}'], [bToA], /^[ab]c$/],
-    ['keep one if both type on', [aToB, 'old{>er}'], [bToA, 'old{>er}'], /^[ab]+c$/],
-    ['keep one after a detour', [rename('a', 'x'), rename('x', 'b')], [bToA], /^[ab]c$/],
-    ['keep one of a circle', [aToB, rename('b', 'c')], [rename('c', 'a')], /./],
+    ['keep one tag if one side keeps typing', [aToB, 'old{>er}'], [bToA], /^[ab]c$/],
+    ['keep a tag if both sides keep typing', [aToB, 'old{>er}'], [bToA, 'old{>er}'], /^[ab]+c$/],
+    ['keep one tag after an intermediate rename', [rename('a', 'x'), rename('x', 'b')], [bToA], /^[ab]c$/],
+    ['keep a tag if the renames form a cycle', [aToB, rename('b', 'c')], [rename('c', 'a')], /./],
     ['keep the target if the merged tag is removed', [aToB], [remove('a')], /^bc$/],
-    ['differ from two removals', [remove('a')], [remove('b')], /^c$/],
+    ['remove both tags if each side removes one', [remove('a')], [remove('b')], /^c$/],
   ])('%s', (_name, ana, bo, tags) => {
     for (const [anasWriter, bosWriter] of writers) {
       const [first, second] = [after(base, 'Ana', ana, anasWriter), after(base, 'Bo', bo, bosWriter)];
@@ -156,7 +156,7 @@ it.each([
 });
 
 it.each(['#a #a/x', 'See #a and #a/x now', '---\ntags: [a, a/x]\n---'])(
-  'a parent and its child that are merged into each other leave a tag in %j',
+  'merging a parent tag and its child into each other leaves at least one tag in %j',
   (base) => {
     for (const [ana, bo] of writers) {
       const { note } = merge(

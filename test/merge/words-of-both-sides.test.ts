@@ -45,7 +45,7 @@ describe('an unacknowledged edit by Bo', () => {
     expect(result).toContain('is not');
   });
 
-  it('merges by position, with no pause, if it arrived and is all that Bo wrote', () => {
+  it('is merged by position, without waiting for a typing pause, if it was committed and is his only edit', () => {
     const base = committed('Bring tea.');
     const [changes, edit] = [changesOf(base, 'tea{> and milk}'), editBy('Bo')];
     const inLog = applyStep(base, changes, nextStamp(base.clock, log), edit);

@@ -110,7 +110,7 @@ it.each([
   expect(queryWithOperators(text)).toMatchObject(meaning);
 });
 
-it('the sieve passes every visible word, even one with marks inside it', () => {
+it('the search prefilter accepts every visible word, even one with markup inside it', () => {
   fc.assert(
     fc.property(randomLine, ({ source }) => {
       const text = `${source.replaceAll(' ', '')}\n\n[site]: /a\n[picture]: /b\n[^1]: c`;

@@ -24,22 +24,22 @@ async function outlineOf(formula: string): Promise<string> {
 
 describe('an equation', () => {
   it.each([
-    ['raises a pair of brackets', '(a+b)^2', 'sSup{{d{(){a + b}}} sup{2}}'],
-    ['pairs unlike brackets', '[0,1)', 'd{[){0 , 1}}'],
-    ['quotes lone brackets', tex`\left]a\right[`, '"]" a "["'],
-    ['has a bracket on one side', tex`\left.a\right|`, 'd{|{a}}'],
-    ['quotes the commands of LibreOffice', tex`|x|/5\%`, '"|" x "|" "/" 5 "%"'],
-    ['keeps letters apart', 'in', 'i n'],
-    ['keeps a name together', tex`\mathrm{Var}`, '"Var"'],
-    ['ends no quote within text', tex`\text{a"b}`, '"a”b"'],
-    ['gives operators their operands', '=a<<b+', '◌ = a < ◌ < b + ◌'],
-    ['has the letters of other alphabets', tex`\R\mathbf{x}\boldsymbol\epsilon`, '"ℝ" "𝐱" "𝝐"'],
-    ['puts a product into its sum', tex`\sum_i ab+c`, 'nary{∑sub{i} {a b}} + c'],
-    ['keeps the sign of a union', tex`\bigcup_i A`, 'limLow{{⋃} lim{i}} A'],
-    ['has functions', tex`\sin x\cos y`, 'func{fName{"sin"} {x}} func{fName{"cos"} {y}}'],
-    ['has accents and roots', tex`\hat a\sqrt[3]b`, 'acc{\u0302{a}} rad{deg{3} {b}}'],
-    ['goes on behind a space', tex`a\quad\large b`, 'a " " b'],
-    ['has lines', tex`a\\b`, 'm{mr{{a}} mr{{b}}}'],
+    ['attaches an exponent to a whole bracketed group', '(a+b)^2', 'sSup{{d{(){a + b}}} sup{2}}'],
+    ['pairs mismatched brackets', '[0,1)', 'd{[){0 , 1}}'],
+    ['quotes unpaired brackets', tex`\left]a\right[`, '"]" a "["'],
+    ['supports a bracket on one side only', tex`\left.a\right|`, 'd{|{a}}'],
+    ['quotes characters that LibreOffice treats as commands', tex`|x|/5\%`, '"|" x "|" "/" 5 "%"'],
+    ['keeps adjacent variables separate', 'in', 'i n'],
+    ['keeps a multi-letter name together', tex`\mathrm{Var}`, '"Var"'],
+    ['replaces a quotation mark that would end quoted text', tex`\text{a"b}`, '"a”b"'],
+    ['adds invisible operands where an operator lacks one', '=a<<b+', '◌ = a < ◌ < b + ◌'],
+    ['supports mathematical alphabets', tex`\R\mathbf{x}\boldsymbol\epsilon`, '"ℝ" "𝐱" "𝝐"'],
+    ['uses a whole product as the operand of a sum', tex`\sum_i ab+c`, 'nary{∑sub{i} {a b}} + c'],
+    ['keeps the union symbol', tex`\bigcup_i A`, 'limLow{{⋃} lim{i}} A'],
+    ['supports functions', tex`\sin x\cos y`, 'func{fName{"sin"} {x}} func{fName{"cos"} {y}}'],
+    ['supports accents and roots', tex`\hat a\sqrt[3]b`, 'acc{\u0302{a}} rad{deg{3} {b}}'],
+    ['continues after a space', tex`a\quad\large b`, 'a " " b'],
+    ['supports multiple lines', tex`a\\b`, 'm{mr{{a}} mr{{b}}}'],
     ['ends a row with its tag', tex`\begin{align*}\tag1 a&=b\end{align*}`, 'm{mr{{a} {"" ◌ = b " " "(1)"}}}'],
   ])('%s', async (_claim, formula, outline) => {
     expect(await outlineOf(formula)).toBe(outline);
@@ -48,8 +48,8 @@ describe('an equation', () => {
   it.each([
     ['a link', tex`\href{https://example.org}{a}`],
     ['too many columns', tex`\begin{matrix}${'a&'.repeat(65)}\end{matrix}`],
-    ['too many levels', '('.repeat(130) + ')'.repeat(130)],
-  ])('stays TeX with %s', async (_name, formula) => {
+    ['too much nesting', '('.repeat(130) + ')'.repeat(130)],
+  ])('is exported as TeX source if it has %s', async (_name, formula) => {
     expect((await exported(`$${formula}$`)).lost).toEqual({ formulas: 1 });
   });
 });

@@ -68,7 +68,7 @@ describe('a list label', () => {
     expect(text.match(/第.章|[图表]\d/g)).toEqual(['第一章', '表1', '图1', '表2']);
   });
 
-  it('follows legal numbering, and a level that never restarts', async () => {
+  it('supports legal-style numbering, and levels that never restart', async () => {
     const parts = lists([
       ['upperRoman', 'Article %1'],
       ['decimalZero', '%1.%2', `<w:isLgl/>${setting('lvlRestart', 0)}`],
@@ -91,7 +91,7 @@ describe('a list label', () => {
     });
   });
 
-  it('is inserted and deleted with its clause', async () => {
+  it('is included in a tracked insertion or deletion of its clause', async () => {
     const tracked = (type: string, text: string): string =>
       styled(`${numbered(1)}<w:rPr>${byBo(type, '')}</w:rPr>`, byBo(type, run(text)));
     const { text, simplified } = await converted(

@@ -71,12 +71,12 @@ describe('a tracked change', () => {
     [`${table}| ⟦a⟧ | b |\n| c | ⟦d⟧ |`, `${table}|  | b |\n| c |  |`, `${table}| a | b |\n| c | d |`],
     [`${table}| | |\n| ⟦c⟧ | ⌈d⌉ |`, `${table}| | |\n| | |`, `${table}| | |\n| c | d |`],
     [`${table}| a | ⟦b⟧ |\n| ⟦c | d⟧ |`, `${table}| a |  |`, `${table}| a | b |\n| c | d |`],
-  ])('keeps the markup around it whole: %j', async (marked, note, result) => {
+  ])('keeps the surrounding markup intact: %j', async (marked, note, result) => {
     expect(afterAcceptingAll((await imported(marked, note)).text)).toBe(result);
   });
 
   it.each(['\n- Maps', '\n\nDone.', ''])(
-    'is skipped if it is an exported deletion of an item before %j',
+    'is not reimported if it is our own exported deletion of a list item followed by %j',
     async (rest) => {
       const note = `- Tents\n- {==Rope==}${comment('Bo', '"Rope" → ""')}${rest}`;
       const { parts, body } = await exported(note, { hasComments: true });
@@ -85,7 +85,7 @@ describe('a tracked change', () => {
     },
   );
 
-  it('has its own author, even if someone else made the same change', async () => {
+  it('is credited to its own author, even if someone else made an identical change', async () => {
     const { threads } = await imported('At ⟪nine⟫⟦ten⟧ or ⌊nine⌋⌈ten⌉.', 'At nine or nine.');
     expect(threads).toEqual([
       ['nine', 'Bo: "nine" → "ten"'],
@@ -98,7 +98,7 @@ describe('a tracked change', () => {
     expect(threads).toEqual([['Bring', 'Bo: "Bring" → "Bring two new red"', 'Chen: “old” → “new”']]);
   });
 
-  it('finds its place after the note was edited and reordered', async () => {
+  it('is placed correctly even after the note has been edited and reordered', async () => {
     const file = 'Bring ⟪two⟫⟦six⟧ tents.\n\nOn Monday we meet at ⟪nine⟫⟦ten⟧ by the gate.\n\nCall Ana.\n\nPay Mia.';
     const note =
       'New: nine, two.\n\nOn Friday we meet at nine by the gate.\n\nCall Ana.\n\nPay Mia.\n\nBring two tents.';
@@ -119,7 +119,7 @@ describe('a tracked change', () => {
     });
   });
 
-  it('does not return after it was accepted', async () => {
+  it('is not imported again once it has been accepted', async () => {
     const marked = 'We meet at ⟪nine⟫⟦ten⟧ ⌊sharp⌋⌈or so⌉.\n\nBring tents.⟦\n\nAnd rope.⟧';
     expect(await imported(marked, accepted(marked))).toMatchObject({ skipped: 3, splices: [] });
   });
@@ -127,7 +127,7 @@ describe('a tracked change', () => {
 
 describe('an edit without Track Changes', () => {
   it.each([true, false])(
-    'is unlikely, because an export turns tracking on exactly if it has comments (%s)',
+    'is discouraged by turning tracking on in exports that include comments (comments: %s)',
     async (hasComments) => {
       const { parts } = await exported('Tents', { hasComments });
       expect(parts['word/settings.xml']!.includes('<w:trackRevisions/>')).toBe(hasComments);
@@ -142,7 +142,7 @@ describe('an edit without Track Changes', () => {
     ],
     ['- [x] Pay Ana', '- [ ] Pay Ana', { note: '☐', file: '☑' }],
     [`${table}| Ana | Rope |`, `${table}| Ana | |`, { note: '', file: ' | Rope' }],
-  ])('is listed: %j', async (file, note, difference) => {
+  ])('is reported as a difference: %j', async (file, note, difference) => {
     expect(await imported(file, note)).toMatchObject({ textDiffers: true, differences: [difference] });
   });
 });
@@ -151,7 +151,7 @@ describe('a comment', () => {
   const thread = comment('Ana', 'Too early?');
   const note = `We meet at {==nine==}${thread} with {==tents==}${comment('Ana', '"tents" → "rope"', 'aaaaaa')}.`;
 
-  it('arrives with its passage and replies, around a suggestion', async () => {
+  it('is imported with its passage and replies, even if the passage contains a suggestion', async () => {
     const file = withoutFingerprints(await reviewed(`We {==meet at ⟪nine⟫⟦ten⟧==}${thread}${comment('Mia', 'No.')}.`));
     const { threads, text } = await imported(file, 'We meet at nine.');
     expect(threads).toEqual([
@@ -161,7 +161,7 @@ describe('a comment', () => {
     expect(text).toContain('Ana · 2026-03-14T09:30:00Z');
   });
 
-  it('quotes its passage if that is gone', async () => {
+  it('quotes its passage if the note no longer contains it', async () => {
     const { threads } = await imported(withoutFingerprints(await reviewed(`At {==nine==}${thread}.`)), 'Cancelled.');
     expect(threads).toEqual([['Cancelled', 'Ana: “nine”\nToo early?']]);
   });

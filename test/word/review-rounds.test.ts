@@ -43,7 +43,7 @@ class ReviewedNote {
   }
 }
 
-describe('a later round', () => {
+describe('importing a later round of the same review', () => {
   it.each([
     ['rejected', '⟪nine⟫⟦ten⟧', '⟪nine⟫⟦ten⟧⟦ sharp⟧', 'nine sharp'],
     ['accepted', '⟪nine⟫⟦ten⟧', '⟪nine⟫⟦ten⟧⟦ sharp⟧', 'ten sharp'],
@@ -74,7 +74,7 @@ describe('a later round', () => {
   it.each([
     ['the text next to it has changed', (xml: string) => xml.replace('old gate', 'new gate')],
     ['the timestamps were removed', (xml: string) => xml.replace(/ w:date="[^"]*"/g, '')],
-  ])('skips a rejected change although %s', async (_name, editXml) => {
+  ])('skips a rejected change even though %s', async (_name, editXml) => {
     const note = new ReviewedNote();
     await note.import('⟪nine⟫⟦ten⟧');
     note.closeAll('rejected');

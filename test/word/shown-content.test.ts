@@ -33,7 +33,7 @@ it.each([
   ['an unknown element', '<w:r><w:yearLong/></w:r>', '', ['unknown-content']],
   ['white text', run('900', setting('color', 'FFFFFF')), '900', ['faint-text']],
   ['white text on a dark background', run('900', `${setting('color', 'FFFFFF')}<w:shd w:fill="333333"/>`), '900', []],
-])('shows or reports %s', async (_name, content, text, simplified) => {
+])('an import either preserves or reports %s', async (_name, content, text, simplified) => {
   expect(await converted(paragraph(run('A:'), content))).toEqual({ text: `A:${text}`, simplified });
 });
 
@@ -92,7 +92,7 @@ describe('an equation', () => {
     expect(() => katex.renderToString(tex, { strict: false })).not.toThrow();
   });
 
-  it('starts a new line below another one', async () => {
+  it('is put on its own line when it follows another in the same block', async () => {
     const lines = ['a=1', 'b=6'].map((text) => `<m:oMath>${run(text)}</m:oMath>`);
     expect((await converted(paragraph(`<m:oMathPara>${lines.join('')}</m:oMathPara>`))).text).toBe('$a=1$\n$b=6$');
   });

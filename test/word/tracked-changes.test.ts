@@ -46,7 +46,7 @@ describe('a suggestion in a Word file', () => {
     ['> ⟦one\n> two¦three⟧', '[-one\ntwo-][+three+]'],
     ['⟦a¦long⟧[^1] b[^1] $x$\n\n[^1]: c', '[-a-][+long+] b1 '],
     ['⟦CURRENT¦\\</w:t> & {bullets-0}⟧', '[-CURRENT-][+</w:t> & {bullets-0}+]'],
-  ])('is a tracked change of the words that differ: %j', async (text, changes) => {
+  ])('becomes a tracked change that covers only the differing words: %j', async (text, changes) => {
     const { paragraphs, body, lost } = await reviewed(text);
     expect([changesIn(paragraphs.join('')), lost]).toEqual([changes, {}]);
     expect(textIn(elementsIn(body, 'w:del').join('')).trim()).toBe('');
@@ -60,19 +60,19 @@ describe('a suggestion in a Word file', () => {
     ['a\n\n⟦b¦⟧\n\nc', [false, true, false]],
     ['- ⟦a¦b⟧\n- c⟦ d¦⟧', [false, false]],
     ['- [ ] ⟦a¦⟧\n- [ ] b', [false, false]],
-  ])('deletes the paragraph mark only if nothing of the paragraph is left: %j', async (text, expected) => {
+  ])('deletes the paragraph mark only if it deletes the whole paragraph: %j', async (text, expected) => {
     const { paragraphs } = await reviewed(text);
     expect(paragraphs.map((xml) => xml.match(deletedMark) !== null)).toEqual(expected);
   });
 
-  it('has its author, and the format and link of the accepted text', async () => {
+  it('keeps its author, and the formatting and links of the suggested text', async () => {
     const { body, addresses } = await reviewed('**so ⟦cold¦*warm*⟧ here** ⟦[map](example.org/a)¦[map](example.org/b)⟧');
     expect(elementsIn(body, 'w:ins')[0]).toMatch(/w:date="2026-03-1.*<w:b\/>.*<w:i\/>.*warm/);
     expect(valuesIn(body, 'w:ins', 'w:author')).toEqual(['Bo', 'Chen']);
     expect(addresses).toEqual(['https://example.org/a', 'https://example.org/b']);
   });
 
-  it('leaves the passage of a comment beside it alone', async () => {
+  it('does not affect an adjacent commented passage', async () => {
     const { paragraphs } = await reviewed(`⟦a¦b⟧ is un{==like==}${comment('Ana', 'x')}ly`);
     expect(changesIn(paragraphs[0]!)).toBe('[-a-][+b+] is unlikely');
   });
@@ -90,13 +90,13 @@ describe('a suggestion in a Word file', () => {
     ['it makes a heading', '⟦a¦# a⟧\n\n'],
     ['it changes a formula', '⟦$a$¦$b$⟧'],
     ['it adds a footnote', '⟦a¦a^[b]⟧'],
-  ])('stays a comment if %s', async (_name, text) => {
+  ])('is exported as a comment if %s', async (_name, text) => {
     const { body, parts, lost } = await reviewed(`${text} and ⟦old¦new⟧`);
     expect([elementsIn(body, 'w:ins').map(textIn), lost]).toEqual([['new'], { suggestions: 1 }]);
     expect(paragraphsIn(parts['word/comments.xml'])).toEqual([expect.stringContaining('→')]);
   });
 
-  it('is omitted when comments are, as in HTML', async () => {
+  it('is omitted from an export without comments, as it is from HTML', async () => {
     const text = withSuggestions('At ⟦nine¦ten⟧.');
     expect((await exported(text)).lines).toEqual(['At nine.']);
     expect(markdownToHtml(text).trim()).toBe('<p>At nine.</p>');

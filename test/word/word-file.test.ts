@@ -67,7 +67,7 @@ describe('a Word file', () => {
     expect(valuesIn(numbering, 'w:startOverride')[0]).toBe('7');
   });
 
-  it('gives tasks check boxes', async () => {
+  it('shows tasks with checkboxes', async () => {
     const { body, lines } = await exported('- [x] Tents\n- [ ] Rope');
     expect(valuesIn(body, 'w14:checked', 'w14:val')).toEqual(['1', '0']);
     expect(lines).toEqual(['\tTents', '\tRope']);
@@ -110,7 +110,7 @@ describe('a Word file', () => {
     expect(footnotes.map(paragraphsIn)).toEqual([[' Firsty', 'more'], [' At once']]);
   });
 
-  it('makes equations, and keeps the source of a formula that Word cannot show', async () => {
+  it('converts formulas to native equations, and keeps the source of any that Word cannot show', async () => {
     const { body, lines, lost } = await exported(String.raw`$\frac{a}{b}$ and $\unknown{c}$`);
     expect(elementsIn(body, 'm:f')).toHaveLength(1);
     expect([lines, lost]).toEqual([[String.raw` and \unknown{c}`], { formulas: 1 }]);
@@ -130,7 +130,7 @@ describe('a Word file', () => {
     expect(paragraphs.map((each) => hinted(each).map(textIn))).toEqual([['“', '”——', '……'], []]);
   });
 
-  it('is refused before a short note can exhaust memory', async () => {
+  it('is not created if a short note would expand enough to exhaust memory', async () => {
     const table = `${'|a'.repeat(60)}|\n${'|-'.repeat(60)}|\n${'|a|\n'.repeat(5_000)}`;
     await expect(exported(table)).rejects.toThrow(TooLargeForWordError);
   });
@@ -175,7 +175,7 @@ describe('images in a Word file', () => {
     expect(lines).toEqual(['\nMap', '']);
   });
 
-  it('are rotated upright, and stripped of their location', async () => {
+  it('are rotated upright, and stripped of location metadata', async () => {
     const { name, content, markdown } = png(40, 30);
     const { body, parts } = await exported(markdown, {
       pictures: new Map([[name, pictureOf(withExif(content, 6), 30, 40)]]),
@@ -198,7 +198,7 @@ describe('images in a Word file', () => {
 });
 
 describe('comments in a Word file', () => {
-  it('have their passage, author, local time and replies', async () => {
+  it('keep their passage, author, local time and replies', async () => {
     vi.stubEnv('TZ', 'Asia/Shanghai');
     onTestFinished(() => void vi.unstubAllEnvs());
     const text = `At {==**nine** sharp==}${comment('Ana', 'Too early?')}${comment('Bo', 'No.')} we meet.`;
@@ -212,7 +212,7 @@ describe('comments in a Word file', () => {
     expect(lost).toEqual({});
   });
 
-  it('have no time if the note has none', async () => {
+  it('have no timestamp if the original comment has none', async () => {
     const { parts } = await exported('a{>>Why?<<}', { hasComments: true });
     expect(elementsIn(parts['word/comments.xml'], 'w:comment')).toEqual([expect.not.stringContaining('w:date')]);
   });
@@ -231,11 +231,11 @@ describe('comments in a Word file', () => {
     ['a passage that begins in a remark', `%%{==a%% b==}${comment('Ana', 'x')}`],
     ['a passage that begins in a footnote', `a[^1]\n\n[^1]: {==b\n\nc==}${comment('Ana', 'x')}`],
     ['a passage in a footnote', `a[^1]\n\n[^1]: {==b==}${comment('Ana', 'x')}`],
-    ['a passage in a footnote of a footnote', `a^[b^[{==c==}${comment('Ana', 'x')}]]`],
+    ['a passage in a nested footnote', `a^[b^[{==c==}${comment('Ana', 'x')}]]`],
     ['a passage in a link', `[a {==b==}${comment('Ana', 'x')}](example.org)`],
     ['a passage in code', `\`a {==b==}${comment('Ana', 'x')}\``],
-    ['a neighbour in a remark', `{==a==}${comment('Ana', 'x')} %%b${comment('Bo', 'secret', 'aaaaaa')}%%`],
-  ])('have both ends in the body, even with %s', async (_name, text) => {
+    ['another comment in an adjacent remark', `{==a==}${comment('Ana', 'x')} %%b${comment('Bo', 'secret', 'aaaaaa')}%%`],
+  ])('start and end in the document body, even with %s', async (_name, text) => {
     const { body, parts } = await exported(text, { hasComments: true });
     expect(body.match(/(?<=<w:comment)\w+/g)).toEqual(['RangeStart', 'RangeEnd', 'Reference']);
     expect(paragraphsIn(parts['word/comments.xml'])).toEqual(['x']);

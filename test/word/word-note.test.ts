@@ -17,11 +17,11 @@ it.each([
   '> One\n>\n> Two\n\n---\n\n```js\nif (a)\n  b();\n```',
   'Tents[^1] and **rope**[^2]\n\n[^1]: From Ana.\n\n    Both.\n\n[^2]: New.',
   'So $\\frac{a}{b}+x^{2}$ and\n\n$$\n\\sqrt{y_{1}}\n$$',
-])('reads an exported note back: %j', async (markdown) => {
+])('a note round-trips through Word export and import: %j', async (markdown) => {
   expect((await noteOf(reviewed(markdown))).text).toBe(`${markdown}\n`);
 });
 
-it('keeps the original text, with tracked changes as suggestions and all comments', async () => {
+it('an import keeps the original text and all comments, and turns tracked changes into suggestions', async () => {
   const { text } = await noteOf(reviewed(`At ⟪nine⟫⟦ten⟧ with {==tents==}${comment('Ana', 'Two?')}⌈ too⌉`));
   expect(withoutCriticMarks(text)).toBe('At nine with tents\n');
   expect(threadsIn(text).map(([, first]) => first)).toEqual([
@@ -60,7 +60,7 @@ it.each([
     'Go. Now.',
   ],
   ['the whole text', paragraph(byBo('ins', run('Go'))), '…', 'Go'],
-])('suggests %s instead of accepting it', async (_name, body, before, after) => {
+])('a tracked change involving %s is imported as a suggestion, not applied', async (_name, body, before, after) => {
   const { text } = await noteOf(withBody(body));
   expect([withoutCriticMarks(text).trim(), afterAcceptingAll(text).replace('…', '').trim()]).toEqual([before, after]);
 });

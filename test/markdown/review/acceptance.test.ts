@@ -34,7 +34,7 @@ it.each([
   ['| a | b | ⟦c¦c |\n| d | e | f⟧ |', '| a | b | c |\n| d | e | f |'],
   ['| a | b | ⟦c |\n\nOld¦⟧ text', '| a | b |  |\n\n text'],
   ['| a | b | c |\n| ⟦d | «e» | f¦⟧ |', '| a | b | c«» |'],
-])('a table keeps its columns: %j gives %j', (marked, expected) => {
+])('accepting a suggestion preserves the table columns: %j becomes %j', (marked, expected) => {
   expect(accepted(withThreads(head + marked))).toBe(withThreads(head + expected));
 });
 
@@ -52,7 +52,7 @@ it.each([
   ['| a | b | ⟦c |\n| d¦c |\n| d\ng | h⟧ | e | f |', '| a | b | c |\n| d | e | f |\n| g | h | |'],
   ['| a | b | ⟦c |\n| d¦c |\ng | h\n| d⟧ | e | f |', '| a | b | c |\n| g | h | |\n| d | e | f |'],
   ['⟦a¦a\nd | e | f⟧ | b | c', 'a | b | c\n| d | e | f |'],
-])('a new row leaves its neighbours whole: %j gives %j', (marked, expected) => {
+])('a suggested row leaves the adjacent rows intact: %j becomes %j', (marked, expected) => {
   expect(accepted(withThreads(head + marked))).toBe(withThreads(head + expected));
 });
 
@@ -60,7 +60,7 @@ it.each([
   ['| ⟦x | y¦x | y\na | b⟧ |\n| - | - |', '| x | y |\n| - | - |\n| a | b |'],
   ['| ⟦x |\n| - |\n| a¦x | y |\n| - | - |\n| a | b\nc | d |⟧ |', '| x | y |\n| - | - |\n| a | b |\n| c | d |'],
   ['> | x |\n> | - |\n> | ⟦a¦a\n| b |⟧ |', '> | x |\n> | - |\n> | a |\n> | b |'],
-])('a new row lands in the body of its table: %j gives %j', (marked, expected) => {
+])('a suggested row is inserted into the table body: %j becomes %j', (marked, expected) => {
   expect(accepted(withThreads(marked))).toBe(expected);
 });
 
@@ -80,7 +80,7 @@ it.each([
   ['⟦Plan¦⟧\n===\n\nb', '\n\nb'],
   ['a\n\n> ⟦b¦⟧\n\nc', 'a\n\nc'],
   ['- ⟦a «b»¦⟧\n- c', '- «»c'],
-])('no empty bullet or heading is left: %j gives %j', (marked, expected) => {
+])('accepting a deletion leaves no empty bullet or heading: %j becomes %j', (marked, expected) => {
   expect(accepted(withThreads(marked))).toBe(withThreads(expected));
 });
 
@@ -94,11 +94,11 @@ it.each([
   ['- ⟦a¦a\n- b⟧', '- a\n- b'],
   ['- ⟦a\n- [ ] b¦a\n- [x] b⟧', '- a\n- [x] b'],
   ['⟦a¦# a⟧', '# a'],
-])('marks stay intact, and suggested Markdown takes effect: %j gives %j', (marked, expected) => {
+])('existing formatting stays intact, and suggested Markdown takes effect: %j becomes %j', (marked, expected) => {
   expect(accepted(withThreads(marked))).toBe(expected);
 });
 
-it('a plain replacement is the edit that release 0.6 makes, so it applies once if both releases accept', () => {
+it('accepting a plain replacement makes the same edit as release 0.6, so that the two are deduplicated', () => {
   const text = withThreads('⟦3.50¦3.75⟧');
   expect(acceptance(text)).toEqual([
     { from: 0, to: 3, insert: '' },
@@ -114,7 +114,7 @@ it.each([
   '- a\n- ⟦b¦⟧\n- c',
   '**a ⟦b** c¦d⟧',
   '**⟦a b¦a\n\nb⟧**',
-])('%j applies once if two people accept at once', (marked) => {
+])('the suggestion %j is applied only once if two people accept it concurrently', (marked) => {
   const text = withThreads(marked);
   const edit = { changes: ChangeSet.of(acceptance(text), text.length), continues: false };
   const once = edit.changes.apply(Text.of(text.split('\n')));
@@ -124,7 +124,7 @@ it.each([
 const emptyBlock = /^(?:- (?:\[ \] )?|1\. |#+ ) *$/;
 const emptyRow = /^\|[ |]+$/;
 
-it.each(seeds(20))('accepting a suggestion equals typing it in the editor (seed %i)', (seed) => {
+it.each(seeds(20))('accepting a suggestion has the same result as typing it in the editor (seed %i)', (seed) => {
   const random = new Random(seed);
   const text = randomReport(random);
   const words = wordsIn(text);

@@ -20,7 +20,7 @@ it.each([
   ['keeps a thread that moves up', `${vote}\n\n${onRoof}`, `${roof}\n\n${vote}`, `${onRoof}\n\n${vote}`],
   ['keeps a thread that moves down', `${onRoof}\n\n${vote}`, `${vote}\n\n${roof}`, `${vote}\n\n${onRoof}`],
   ['reattaches a thread that lost its passage', `${vote}«»`, `${vote}\n\n${onRoof}`, `${vote}\n\n${onRoof}`],
-  ['drops a thread with its paragraph', `«The roof» leaks.\n\n${vote}`, vote, vote],
+  ['drops a thread along with its paragraph', `«The roof» leaks.\n\n${vote}`, vote, vote],
   ['leaves out a comment that its author deleted', vote, `${vote}\n\n${onRoof}`, `${vote}\n\n${roof}`],
   ['treats highlights and code as text', 'a {==b==} `c`', '{==a==} b `{>>c<<}`', '{==a==} b `{>>c<<}`'],
 ])('restoring %s', (_case, current, version, expected) => {
@@ -40,7 +40,7 @@ const record: ClosedThread = {
   comments: [comment('c', 'Why?'), reply],
 };
 
-it.each([roof, onRoof])('%j regains a deleted thread with its replies, but not a resolved one', (line) => {
+it.each([roof, onRoof])('restoring %j brings back a deleted thread with its replies, but not a resolved one', (line) => {
   const version = `${vote}\n\n${line}`;
   expect(restored(vote, version, [record])).toBe(withThreads(`${vote}\n\n${onRoof.replace('»', `»${reply}`)}`));
   expect(restored(vote, version, [{ ...record, outcome: 'resolved' }], false)).toBe(`${vote}\n\n${roof}`);
@@ -50,7 +50,7 @@ it('a deleted thread does not attach to the same figure in another sentence', ()
   expect(restored(vote, `${vote}\n\nWe lent 4000 books.`, [record])).toBe(`${vote}\n\nWe lent 4000 books.`);
 });
 
-it('without records, a passage regains the threads that it has in the version', () => {
+it('without closed-thread records, a restored passage gets the threads it had in the old version', () => {
   expect(restored(vote, `${vote}\n\n${onRoof}`, [], false)).toBe(withThreads(`${vote}\n\n${onRoof}`));
 });
 

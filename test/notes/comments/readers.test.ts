@@ -28,7 +28,7 @@ it('previews, tags, links and heading names exclude comments', () => {
   expect(placesOf(ParsedNote.of(source)).map(({ name }) => name)).toEqual(['会议纪要安排']);
 });
 
-it('the history spells comments out', () => {
+it('the version history shows comments inline, with their authors', () => {
   expect(editorText(withSpelledOutComments(source))).toContain(
     '会议纪要〔Ana: Too <early>? #no [[No]]〕〔Bo: fine〕安排',
   );
@@ -63,13 +63,13 @@ it('an exported page includes comments only on request', () => {
   );
 });
 
-it("the list identifies other people's signed comments, regardless of position", () => {
+it("comment hashes cover only other people's signed comments, and do not depend on position", () => {
   const hashes = (text: string, own: string): number[] => commentHashes(textOf(text), () => own);
   expect(hashes(`${source}{>>imported<<}`, 'Chen')).toHaveLength(2);
   expect(hashes(source, 'Bo')).toEqual(hashes(`${'line\n'.repeat(500)}${question}`, 'Chen'));
 });
 
-it.each([diffText, changeBetweenTexts])('%o changes only whole marks', (difference) => {
+it.each([diffText, changeBetweenTexts])('%o never splits a comment mark', (difference) => {
   const [before, after] = [`a {==b c==}${by('Bo', 'x y')} d`, `a b {==c==}${by('Ana', 'x y')}${by('Bo', 'x z')} d`];
   const isInMark = (text: string, at: number): boolean =>
     criticMarksIn(text).some(({ from, to }) => from < at && at < to);

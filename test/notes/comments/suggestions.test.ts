@@ -32,7 +32,7 @@ it.each([
   ['😀😁', '😀😂'],
   ['周五出发', '周六早上出发'],
   ['one\n\ntwo', '`1` | [[2]]\n{3} &#10;'],
-])('accepting turns %j into %j', (before, after) => {
+])('accepting a suggestion turns %j into %j', (before, after) => {
   expect(accepted(`At ${suggested(before, after)}.`)).toBe(`At ${after}.`);
 });
 
@@ -61,7 +61,7 @@ it('an insertion is not applied again if its words are already there', () => {
   expect(accepted(`${suggested('is', 'is an')} answer`)).toBe('is an answer');
 });
 
-it('a comment within the passage keeps its words', () => {
+it('a comment inside an accepted suggestion stays attached to its text', () => {
   const inner = (words: string): string => `{==${words}==}${comment('b', 'Why?')}`;
   expect(accepted(suggested('at nine', 'by nine', `at ${inner('nine')}`))).toBe(`by ${inner('nine')}`);
   expect(accepted(suggested('at nine', 'at ten', `at ${inner('nine')}`))).toBe(`at ${inner('ten')}`);

@@ -82,7 +82,7 @@ describe.each([
       cards: [['at ten', 'Why not?', 'Why so?']],
     },
     {
-      name: 'two make the same edit of a comment, and one replies',
+      name: 'two make the same edit to a comment, and one replies',
       actions: [edited('When?'), edited('When?'), reply('Soon')],
       shown: 'We meet at nine sharp. Bring tea.',
       cards: [['at nine', 'Soon', 'When?']],

@@ -47,7 +47,7 @@ describe('an edit window', () => {
   });
 });
 
-describe('a record', () => {
+describe('an encoded edit', () => {
   it.each([
     [[]],
     [[5]],
@@ -56,7 +56,7 @@ describe('a record', () => {
     [[1, [0, 'ä😀', ''], 4]],
     [[[1], [1, 'x'], 1, [2]]],
     [[[0, 'x'], 5, [0, 'y']]],
-  ])('gives the same answers as its change, without being decoded: %j', (json) => {
+  ])('reports the size and origin of the change %j without decoding it', (json) => {
     const changes = ChangeSet.fromJSON(json);
     const writer = new ByteWriter();
     writeEdit(writer, { author: 3, sequence: 200, continues: true, changes });

@@ -112,7 +112,7 @@ it('any single edit that deletes most of a note preserves the previous text as a
   }
 });
 
-it('corrections do not create versions', () => {
+it('correcting typos does not create versions', () => {
   expect(withMinutes().versions).toEqual([minutes]);
 });
 
@@ -184,7 +184,7 @@ it.each([1, minutes.length])(
   },
 );
 
-it("a maximum-size note's text survives a replacement, a wipe, later days and a snapshot", () => {
+it('a maximum-size text stays in the history after being overwritten, 100 days of edits and a snapshot', () => {
   const writing = new Writing();
   const texts = ['帐', '篷'].map((letter) => `${letter.repeat(99)}\n`.repeat(limits.noteLength / 100));
   for (const text of [...texts, 'a']) writing.replaceAll('ann', text);
@@ -197,7 +197,7 @@ it("a maximum-size note's text survives a replacement, a wipe, later days and a 
   expect(texts.map((text) => versions.includes(text))).toEqual([true, true]);
 });
 
-it('repeated wipes stay within the limits on revision size and count', () => {
+it('repeatedly overwriting a note stays within the limits on revision size and count', () => {
   const usual = { ...rulesOf(supportedFeatureLevel) };
   onTestFinished(() => void Object.assign(rulesOf(supportedFeatureLevel), usual));
   // Reaching the real limit would take seconds.
@@ -251,7 +251,7 @@ describe('words that another person deletes', () => {
   it.each([
     [4, 1],
     [5, 2],
-  ])('at feature level %i, a review leaves %i versions', (level, count) => {
+  ])('at feature level %i, leave the note with %i versions', (level, count) => {
     const writing = new Writing(level);
     writing.type('ann', report);
     writing.edit('bob', figure);
@@ -259,7 +259,7 @@ describe('words that another person deletes', () => {
     expect(writing.versions.slice(0, -1)).toEqual([report].slice(0, count - 1));
   });
 
-  it('are kept if they were typed before the level rose', () => {
+  it('are kept even if they were typed before the feature level was raised', () => {
     const writing = new Writing(4);
     writing.type('ann', report);
     writing.type('bob', '!');

@@ -25,7 +25,7 @@ function write(machine: Machine, member: string, minute: number, insert: string,
 const stepsOf = (machine: Machine) => [...stepsBack(machine.past(note)!)].reverse();
 const versionsOf = (machine: Machine) => stepsOf(machine).map(({ after }) => after.toString());
 
-it('a pause of five minutes ends a revision, which names all its authors', () => {
+it('a revision lists all its authors, and ends after a five-minute pause', () => {
   const machine = machineWithNote();
   write(machine, 'ann', 0, 'a');
   write(machine, 'ben', 4.5, 'b');
@@ -41,7 +41,7 @@ it('a revision ends after an hour, even if another author has taken over', () =>
   expect(versionsOf(machine).map(({ length }) => length)).toEqual([61, 70]);
 });
 
-it('two people whose clocks differ by hours share their revisions', () => {
+it('edits by two people are grouped into the same revisions even if their clocks differ by hours', () => {
   const machine = machineWithNote();
   for (let minute = 0; minute < 90; minute += 1) {
     write(machine, 'ann', minute, 'a');
@@ -51,7 +51,7 @@ it('two people whose clocks differ by hours share their revisions', () => {
   expect(versionsOf(machine).map(({ length }) => length)).toEqual([1, 123, 180]);
 });
 
-it('three people whose clocks differ share a revision, in any order', () => {
+it('edits by three people with skewed clocks form one revision, whichever clock is ahead', () => {
   for (const offsets of [
     [0, 300, 600],
     [0, 600, 300],
@@ -116,7 +116,7 @@ it('a restore that had to wait for a line merge preserves the replaced text', ()
   ]);
 });
 
-it('a description gives the heading and the whole words of the largest change', () => {
+it("a revision's summary quotes its largest change in whole words, with the heading above it", () => {
   const machine = machineWithNote();
   write(machine, 'ann', 0, 'Hello\n## Bring\nten ropes\n## Budget\n');
   write(machine, 'ann', 10, 'welve', 'en');
@@ -135,7 +135,7 @@ it.each([
   ['9:30', '3', '0', '9:00'],
   ['4.75', '5', '', '4.7'],
   ['12', '2', '5', '15'],
-])('a description quotes the whole figure %s', (before, old, insert, after) => {
+])("a revision's summary quotes the number %s in full", (before, old, insert, after) => {
   const machine = machineWithNote();
   write(machine, 'ann', 0, `It says ${before}. Thanks.`);
   write(machine, 'ann', 10, insert, old);
@@ -158,14 +158,14 @@ describe('comments', () => {
     expect(stepsOf(machine)).toMatchObject([{ revision: { atMs: startMs, authors: [{ editor: 0 }] } }]);
   });
 
-  it('do not make later writing part of an old version', () => {
+  it('do not cause later edits to be added to an old version', () => {
     const machine = written();
     write(machine, 'ben', 60, thread('nine'), 'nine');
     write(machine, 'ben', 61, ' Bye.');
     expect(versionsOf(machine).map(withoutCriticMarks)).toEqual([text, `${text} Bye.`]);
   });
 
-  it('add up to one version when suggestions are accepted as they arrive', () => {
+  it('do not create a version per suggestion when suggestions are accepted as they arrive', () => {
     const machine = written();
     for (const word of ['nine', 'town', '4000', '500']) {
       write(machine, 'ben', 1, thread(word), word);
@@ -174,7 +174,7 @@ describe('comments', () => {
     expect(versionsOf(machine).map(withoutCriticMarks)).toEqual([text, machine.text]);
   });
 
-  it('count neither as a large deletion nor in the summary', () => {
+  it('are ignored when detecting large deletions and summarising a revision', () => {
     const machine = written();
     write(machine, 'ben', 1, thread('nine'), 'nine');
     write(machine, 'ann', 60, '9', '4');

@@ -39,7 +39,7 @@ it('a cursor does not follow a single matching word onto another line', () => {
   expect(cursorAfter('One\nBook the| bus today\nTwo', 'One\nAsk about the rooms\nWait\nTwo')).toMatch(/^One\n\|Ask/);
 });
 
-it.each(seeds(1))('produces the same text as the line-based change (seed %i)', (seed) => {
+it.each(seeds(1))('a change refined across lines produces the same text as the line-based one (seed %i)', (seed) => {
   const random = new Random(seed);
   const words = (count: number): string =>
     Array.from({ length: random.below(count) }, () => random.pick(['a', 'to', ' ', ' ', '\n', '水', '😀'])).join('');

@@ -20,7 +20,7 @@ describe('an edit', () => {
     expect(idOf(after, 'We meet at nine')).toBe(idOf(base, 'We meet at nine'));
   });
 
-  it('gives the ID to the longest part of a split or join', () => {
+  it('keeps the line ID on the longest part when it splits or joins lines', () => {
     const { ana } = laptops();
     const base = noteWith('Plan\nWe meet at nine');
     const id = idOf(base, 'We meet at nine');
@@ -28,7 +28,7 @@ describe('an edit', () => {
     expect(idOf(ana.edit(base, { from: 7, insert: '\na pasted line that is longer\n' }), ' meet at nine')).toBe(id);
   });
 
-  it('gives unique IDs to its lines even if its name was used before', () => {
+  it('gives new lines unique IDs even if its editor and sequence number were used before', () => {
     const { ana } = laptops();
     const name = ana.nextEdit();
     const twice = ana.edit(
@@ -39,7 +39,7 @@ describe('an edit', () => {
     expect(new Set(linesOf(twice).map(({ id }) => id)).size).toBe(4);
   });
 
-  it('gives the same lines in the log as on a laptop', () => {
+  it('produces the same lines in the log as in a draft', () => {
     const [log, ana, random] = [new Laptop(logWriter(1)), new Laptop('ana'), new Random(2)];
     let [committed, draft] = [noteWith('a\nb\nc'), noteWith('a\nb\nc')];
     for (let sequence = 1; sequence <= 600; sequence += 1) {
@@ -149,7 +149,7 @@ describe('a merge', () => {
     expect(textOf(bo.merge(bo.edit(base, { from: 5, to: 14, insert: 'two!' }), pasted))).toBe('ONE\n\ntwo!\nFOUR');
   });
 
-  it('sees two new lines if two people fill one empty line', () => {
+  it('produces two lines if two people type into the same empty line', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('List\n');
     const merged = chen.merge(ana.append(base, 'milk'), bo.append(base, 'eggs'));
@@ -172,7 +172,7 @@ describe('a merge', () => {
     expect(merges.map(({ title }) => title.text)).toEqual(['Trip', 'Camp', 'Camp']);
   });
 
-  it('keeps lines that were restamped after a false claim about their writer', () => {
+  it('keeps lines that were restamped after a forged version vector claimed to have seen them', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('List');
     const liar = { ...bo.append(base, '!'), clock: new Map([...base.clock, ['bo', 2], ['ana', 1e9]]) };

@@ -107,7 +107,7 @@ it.each([
 
 const carried = { clock: new Map([['k3', 4]]), lastEdits: [{ editor: 'eve', sequence: 7, atMs: 9 }] };
 
-it('a tombstone keeps a rename across a snapshot, and absorbs the tombstone from another epoch', () => {
+it("a tombstone's record of a rename survives a snapshot, and merges with a tombstone from another epoch", () => {
   const machine = machineWithNote('Plan', 6);
   machine.run({ type: 'rename-note', note, title: 'Exam', sequence: 1, atMs: 5 }, 'ben');
   machine.delete(note);
@@ -126,7 +126,7 @@ it.each([
   ['an invalid ID', 6, 'nonsense', encodeTombstone(carried)],
   ['truncated bytes', 6, otherNote, encodeTombstone(carried).slice(0, -1)],
   ['feature level 5', 5, otherNote, encodeTombstone(carried)],
-])('a carried tombstone has no effect with %s', (_what, level, only, tombstone) => {
+])('a tombstone carried over from another epoch has no effect with %s', (_what, level, only, tombstone) => {
   const machine = machineWithNote('Plan', level);
   const before = machine.digest();
   machine.run({ type: 'empty-bin', upTo: 100, only, tombstone });
@@ -139,7 +139,7 @@ function afterDeletion(level: number, mark: { readonly moved?: true }): Machine 
   return machine;
 }
 
-it('the bin and its snapshot tell a moved note from a deleted one', () => {
+it('the bin distinguishes a moved note from a deleted one, even after a snapshot', () => {
   const [moved, deleted] = [afterDeletion(4, { moved: true }), afterDeletion(4, {})];
   expect(moved.digest()).not.toBe(deleted.digest());
   const restorer = new StateRestorer();

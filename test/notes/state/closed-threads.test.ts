@@ -36,7 +36,7 @@ it.each([
   ['at feature level 5', 5, thread],
   ['with half a surrogate pair', 6, { ...thread, passage: '\ud83d' }],
   ['with a negative time', 6, { ...thread, atMs: -1 }],
-])('a record %s is rejected', (_case, level, closed) => {
+])('a closed-thread record %s is rejected', (_case, level, closed) => {
   expect(machineWithNote('Plan', level).run(record(closed)).outcome).toEqual({
     type: 'no-effect',
     reason: 'bad-command',
@@ -52,7 +52,7 @@ it('an acceptance wins over a rejection, unless the same person changed their mi
   expect([outcomeAfter('Bo'), outcomeAfter('Ana')]).toEqual(['accepted', 'rejected']);
 });
 
-it('the oldest threads are dropped beyond either limit', () => {
+it('the oldest closed threads are dropped when their count or total length exceeds the limit', () => {
   const many = Array.from({ length: limits.closedThreads + 1 }, (_, i) => ({ ...thread, id: String(i) }));
   expect(closeAll(many)).toEqual(many.slice(1));
   const long = many.slice(0, 3).map((each) => ({ ...each, comments: ['x'.repeat(0.4 * limits.closedThreadsLength)] }));

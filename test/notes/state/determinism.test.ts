@@ -5,7 +5,7 @@ import { contextOf, drafts, fitted, ids } from '../support/random-commands.ts';
 import { seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
 
-describe('apply', () => {
+describe('applying random commands', () => {
   it('never throws, and gives the same state and outcomes on two members', () => {
     const seed = seeds(1)[0]!;
     let edited = 0;

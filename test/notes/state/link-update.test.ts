@@ -25,7 +25,7 @@ function renamed(): { log: StampedLog; update: LinksCommand } {
   return { log, update: decodeCommand(encodeCommand(command)) as LinksCommand };
 }
 
-it('an update is rebased over later edits, skips a link that someone changed, and is applied once', () => {
+it('a link update is rebased over later edits, skips links that were edited, and is applied only once', () => {
   const { log, update } = renamed();
   log.type('ana', [
     { from: 0, insert: 'Now: ' },
@@ -36,7 +36,7 @@ it('an update is rebased over later edits, skips a link that someone changed, an
   expect(log.text).toBe('Now: See [[Maps]] and [[Route|this]], not [[Maps]]');
 });
 
-it('an update does not affect the last change, the authors or the version count, even after a restart', () => {
+it("a link update does not affect the note's last change, authors or version count, even after a restart", () => {
   const { log, update } = renamed();
   const facts = (): unknown[] => [
     log.summary(note)!.changedIndex,
@@ -52,7 +52,7 @@ it('an update does not affect the last change, the authors or the version count,
   expect([log.text, facts(), log.digest()]).toEqual(['See [[Route]] and [[Route|this]], not [[Maps]]', before, digest]);
 });
 
-it('an update neither prevents a deletion nor brings a note back', () => {
+it('a link update neither prevents a deletion nor restores a deleted note', () => {
   const first = renamed();
   first.log.run(first.update, 'bo');
   first.log.restart();
@@ -73,12 +73,12 @@ it.each([
   [{ places: [36, 5_000] }, 'note-changed'],
   [{ newTitle: 'two\nlines' }, 'bad-title'],
   [{ base: 7 }, 'bad-base'],
-] as const)('an update with %j has no effect', (fields, reason) => {
+] as const)('a link update with %j has no effect', (fields, reason) => {
   const { log, update } = renamed();
   expect(log.run({ ...update, ...fields }, 'bo')).toEqual(noEffect(reason));
 });
 
-it('level 1 has no updates, and its links keep their notes when the level rises', () => {
+it('feature level 1 rejects link updates, and existing links keep their targets when the level is raised', () => {
   const log = machineWithNote('Map', 1);
   log.run({ type: 'create-note', note: otherNote, title: 'Map' });
   expect(log.run(renamed().update)).toEqual(noEffect('bad-command'));

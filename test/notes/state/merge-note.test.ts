@@ -39,7 +39,7 @@ describe('upgrading from feature level 1', () => {
     expect(authorsOf(restoreState([snapshotOf(machine)]).stamped(note)!)).toEqual([undefined, 'ben']);
   });
 
-  it('is needed for a merge', () => {
+  it('is required before a draft can be merged', () => {
     const log = new StampedLog('List');
     const [command] = log.bringing(laptops().ana.append(log.committed, '!'));
     expect(() => decodeCommand(encodeCommand(command!), 1)).toThrow('needs feature level 2');
@@ -60,7 +60,7 @@ describe('a draft', () => {
     expect(log.text).toBe('List');
   });
 
-  it('of a long note carries only the unseen lines', () => {
+  it('of a long note is proposed with only the lines that the log has not seen', () => {
     const log = new StampedLog(Array.from({ length: 10_000 }, (_, i) => `line ${i}`).join('\n'));
     const commands = log.bringing(laptops().ana.edit(log.committed, { from: 50_000, insert: '!' }));
     expect(commands.map((command) => encodeCommand(command).length < 300)).toEqual([true]);
@@ -76,7 +76,7 @@ describe('a draft', () => {
     expect(log.runAll(commands)).toEqual(noEffect('note-changed'));
   });
 
-  it('shifts an edit that was made before it arrived', () => {
+  it('causes an edit made before its arrival to be rebased', () => {
     const { ana } = laptops();
     const log = new StampedLog('tent\nrope');
     const late = log.editing(log.nextEdit('bo'), [
@@ -95,7 +95,7 @@ describe('a draft', () => {
     expect(log.text).toBe('List\ntwo tents\nmap\nropes\nmilk');
   });
 
-  it('creates its note, and a newer title survives the late arrival of the create command', () => {
+  it('creates its note if necessary, and keeps its title when the create command arrives late', () => {
     const { ana } = laptops();
     const log = new StampedLog('');
     const draft = ana.append(newNote('Trip', null), 'tent');
@@ -153,7 +153,7 @@ describe('a draft', () => {
 describe('a large draft', () => {
   const large = '帐篷 and a tent\n'.repeat(5_000);
 
-  it("takes effect with its last part, even across a snapshot and another member's parts", () => {
+  it("is applied when its last part arrives, even if a snapshot or another member's parts come in between", () => {
     const log = new StampedLog('List\n');
     const commands = log.bringing(laptops().ana.append(log.committed, large));
     expect(commands.map((command) => encodeCommand(command).length < 33 * 1024)).toEqual([true, true, true]);
@@ -251,7 +251,7 @@ describe('after a recovery', () => {
     expect(recovered.text).toBe('Trip\nList\nmilk\neggs');
   });
 
-  it('a delta for the earlier log is rejected', () => {
+  it("a delta based on the previous epoch's log is rejected", () => {
     const { recovered, lost } = recoveredAndLost();
     expect(recovered.runAll(lost.bringing(laptops().ana.append(lost.committed, '\neggs')))).toEqual(
       noEffect('bad-base'),

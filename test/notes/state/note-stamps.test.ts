@@ -8,12 +8,12 @@ const stamped = stampWhole('Plan', text, { writer: 'log-1', step: 7 });
 const editors = new Map();
 const bytes = stampBytes(stamped, editors);
 
-it.each(['own', 'outside'] as const)('stamps from a snapshot with origin %s are complete', (origin) => {
+it.each(['own', 'outside'] as const)('stamps round-trip through a snapshot whose origin is "%s"', (origin) => {
   const packed = packedStamps(bytes, text, editors, origin);
   expect(packed.clock).toEqual(stamped.clock);
   expect(linesOf(unpacked(packed, 'Plan', text, editors))).toEqual(linesOf(stamped));
 });
 
-it('external stamps must match their text', () => {
+it('stamps in an external snapshot are rejected if they do not match the text', () => {
   expect(() => packedStamps(bytes, Text.of(['tent', 'rope', 'map']), editors, 'outside')).toThrow('do not fit');
 });

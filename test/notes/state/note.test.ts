@@ -23,7 +23,7 @@ describe('editing a note', () => {
     expect(machine.text).toBe('a\nb');
   });
 
-  it('an edit of an older version is rebased over the edits since then', () => {
+  it('an edit based on an older version is rebased over the intervening edits', () => {
     const machine = machineWithNote();
     machine.edit('ann', 1, 0, [[0, 'one three']]);
     machine.edit('ben', 1, 1, [[0, 'zero '], 9]);
@@ -57,7 +57,7 @@ describe('editing a note', () => {
     });
   });
 
-  it('an edit that takes too long to rebase is rejected as too old, and accepted on a later version', () => {
+  it('an edit that is too costly to rebase is rejected as too old, but accepted with a newer base', () => {
     const machine = machineWithNote();
     const parts = (length: number): ChangeJson => [...Array.from({ length: 99 }, () => [1, 'y'] as const), length - 99];
     machine.edit('ann', 1, 0, [[0, 'x'.repeat(100)]]);
@@ -95,7 +95,7 @@ describe('editing a note', () => {
     expect(machine.edit('ann', 1, 0, [[0, 'b']]).outcome.type).toBe('edited');
   });
 
-  it('the weight of the history is limited', () => {
+  it('the total size of the recent edits kept for rebasing is limited', () => {
     const machine = machineWithNote();
     const large = 'x'.repeat(limits.editLength);
     const edits = Math.ceil(limits.historyWeight / limits.editLength) + 1;
@@ -138,14 +138,14 @@ describe('editing a note', () => {
     ['not a list', 'abc'],
     ['too short', [2]],
     ['too long', [4]],
-    ['a part of nothing', [3, [0]]],
+    ['an empty section', [3, [0]]],
     ['an empty insertion', [3, [0, '']]],
     ['a zero', [0, 3]],
     ['a fraction', [1.5, 1.5]],
     ['a negative length', [4, -1]],
     ['a carriage return', [3, [0, 'a\r']]],
     ['a line break inside a line', [3, [0, 'a\nb']]],
-    ['a number for a line', [3, [0, 7]]],
+    ['a number instead of a line', [3, [0, 7]]],
     ['half a surrogate pair', [3, [0, '\ude00']]],
     ['an insertion into a surrogate pair', [2, [0, 'x'], 1]],
     ['a deletion of half a pair', [2, [1]]],

@@ -23,7 +23,7 @@ describe('notes', () => {
     ]);
   });
 
-  it('a note has the time of its last change, whatever other clocks say', () => {
+  it('a note takes its modification time from the last change, even if that clock is behind', () => {
     const machine = new Machine();
     const changedAtMs = () => machine.notes()[0]?.changedAtMs;
     machine.run({ type: 'create-note', note, title: 'Plan', atMs: 5_000 });
@@ -47,7 +47,7 @@ describe('notes', () => {
     expect(machine.notes()[0]!.preview).toBe('a b c d e\nf');
   });
 
-  it('the preview has no empty lines, and no half emoji at the end', () => {
+  it('the preview omits empty lines, and is never truncated in the middle of an emoji', () => {
     const machine = machineWithNote();
     machine.edit('e', 1, 0, [[0, '  one', '', 'two']]);
     expect(machine.notes()[0]!.preview).toBe('one\ntwo');

@@ -20,7 +20,7 @@ import { snapshotOf } from '../support/snapshots.ts';
 
 const members = ['ann', 'ben', 'eve'];
 
-it('feature level 1 has the commands, results, digests and snapshots of 0.2', () => {
+it('feature level 1 reproduces the commands, results, digests and snapshots of release 0.2', () => {
   expect([1, 2, 3, 4].map(fingerprint)).toEqual([
     'dabc5343904f5a3ebfc5c43e137d8f80',
     'c6c6335172d93cb0040f1236abaac8ee',
@@ -38,7 +38,7 @@ describe.each([
 ])('feature level $level', ({ level, release }) => {
   const logs = readdirSync(fixturePath(release, 'logs')).filter((name) => name.endsWith(logExtension));
 
-  it.each(logs)(`has the results, digests and snapshots of ${release} in %s, even after restarts`, (name) => {
+  it.each(logs)(`reproduces the results, digests and snapshots of ${release} for %s, even after restarts`, (name) => {
     const [running, restarted] = [new Replay(), new Replay()];
     for (const [number, step] of readRecordedLog(fixturePath(release, 'logs', name)).entries()) {
       if (step.type === 'check') {

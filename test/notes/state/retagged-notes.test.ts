@@ -14,7 +14,7 @@ function bring(machine: Machine, change: Change, kind: 'writing' | 'retag'): voi
   for (const command of mergeCommands(note, draft, committed, { onlyIfCovers: true, atMs: 0 })) machine.run(command);
 }
 
-it('a retagged note reports its previous change until someone edits it, even after a snapshot', () => {
+it("retagging does not count as a note's last change, even after a snapshot", () => {
   const machine = machineWithNote();
   bring(machine, '{>Seats #trip}', 'writing');
   const { changedIndex, changedBy, changedAtMs } = machine.summary(note)!;

@@ -60,7 +60,7 @@ describe('the roster', () => {
     expect(machine.roster()).toEqual([]);
   });
 
-  it('lets a member introduce another one only until that one has an entry', () => {
+  it("accepts an entry on another member's behalf only if that member has none yet", () => {
     const machine = cluster('ann', 'ben');
     expect(introduce(machine, entryOf('ben', { name: 'Ben' }), 'ann').outcome.type).toBe('applied');
     expect(introduce(machine, entryOf('ben', { name: 'Fool' }), 'ann')).toEqual(noEffect('not-a-member'));
@@ -85,7 +85,7 @@ describe('the roster', () => {
   });
 });
 
-it('the digest changes if an entry is removed for one that is then rejected', () => {
+it('the digest reflects an eviction even if the entry that caused it is rejected', () => {
   const machine = new Machine();
   for (let n = 0; n < limits.rosterEntries; n += 1) {
     machine.configured([`m${n}`]);
@@ -120,14 +120,14 @@ describe('the feature level', () => {
     expect(raise(machine, 2).outcome.type).toBe('applied');
   });
 
-  it('counts only what a member states about itself', () => {
+  it('ignores a level that one member claims on behalf of another', () => {
     const machine = cluster('mallory', 'ben');
     introduce(machine, entryOf('mallory', { featureLevel: 9 }));
     introduce(machine, entryOf('ben', { featureLevel: 9 }), 'mallory');
     expect(raise(machine, 9)).toEqual(noEffect('bad-level'));
   });
 
-  it('is in the snapshot, which an older app rejects as newer', () => {
+  it('is stored in the snapshot, so that an older app rejects a level it does not support', () => {
     const machine = cluster('ann');
     expect(restoreState(machine.capture().chunks()).featureLevel).toBe(1);
     const newer = supportedFeatureLevel + 1;

@@ -125,7 +125,7 @@ describe('a restored state', () => {
 });
 
 describe('a snapshot', () => {
-  it('of the largest note has chunks of equal length and can be restored', () => {
+  it('of a maximum-size note is split into equal chunks, and can be restored', () => {
     const machine = machineWithNote();
     const piece = '😀'.repeat(50_000);
     for (let n = 0; n < 10; n += 1) machine.edit('ann', n + 1, n, n === 0 ? [[0, piece]] : [n * 100_000, [0, piece]]);
@@ -141,7 +141,7 @@ describe('a snapshot', () => {
     expect(snapshotOf(restored).equals(Buffer.concat(chunks))).toBe(true);
   });
 
-  it('is rejected as incomplete if any part of the end is missing', () => {
+  it('is rejected as incomplete wherever it is truncated', () => {
     const bytes = snapshotOf(small());
     for (let end = 0; end < bytes.length; end += 1) {
       const restorer = new StateRestorer();
@@ -170,7 +170,7 @@ describe('a snapshot', () => {
     expect(problem(Buffer.concat([bytes.subarray(0, 8), Buffer.of(255, 255, 255, 255)]))).toBe('damaged');
   });
 
-  it('with one changed byte is rejected or contains another valid state', () => {
+  it('with one corrupted byte is either rejected or decodes to a different valid state', () => {
     const original = small();
     const bytes = snapshotOf(original);
     const digests = new Set([original.digest()]);
@@ -214,7 +214,7 @@ describe('a snapshot', () => {
     expect(restoredCount).toBeGreaterThan(500);
   });
 
-  it('with random changes never crashes the reader', () => {
+  it('with random corruption never crashes the reader', () => {
     const bytes = snapshotOf(small());
     fc.assert(
       fc.property(

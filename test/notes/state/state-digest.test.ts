@@ -3,7 +3,7 @@ import { Hasher } from '../../../src/notes/encoding/hash128.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { finish } from '../../../src/notes/text/finish.ts';
 
-it('digests that are captured before any is computed hash each version of a note once', () => {
+it('several pending digests share their work, hashing each version of a note only once', () => {
   const state = new NotesState();
   const note = '1'.repeat(32);
   state.apply({ type: 'create-note', note, title: 'Camp' }, { index: 1, member: 'Ana' });

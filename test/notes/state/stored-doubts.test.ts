@@ -33,7 +33,7 @@ it('a merge warning is part of the snapshot and the digest until it is resolved'
 
 it.each([
   ['a wrong position is corrected', { from: 1e9 }, [{ from: 5 }]],
-  ['a text that the note lacks is dropped', { text: 'Never written' }, []],
+  ['text that is not in the note is dropped', { text: 'Never written' }, []],
 ])("in a delta's merge warning, %s", (_name, fault, expected) => {
   const machine = machineWithNote();
   bringGuess(machine, (draft) => ({ ...draft, doubts: draft.doubts.map((doubt) => ({ ...doubt, ...fault })) }));

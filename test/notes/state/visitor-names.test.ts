@@ -39,15 +39,15 @@ it.each([
   ['at feature level 3', 3, [{ visitor: 'Mia', at: 0 }]],
   ['with a line break', 4, [{ visitor: 'Mia\nBo', at: 0 }]],
   ['that is too long', 4, [{ visitor: 'M'.repeat(limits.visitorNameLength + 1), at: 0 }]],
-  ['at a negative place', 4, [{ visitor: 'Mia', at: -1 }]],
-])('a name %s leaves no trace, and the text arrives', (_, level, authors) => {
+  ['at a negative position', 4, [{ visitor: 'Mia', at: -1 }]],
+])('a visitor name %s is ignored, but the edit is still applied', (_, level, authors) => {
   const [named, plain] = [machineWithNote('Plan', level), machineWithNote('Plan', level)];
   addLine(named, authors);
   addLine(plain);
   expect(snapshotOf(named).equals(snapshotOf(plain))).toBe(true);
 });
 
-it('visitors who keep changing names leave room for members, and are never mistaken for their host', () => {
+it('visitors who keep changing names cannot exhaust the editor limit, and are never mistaken for their host', () => {
   const machine = machineWithNote();
   for (let count = 0; count < limits.editors; count += 1) addLine(machine, [{ visitor: `Mia ${count}`, at: 0 }]);
   const { firstLine, revision } = visitorsIn(machine);

@@ -38,7 +38,7 @@ describe("a merge warning's range", () => {
     expect(placeAfter('[We go.]', ['go.', '', ' Eat.'])).toBe('[We go.] Eat.');
   });
 
-  it('is hidden by a cut, and returns with the paste', () => {
+  it('disappears when its text is cut, and reappears when it is pasted', () => {
     expect(placeAfter('[- tea]\n- jam', ['', '- tea\n', ''])).toBe('- jam');
     expect(placeAfter('[- tea]\n- jam', ['', '- tea\n', ''], ['jam', '', '\n- tea'])).toBe('- jam\n[- tea]');
   });
@@ -68,14 +68,14 @@ describe("a note's merge warnings", () => {
 
 it.each([
   [
-    'keeps a comment at its words',
+    'keeps a comment attached to its passage',
     'a\n[The {==inn==}{>>Why?<<} costs 95.]',
     'The inn costs 80.',
     'a\nThe {==inn==}{>>Why?<<} costs 80.',
   ],
-  ['removes a line with its break', '[- tea]\n- jam', null, '- jam'],
-  ['removes the last line with the break above', '- jam\n[- tea]', null, '- jam'],
-])('taking a side %s', (_name, marked, wanted, expected) => {
+  ['removes a line along with its line break', '[- tea]\n- jam', null, '- jam'],
+  ['removes the last line along with the preceding line break', '- jam\n[- tea]', null, '- jam'],
+])('choosing one side of a merge warning %s', (_name, marked, wanted, expected) => {
   const text = textOf(marked.replace(/[[\]]/g, ''));
   const splices = takeSide(text, marked.indexOf('['), marked.indexOf(']') - 1, wanted);
   expect(ChangeSet.of(splices, text.length).apply(text).toString()).toBe(expected);

@@ -23,14 +23,14 @@ function deleted(...steps: readonly Step[]): unknown {
 // Removing this range from "Bread\nSoup\nSoup\nSalt\n" gives the text before the accident.
 const second = [{ from: 12, to: 17 }];
 
-it('both laptops delete the same copy, whichever is theirs and wherever the line break was inserted', () => {
+it('when two people restore the same text, both laptops delete the same duplicate', () => {
   expect(deleted(accident, ['own', soupAt(6)], ['other', soupAt(11)])).toEqual(second);
   expect(deleted(accident, ['own', soupAt(6)], ['other', soupAt(6)])).toEqual(second);
   expect(deleted(accident, ['restore', soupAt(5, '\nSoup')], ['other', soupAt(11)])).toEqual(second);
   expect(deleted(accident, ['other', soupAt(7, 'oup\nS')], ['own', soupAt(6)])).toEqual(second);
 });
 
-it('a user can paste the same text twice, somewhere else, or next to an older copy', () => {
+it('a paste is not deduplicated if both copies are local, in different places, or a minute apart', () => {
   expect(deleted(accident, ['own', soupAt(6)], ['own', soupAt(11)])).toEqual([]);
   expect(deleted(accident, ['other', soupAt(0)], ['own', soupAt(11)])).toEqual([]);
   expect(deleted(accident, ['other', soupAt(6)], ['own', soupAt(11), 60_000])).toEqual([]);

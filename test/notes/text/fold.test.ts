@@ -16,17 +16,17 @@ it.each([
   ['case', 'The TENT', 'tent', 'TENT'],
   ['an accent', 'In Łódź, é', 'lodz', 'Łódź'],
   ['an accent in the query', 'a cafe', 'CAFÉ', 'cafe'],
-  ['a combining accent, and marks it', 'a Cafe\u0301 here', 'café', 'Cafe\u0301'],
-  ['combining accents before the place', 'e\u0301e\u0301 boat', 'boat', 'boat'],
+  ['a combining accent, including it in the match', 'a Cafe\u0301 here', 'café', 'Cafe\u0301'],
+  ['combining accents before the match', 'e\u0301e\u0301 boat', 'boat', 'boat'],
   ['a Turkish capital I', 'in İstanbul', 'istanbul', 'İstanbul'],
-  ['a letter that becomes two', 'Große Zelte', 'zelte', 'Zelte'],
-  ['half of a letter that became two', 'Große', 'gros', 'Groß'],
-  ['both small sigmas', 'ΟΔΟΣ', 'οδος', 'ΟΔΟΣ'],
+  ['a letter that folds to two', 'Große Zelte', 'zelte', 'Zelte'],
+  ['half of a letter that folds to two', 'Große', 'gros', 'Groß'],
+  ['both forms of lower-case sigma', 'ΟΔΟΣ', 'οδος', 'ΟΔΟΣ'],
   ['full-width letters', '房间 ＡＢＣ１２', 'abc12', 'ＡＢＣ１２'],
-  ['Hangul in single letters', '\u1112\u1161\u11ab\u1100\u1173\u11af', '한글', '\u1112\u1161\u11ab\u1100\u1173\u11af'],
-  ['text behind surrogate pairs', '😀👍🏽 tent 𝐀', 'tent a', 'tent 𝐀'],
+  ['decomposed Hangul', '\u1112\u1161\u11ab\u1100\u1173\u11af', '한글', '\u1112\u1161\u11ab\u1100\u1173\u11af'],
+  ['text after surrogate pairs', '😀👍🏽 tent 𝐀', 'tent a', 'tent 𝐀'],
   ['Chinese without spaces', '今天读了第三章，关于领导者选举。', '领导者选举', '领导者选举'],
-])('a search ignores or finds %s', (_what, text, word, found) => {
+])('search matching handles %s', (_what, text, word, found) => {
   expect(match(text, word)).toBe(found);
 });
 

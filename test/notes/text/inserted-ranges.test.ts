@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { insertedRanges } from '../../../src/notes/text/inserted-ranges.ts';
 import { machineWithNote, note } from '../support/commands.ts';
 
-it('finds surviving text from other editors, and coalesces single characters', () => {
+it("inserted ranges cover other editors' surviving text, with adjacent insertions coalesced", () => {
   const machine = machineWithNote();
   machine.edit('me', 1, 0, [[0, 'one two']]);
   machine.edit('bo', 1, 1, [3, [0, 'a'], 4]);

@@ -15,21 +15,21 @@ function notesAfter(events: string): NoteTitles[] {
 
 it.each([
   ['an older note that takes the title', 'a:X b:Plan a:Plan', 'b'],
-  ['another spelling', 'a:Plan b:Plan a:PLAN', 'a'],
+  ['a change of case', 'a:Plan b:Plan a:PLAN', 'a'],
   ['a former title', 'a:Plan a:Trip a:Tour', 'a'],
   ['a former title that another note has now', 'a:Plan a:Trip b:Plan', 'b'],
   ['a former title whose links could not be updated', 'c:Trip a:Plan a:Trip b:Plan', 'a'],
   ['a former title that a deleted note has', 'a:Plan a:Trip bin:Plan', undefined],
-])('[[Plan]] and %s', (_name, events, owner) => {
+])('[[Plan]] resolves correctly given %s', (_name, events, owner) => {
   expect(linkOwners(notesAfter(events)).get('plan')).toBe(owner);
 });
 
 it.each([
-  ['a free title', 'b:X b:Y a:Plan a:Trip', { plan: 'a' }],
-  ['a taken title', 'b:Trip a:Plan a:Trip', {}],
-  ['a free title after a taken one', 'b:Trip a:Plan a:Trip a:Tour', { plan: 'a' }],
-  ['a title that frees a taken one', 'a:Trip b:Plan b:Trip a:Tour', { trip: 'a', plan: 'b' }],
-  ['the later of two notes with one title', 'b:Plan a:Plan a:Trip', {}],
-])('the links to update after %s', (_name, events, outdated) => {
+  ['a rename to an unused title', 'b:X b:Y a:Plan a:Trip', { plan: 'a' }],
+  ['a rename to a title in use', 'b:Trip a:Plan a:Trip', {}],
+  ['a rename to a title in use, then to an unused one', 'b:Trip a:Plan a:Trip a:Tour', { plan: 'a' }],
+  ['a rename that releases a shared title', 'a:Trip b:Plan b:Trip a:Tour', { trip: 'a', plan: 'b' }],
+  ['a rename of the newer of two notes with the same title', 'b:Plan a:Plan a:Trip', {}],
+])('identifies the links to update given %s', (_name, events, outdated) => {
   expect(Object.fromEntries(outdatedTitles(notesAfter(events), 'a'))).toEqual(outdated);
 });

@@ -36,7 +36,7 @@ it('a large reordering does not conflict with edits to lines that stayed in plac
   expect(merged(base, edit(base), reordered)).toBe(edit(reordered));
 });
 
-it('every new or changed line of both sides is in the result exactly once', () => {
+it('every line that either side added or changed appears exactly once in the result', () => {
   const action = fc.constantFrom('$', '$', '$@', '@', '$|@', '|$', '', null);
   fc.assert(
     fc.property(fc.array(fc.tuple(action, action), { minLength: 1, maxLength: 12 }), (actions) => {
@@ -58,7 +58,7 @@ it.each([
   ['first', 'a|x|y|> b'],
   ['second', 'a|> z||w|> b'],
   ['both', 'a|x|y|> z||w|> b'],
-] as const)('keeping the %s version leaves nothing of the quote', (choice, expected) => {
+] as const)('resolving a conflict with "%s" removes all its quote markup', (choice, expected) => {
   const both = text(merged('a|old|> b', 'a|x|y|> b', 'a|> z||w|> b'));
   const change = keepVersion(versionsAt(both, both.line(4))!, choice);
   expect(ChangeSet.of(change, both.length).apply(both).toJSON().join('|')).toBe(expected);

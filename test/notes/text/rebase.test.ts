@@ -17,7 +17,7 @@ function merged(text: Text, accepted: Edit, own: Edit): string {
   return rebaseOver(own, accepted).changes.apply(accepted.changes.apply(text)).toString();
 }
 
-describe('two edits of the same text', () => {
+describe('two concurrent edits', () => {
   it('keep a word intact if one of them continues it, in either order', () => {
     const text = Text.of(['- mi']);
     const word = edit({ from: 4, insert: 'lk' }, text, true);
@@ -32,7 +32,7 @@ describe('two edits of the same text', () => {
     expect(merged(task, { ...one, continues: true }, { ...two, continues: true })).toBe('- [ ] one two tents');
   });
 
-  it('with the same replacement apply it once, even among other changes', () => {
+  it('that make the same replacement apply it only once, even among other changes', () => {
     const tick = { from: 3, to: 4, insert: 'x' };
     expect(merged(task, edit(tick), edit(tick))).toBe('- [x] tents');
     const more = edit([{ from: 0, insert: '* ' }, tick, { from: 6, to: 11, insert: 'stove' }]);
@@ -40,14 +40,14 @@ describe('two edits of the same text', () => {
     expect(merged(task, more, edit([tick, { from: 11, insert: '!' }]))).toBe('* - [x] stove!');
   });
 
-  it('with the same deletion and insertion count as the same replacement', () => {
+  it('count as the same replacement even if it was typed as a deletion and an insertion', () => {
     const keys = ChangeSet.of({ from: 3, to: 4 }, 11).compose(ChangeSet.of({ from: 3, insert: 'x' }, 10));
     const typed = { changes: keys, continues: false };
     expect(merged(task, typed, typed)).toBe('- [x] tents');
     expect(merged(task, edit({ from: 3, to: 4, insert: 'x' }), typed)).toBe('- [x] tents');
   });
 
-  it('with the same replacement agree on the order of what they insert next to it', () => {
+  it('that make the same replacement converge on the order of adjacent insertions', () => {
     const text = Text.of(['teh']);
     const own = { changes: ChangeSet.fromJSON([1, [2], [0, 'he']]), continues: false };
     const accepted = { changes: ChangeSet.fromJSON([1, [0, 'he'], [2], [0, ' end']]), continues: false };
@@ -55,7 +55,7 @@ describe('two edits of the same text', () => {
     expect(rebaseAll([own], accepted).accepted.changes.apply(own.changes.apply(text)).toString()).toBe('the end');
   });
 
-  it('with the same replacement let a later edit undo it', () => {
+  it('that make the same replacement can both be undone by one later edit', () => {
     const tick = edit({ from: 3, to: 4, insert: 'x' });
     const { edits } = rebaseAll([tick, edit({ from: 3, to: 4, insert: ' ' })], tick);
     expect([tick, ...edits].reduce((text, { changes }) => changes.apply(text), task).toString()).toBe('- [ ] tents');
@@ -78,10 +78,10 @@ describe('two edits of the same text', () => {
   });
 });
 
-describe("an editor's own text", () => {
+describe('the text that an editor has just typed', () => {
   const typed = OwnText.empty.afterOwn(ChangeSet.of({ from: 4, insert: 'mil' }, 4));
 
-  it('is only continued by insertions inside of it or directly after it', () => {
+  it('is continued only by insertions inside it or directly after it', () => {
     const isContinued = (from: number, to = from): boolean =>
       typed.isContinuedBy(ChangeSet.of({ from, to, insert: 'k' }, 7));
     expect([3, 4, 5, 7].map((from) => isContinued(from))).toEqual([false, false, true, true]);

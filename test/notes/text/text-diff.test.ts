@@ -6,8 +6,8 @@ import { diffText, longDifferences } from '../../../src/notes/text/text-diff.ts'
 const text = (value: string): Text => Text.of(value.split('\n'));
 const changed = (before: string, after: string): readonly unknown[] => diffText(text(before), text(after)).toJSON();
 
-describe('the difference between two texts', () => {
-  test('turns one text into the other for random texts', () => {
+describe('the text diff', () => {
+  test('transforms any random text into any other', () => {
     const pieces = fc.constantFrom('a', 'b', '\n', '😀', '😁', '二', 'word ');
     const texts = fc.array(pieces, { maxLength: 60 }).map((each) => each.join(''));
     fc.assert(
@@ -24,7 +24,7 @@ describe('the difference between two texts', () => {
     expect(changed('the cat sat', 'the big cat sat now')).toEqual([4, [0, 'big '], 7, [0, ' now']]);
   });
 
-  test('does not split a character', () => {
+  test('does not split a surrogate pair', () => {
     expect(changed('😀', '😁')).toEqual([[2, '😁']]);
   });
 
@@ -37,7 +37,7 @@ describe('the difference between two texts', () => {
   });
 });
 
-test('only texts that differ over a long stretch have long differences', () => {
+test('longDifferences returns null unless the changes span a long stretch of text', () => {
   const middle = '[[Plan]]\n'.repeat(30_000);
   expect(longDifferences(`a\n${middle}`, `b\n${middle}`)).toBeNull();
   const end = middle.length + 2;

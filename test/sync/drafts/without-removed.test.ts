@@ -15,16 +15,16 @@ function withoutEva(draft: StampedNote, inLog = base): string[] {
 it.each([
   ['deletes the line', '{\nBring a tent and rope>}', 'Bring a tent and rope'],
   ['overwrites them', '{and rope>for me}', 'Bring a tent for me\nBring a tent and rope'],
-  ['only writes on', 'rope{> for me}', 'Bring a tent and rope for me'],
+  ['only appends to them', 'rope{> for me}', 'Bring a tent and rope for me'],
 ])(
-  "a member's words on a removed laptop's line become recovered text if that laptop then %s",
+  "words that a member added to a removed laptop's line become recovered text if that laptop then %s",
   (_name, change, found) => {
     const withRope = edited(edited(base, 'Eva', ['{the>a}']), 'Dee', ['tent{> and rope}']);
     expect(withoutEva(edited(withRope, 'Eva', [change]))).toEqual([base.text.toString(), found]);
   },
 );
 
-it("a member's overwritten words become recovered text if the committed line has to replace them", () => {
+it("a member's words that a removed laptop overwrote are recovered when the line reverts to its committed text", () => {
   const draft = edited(edited(base, 'Dee', ['tent{> and rope}']), 'Eva', ['{rope>money}']);
   const inLog = edited(base, 'Ana', ['{Bring>Buy}'], log);
   expect(withoutEva(merge(inLog, draft).note, inLog)).toEqual([

@@ -53,7 +53,7 @@ describe('laptops without a majority', () => {
     expect(committed(a)).toBe('Bring:\nWe meet at nine');
   });
 
-  it('know who has their draft, and count their own steps until the log has them', () => {
+  it('track which laptops hold their draft, and count their edits as pending until committed', () => {
     const { office, a, b } = officeIn(['AB']);
     type(b, 'Bring:', ' milk');
     expect([...b.session(note).holders]).toEqual([]);
@@ -127,7 +127,7 @@ describe('laptops without a majority', () => {
   it.each([
     ['an edit', (laptop: TestLaptop) => type(laptop, 'Bring:', ' milk')],
     ['a new note', (laptop: TestLaptop) => laptop.create(otherNote, 'Trip')],
-  ])('do not forward %s endlessly while their parents form a cycle', (_name, change) => {
+  ])('do not forward %s endlessly while the spanning tree has a cycle', (_name, change) => {
     const { office } = officeIn(['BCDE'], { laptops: 9 });
     const send = office.send.bind(office);
     const parents = { B: 'C', C: 'D', D: 'B', E: 'B' };
@@ -161,7 +161,7 @@ describe('laptops without a majority', () => {
   });
 });
 
-it('laptops with a leader send each other nothing, and need no timer', () => {
+it('laptops that have a leader exchange no draft messages, and run no timer', () => {
   const { office, a } = officeIn(['ABCDE']);
   const sent = record(office);
   type(a, 'Bring:', ' milk');
@@ -185,7 +185,7 @@ describe('a merge', () => {
   });
 
   it.each([
-    ['hears the leader first', ['BCDE'], 100],
+    ['hears from the leader first', ['BCDE'], 100],
     ['meets a neighbour first', ['BCDE'], 0],
     ['reaches only a neighbour', ['CDE', 'BE'], 0],
   ])('with the log warns both authors exactly once if the laptop with the draft %s', (_name, rooms, ms) => {
@@ -205,7 +205,7 @@ describe('a merge', () => {
     expect(told).toEqual([[7], [7], [7], [], []]);
   });
 
-  it('leaves no fragment when it deletes the line that a pending edit targets', () => {
+  it('leaves no stray text when it deletes a line that has a pending edit', () => {
     const { office, a, b } = officeIn([]);
     type(a, '', '', 'Bring:\n');
     type(b, 'at nine', ' sharp');
@@ -219,7 +219,7 @@ describe('a merge', () => {
 
   it.each([
     ['changes both ends of the line', 'Well, we all meet at nine!', 'Well, we all go meet at nine!'],
-    ['makes the line a second version', 'We meet at ten', /\n> We all go meet at eight/],
+    ["turns the line into a conflict's quoted version", 'We meet at ten', /\n> We all go meet at eight/],
   ])('leaves the cursor in place when it %s', (_name, theirs, expected) => {
     const { office, a, b } = officeIn([], { text: 'We meet at nine' });
     const window = b.window(note)!;
@@ -293,7 +293,7 @@ it("a forged step with a huge number does not corrupt that laptop's draft", () =
   expect(b.text(note)).toBe('Bring: milk!\nWe meet at nine');
 });
 
-it('a laptop with an old outbox never reuses a stamp', () => {
+it('a laptop restored from an old outbox never reuses a stamp', () => {
   const { office, a, b } = officeIn(['AB']);
   const backup = new Map(a.outbox);
   type(a, 'Bring:', ' milk');
@@ -329,7 +329,7 @@ it('a draft of a permanently deleted note becomes a new note', () => {
   ]);
 });
 
-it("a deletion waits for the log and for the note's draft", () => {
+it("an offline deletion is committed only after the note's draft", () => {
   const { office, a, c } = officeIn(['AB']);
   type(a, 'Bring:', ' milk');
   a.change(note, (session, atMs) => session.delete(atMs));
@@ -367,7 +367,7 @@ describe('a forged version vector', () => {
     a.local.received('B', { type: 'version', note, ...packed, follows: null, hops: 0 });
   }
 
-  it.each(['the log', 'a laptop'])('about %s does not hide its later changes', (victim) => {
+  it.each(['the log', 'a laptop'])('that overstates the steps of %s does not suppress its later changes', (victim) => {
     const { office, a, b, c } = officeIn(['AB', 'CDE']);
     type(a, 'Bring:', ' milk');
     office.drain();
@@ -383,7 +383,7 @@ describe('a forged version vector', () => {
   });
 
   it.each(['a neighbour', 'the log', 'a snapshot at the start'])(
-    "about a laptop's earlier writer name hides nothing when it comes from %s",
+    "that overstates a laptop's previous writer ID suppresses no changes when it comes from %s",
     (source) => {
       const { office, a, b, c } = officeIn(['AB']);
       type(a, 'Bring:', ' milk');

@@ -65,7 +65,7 @@ describe('after a short outage', () => {
     ['a restart', (office: Office) => office.crash(office.laptop('B'))],
     ['a new title', (office: Office) => office.laptop('B').change(note, (session, atMs) => session.rename('Go', atMs))],
     ['an hour', (office: Office) => office.wait(hourMs, 60_000)],
-  ])('and %s, a merge recovers the positions', (_name, happen) => {
+  ])('followed by %s, the merge still puts both edits in the right places', (_name, happen) => {
     const { office, a, b } = parted(['ACDE']);
     type(a, 'six.', ' Be early.\nWe wait.');
     type(b, 'lake.', ' It is cold.\nPack socks.');
@@ -79,10 +79,10 @@ describe('after a short outage', () => {
   });
 
   describe.each([
-    ['one returns', ['ACDE']],
-    ['both return at once', []],
-  ])('the merge rules still apply if %s', (_name, rooms) => {
-    it('to one word', () => {
+    ['one laptop reconnects', ['ACDE']],
+    ['both laptops reconnect at once', []],
+  ])('if %s, the merge rules still apply', (_name, rooms) => {
+    it('to two edits of the same word', () => {
       const { office, a, b } = parted(rooms, { text: 'Price: 1' });
       type(a, 'Price: 1', '0');
       type(b, 'Price: 1', '5');
@@ -129,7 +129,7 @@ describe('after a short outage', () => {
     expect(merges(office)).toBe(0);
   });
 
-  it('two laptops that restart with recent edits check them against each other', () => {
+  it('conflicting edits are still detected if both laptops restart', () => {
     const { office, a, b } = parted([everyone], { text: 'Price: 1' });
     office.arrange();
     type(a, 'Price: 1', '0');
@@ -157,7 +157,7 @@ describe('after a short outage', () => {
     expect(committed(office)).toMatch(/^Names: [ABC]{36}$/);
   });
 
-  it('a group at feature level 3 still merges', () => {
+  it('a group at feature level 3 merges instead of rebasing', () => {
     const { office, a, b } = parted(['ACDE'], { featureLevel: 3 });
     type(a, 'six.', ' Be early.');
     type(b, 'lake.', ' It is cold.');
@@ -195,7 +195,7 @@ describe('a shared draft', () => {
   });
 });
 
-it("a draft's highest sequence numbers fit in a message", () => {
+it('the largest possible draft sequence number can be encoded in a message', () => {
   expect(
     new OwnWriter(
       () => 1 - Number.EPSILON,
@@ -241,7 +241,7 @@ describe('older and newer text by the same author does not conflict', () => {
     expect(committed(office)).toBe('We leave at six. maps The camp is at the lake. milk Bring food.');
   });
 
-  it('if the log has only a late keystroke from the draft, in which case no pause is needed', () => {
+  it("if the log's only change is a delayed keystroke from the same draft, so the merge need not wait", () => {
     const { office, b } = parted([everyone]);
     type(b, 'lake.', ' M');
     b.stepDisk();

@@ -77,7 +77,7 @@ describe('reconnecting', () => {
     expect(ana.text(note)).toBe('Chen or Eva writes the text on Monday\nCatering 950\n');
   });
 
-  it('waits at most twenty seconds for a pause', () => {
+  it('waits at most twenty seconds for a pause in typing', () => {
     const { office, ana, bo } = officeIn(['ACD']);
     change(bo, 'on ', 'Monday', 'Friday');
     type(office, ana, 'Chen ', 'or ');
@@ -100,7 +100,7 @@ describe('reconnecting', () => {
     expect(ana.text(note)).toContain('Door open');
   });
 
-  it('gets nothing from a neighbour that is still catching up', () => {
+  it('does not fetch text from a neighbour that is still catching up', () => {
     const { office, ana, bo } = officeIn(['ACE']);
     const dee = office.laptop('D');
     change(bo, 'Catering ', '800', '950');
@@ -126,7 +126,7 @@ describe('reconnecting', () => {
   });
 });
 
-describe('a word that is changed right after waking', () => {
+describe('a word edited just after the laptop wakes from sleep', () => {
   it.each([1, 2, 3])("is not run together with the majority's word, at feature level %i", (level) => {
     const { office, ana, bo } = officeIn(['ABCD'], level);
     bo.isAsleep = true;
@@ -193,7 +193,7 @@ describe.each([1, 2, 3])('a word typed during a two-second outage, at feature le
 it.each([
   [0, 1],
   [1, 0],
-])('laptop %i adds a tag to a list while laptop %i removes one, and both return together', (typist, remover) => {
+])('the tag list merges if laptop %i adds a tag, laptop %i removes one, and both reconnect at once', (typist, remover) => {
   const text = '---\ntags: [food, winter]\n---\n';
   const office = new Office({ laptops: 2, text });
   move(office, 'AB');
@@ -219,16 +219,16 @@ describe('an in-flight edit whose line is deleted concurrently', () => {
     return ana.text(note)!;
   }
 
-  it('keeps its own line', () => {
+  it('stays on a line of its own', () => {
     expect(afterBoth(['\nRope', ''], ['pe', 'd'])).toBe('Tent\nRod\nGas');
   });
 
-  it('does not join lines if it deletes the same line with the opposite line break', () => {
+  it('does not join the adjacent lines if it deletes the same line but the other line break', () => {
     expect(afterBoth(['\nRope', ''], ['Rope\n', ''])).toBe('Tent\nGas');
   });
 });
 
-describe('an edit that is in flight while another adds a line', () => {
+describe('when a colleague concurrently adds a line', () => {
   function officeWithTwo() {
     const office = new Office({ laptops: 3, text: 'Tent\nRope\nGas' });
     move(office, 'ABC');
@@ -239,7 +239,7 @@ describe('an edit that is in flight while another adds a line', () => {
   it.each([
     ['above', 'Tent\n', 'Map\n', '\nRope'],
     ['below', 'Rope', '\nMap', 'Rope\n'],
-  ])('%s the line that it deletes leaves the new line whole', (_where, before, added, deleted) => {
+  ])('%s a line being deleted, the new line stays intact', (_where, before, added, deleted) => {
     const { office, ana, bo } = officeWithTwo();
     change(ana, before, '', added);
     change(bo, '', deleted, '');
@@ -247,7 +247,7 @@ describe('an edit that is in flight while another adds a line', () => {
     expect(ana.text(note)).toBe('Tent\nMap\nGas');
   });
 
-  it('where it pressed Enter gets a line of its own', () => {
+  it('where the user has just pressed Enter, their text stays on a separate line', () => {
     const { office, ana, bo } = officeWithTwo();
     type(office, bo, 'Tent', '\n');
     change(ana, 'Tent\n', '', 'Map\n');
@@ -276,7 +276,7 @@ describe('a deletion', () => {
   it.each([
     ['the sequencer', 'A', 'B'],
     ['its neighbour', 'B', 'A'],
-  ])('by %s yields to a change that the deleter forwards to the log', (_name, deleterName, writerName) => {
+  ])('by %s is overridden by a concurrent edit, even one that the deleting laptop forwards to the log', (_name, deleterName, writerName) => {
     const { office } = officeIn([]);
     const [deleter, writer] = [office.laptop(deleterName), office.laptop(writerName)];
     remove(deleter);
@@ -287,7 +287,7 @@ describe('a deletion', () => {
     expect(office.laptop('C').notes.note(note)?.text).toContain('Catering 950');
   });
 
-  it('yields to a rename that the deleter never saw', () => {
+  it('is overridden by a concurrent rename', () => {
     const { office, ana, bo } = officeIn(['ACD']);
     remove(bo);
     ana.change(note, (session, atMs) => session.rename('Final plan', atMs));
@@ -306,7 +306,7 @@ describe('a deletion', () => {
   });
 });
 
-it('two laptops rescue their changes to a permanently deleted note into a single new note', () => {
+it('offline edits by two laptops to a permanently deleted note are saved in a single new note', () => {
   const { office, ana, bo, chen } = officeIn(['CDE', 'AB']);
   change(ana, 'Catering 800', '', '\nFlowers 50');
   move(office, 'CDE');
@@ -338,7 +338,7 @@ it('a rejected draft becomes recovered text only once, even if a neighbour offer
   expect(ana.found).toHaveLength(1);
 });
 
-it('a refused edit that restores a version leaves no command behind', () => {
+it('a rejected attempt to restore a version leaves no pending command', () => {
   const { office, ana } = officeIn(['ABC']);
   const session = ana.session(note);
   const result = session.edit([{ from: 0, to: 0, insert: 'x'.repeat(noteLength) }], office.nowMs, {

@@ -48,7 +48,7 @@ class Years {
 }
 
 it(
-  'a note that five people change offline on 750 days stays exact, and its stamps stop growing',
+  'a note that five people edit offline for 750 days keeps the right text, and its stamps stop growing',
   { timeout: 900_000 },
   () => {
     const years = new Years();

@@ -183,7 +183,7 @@ it.each(seeds(4))('two people who type over the same word get a conflict (RAFTPA
   expect((await laptops.meet()).match(/Shared:.*/g)?.sort()).toEqual(['Shared:six', 'Shared:ten']);
 });
 
-it('someone typing during a line merge continues in their own version', async () => {
+it("typing during a line-based merge continues in the typist's own version of the conflict", async () => {
   const laptops = new TwoLaptops(1, 1);
   const { ana, bo } = laptops;
   const window = ana.windows[0]!;

@@ -14,7 +14,7 @@ function document(text = ''): LocalDocument {
 }
 
 describe('the local text', () => {
-  it('a push to an older version is rebased over the updates since then', () => {
+  it('a push based on an older version is rebased over the intervening updates', () => {
     const local = document('ac');
     local.push(0, [{ clientId: 'w1', changes: [1, [0, 'b'], 1], continues: false }]);
     expect(local.push(0, [{ clientId: 'w2', changes: [2, [0, 'd']], continues: false }])).toMatchObject({
@@ -86,7 +86,7 @@ describe('the local text', () => {
     expect(progressOf(editor).unconfirmed).toEqual([]);
   });
 
-  it('half an emoji before a paste that is too long does not shift later updates', () => {
+  it('a lone surrogate before an oversized paste does not shift later updates', () => {
     const local = document();
     const made = ['\ud83d', 'a', 'x'.repeat(1_000_000), 'b'];
     const pushed = made.map((insert, at) => {
@@ -98,7 +98,7 @@ describe('the local text', () => {
     expect(local.text().toString()).toBe('ab');
   });
 
-  it('a push to a version that is too old or unknown is rejected', () => {
+  it('a push based on an unknown or expired version is rejected', () => {
     const local = document();
     for (let n = 0; n < 2_001; n += 1)
       local.push(n, [{ clientId: 'w', changes: n === 0 ? [[0, 'x']] : [n, [0, 'x']], continues: false }]);
@@ -119,7 +119,7 @@ describe('the local text', () => {
     expect(result.type === 'accepted' && result.edits[0]?.changes.toJSON()).toEqual([1, [2, '😁'], 1]);
   });
 
-  it('two windows that replace the same half of an emoji leave no incomplete one', () => {
+  it('two windows that replace the same half of a surrogate pair leave no lone surrogate', () => {
     const local = document('a😀b');
     local.push(0, [{ clientId: 'w1', changes: [2, [1, '\ude01'], 1], continues: false }]);
     const result = local.push(0, [{ clientId: 'w2', changes: [2, [1, '\ude02'], 1], continues: false }]);

@@ -87,7 +87,7 @@ describe('pending edits', () => {
     }
   });
 
-  it('can only be opened when the log has reached their base version after a restart', () => {
+  it('keep their note from opening after a restart until the log reaches their base version', () => {
     const machine = machineWithNote();
     const session = open(machine);
     others(machine, session, 0, 'x');
@@ -98,7 +98,7 @@ describe('pending edits', () => {
     });
   });
 
-  it('are returned as text if they come from an older copy, because they may already be in the note', () => {
+  it('become recovered text if they come from a stale outbox, because they may already be in the note', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'one');
@@ -113,7 +113,7 @@ describe('pending edits', () => {
     expect(result.type === 'open' && result.session.isWaiting).toBe(false);
   });
 
-  it('are returned as text if neither the history nor the outbox contains their base', () => {
+  it('become recovered text if neither the history nor the outbox contains their base', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'precious');
@@ -123,7 +123,7 @@ describe('pending edits', () => {
     expect(result).toMatchObject({ type: 'open', lost: { reason: 'base-too-old', text: 'precious' } });
   });
 
-  it('leave an unsent title or pin in place when they are returned', () => {
+  it('do not discard a pending rename or pin when they become recovered text', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'precious');
@@ -135,7 +135,7 @@ describe('pending edits', () => {
     expect(result.type === 'open' && [result.session.title, result.session.pinned]).toEqual(['Trip', true]);
   });
 
-  it('do not block the next edit after they were returned', () => {
+  it('do not block the next edit after becoming recovered text', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'precious');
@@ -166,7 +166,7 @@ describe('pending edits', () => {
     expect(result).toMatchObject({ type: 'open', lost: { reason: 'damaged' } });
   });
 
-  it('are rebased and sent again with a new number if their base is too old', () => {
+  it('are rebased and resent with a new sequence number if their base is too old', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'late');
@@ -183,7 +183,7 @@ describe('pending edits', () => {
     expect(session.isWaiting).toBe(false);
   });
 
-  it('are removed from the local text and returned after a final rejection, but later ones remain', () => {
+  it('become recovered text if permanently rejected, without affecting later edits', () => {
     const machine = machineWithNote();
     others(machine, null, 0, 'kept');
     const session = open(machine);
@@ -319,7 +319,7 @@ describe('a session after a snapshot was installed', () => {
     expect(session.isWaiting).toBe(false);
   });
 
-  it('sends an edit again with a new number if it was rejected meanwhile', () => {
+  it('resends an edit with a new sequence number if it was rejected in the meantime', () => {
     const machine = machineWithNote();
     const session = open(machine);
     type(session, 0, 'mine');

@@ -44,7 +44,7 @@ describe('a laptop that was offline', () => {
     );
   });
 
-  it('an edit at thousands of places that is thousands of edits late is rejected instead of rebased', () => {
+  it('has its edit rejected rather than rebased if it touches thousands of places and is thousands of versions behind', () => {
     const machine = machineWithNote();
     machine.edit('base', 1, 0, [[0, 'x'.repeat(5_000)]]);
     for (let n = 0; n < keystrokes; n += 1) machine.edit('other', n + 1, n + 1, [2_500, [0, 'o'], 2_500 + n]);

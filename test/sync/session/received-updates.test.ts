@@ -13,13 +13,13 @@ function remembered(clientIds: readonly string[]): string[] {
 const numbered = (count: number, name: (index: number) => string): string[] =>
   Array.from({ length: count }, (_, index) => name(index));
 
-it('a note remembers eight local windows and 128 visitor windows', () => {
+it('a note tracks received updates for at most eight local windows and 128 visitor windows', () => {
   const windows = numbered(10, (index) => `window ${index}`);
   const visitors = numbered(130, (index) => `${visitorPrefix(String(index))}editor`);
   expect(remembered([...windows, ...visitors])).toEqual([...windows.slice(2), ...visitors.slice(2)]);
 });
 
-it('one visitor cannot displace the others', () => {
+it("a visitor with many windows cannot evict other visitors' records", () => {
   const first = `${visitorPrefix('a')}editor`;
   const many = numbered(200, (index) => `${visitorPrefix('b')}${index}`);
   expect(remembered([first, ...many])).toEqual([first, ...many.slice(-8)]);

@@ -34,7 +34,7 @@ describe('An edit to an idle note', () => {
     ['awaits-commit', [1, 1, 1]],
     ['on-this-laptop', [0, 1, 1]],
     ['elsewhere', [0, 0, 1]],
-  ] as const)('from an %s caller is proposed at the right point relative to its write and fsync', (caller, wanted) => {
+  ] as const)('with the caller type %s is proposed at the right point relative to its write and fsync', (caller, wanted) => {
     const { ana, append } = atRest();
     append('!', caller);
     const afterDiskStep = (): number => {
@@ -64,8 +64,8 @@ describe('An edit to an idle note', () => {
   });
 });
 
-describe('After an edit reaches the log but its author forgets it', () => {
-  it('the next words survive a second crash', () => {
+describe("After an edit reaches the log but is lost from its author's outbox", () => {
+  it('words typed afterwards survive a second crash', () => {
     const { office, ana, append, finalText, forgetProposal } = atRest();
     append('\nRopes', 'awaits-commit');
     forgetProposal();
