@@ -28,7 +28,7 @@ it.each<[string, string[]]>([
   if (people.length > 0) expect(group.mentionsIn(text).map(({ name }) => name)).toEqual(people);
 });
 
-/** `Annie < Ana Berg` is Annie, whose name was Ana Berg. */
+/** Parses a list of people. `Annie < Ana Berg` means Annie, formerly called Ana Berg. */
 function groupOf(people: string): GroupNames {
   const lists = people.split(', ').map((person) => person.split(' < '));
   return new GroupNames(lists.map(([name = '', ...formerNames]) => ({ name, formerNames })));

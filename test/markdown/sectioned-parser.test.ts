@@ -7,7 +7,7 @@ import { oneSeed, seededRandom } from '../support/seeded-random.ts';
 
 const sectioned = new SectionedParser(bodyParser, 300);
 
-/** The nodes of a tree without the sections. */
+/** Lists a tree's nodes, omitting the `Section` wrappers. */
 function nodesOf(tree: Tree): string[] {
   const nodes: string[] = [];
   tree.iterate({

@@ -40,14 +40,17 @@ export function edited(note: StampedNote, editor: string, changes: readonly Chan
   );
 }
 
-/** Fails if the gate had to correct the rules. `lost` holds lines that the note used to have. */
+/**
+ * Merges two versions, and fails the test if the gate had to correct the result. `lost` contains lines previously
+ * deleted from the note.
+ */
 export function merge(a: StampedNote, b: StampedNote, merger = 'merger', lost = ''): CheckedMerge {
   const result = mergeBothWays(a, b, merger, lost);
   expect(result.isMended, 'The gate has stepped in, so a rule is broken').toBe(false);
   return result;
 }
 
-/** Also checks that the lines do not depend on the order of the versions or on who merges. */
+/** Merges two versions, checking that the result depends neither on their order nor on which laptop merges. */
 export function mergeBothWays(a: StampedNote, b: StampedNote, merger: string, lost = ''): CheckedMerge {
   const by = (writer: string, theirs: StampedNote, own: StampedNote): CheckedMerge =>
     mergeRuleBased(

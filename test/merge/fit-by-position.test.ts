@@ -5,7 +5,7 @@ import { fitByPosition, type Closeness } from '../../src/merge/fit-by-position.t
 /** Replaces the first `old` that follows `before`. */
 type Change = readonly [before: string, insert: string, old?: string];
 
-/** Returns the minimum closeness at which the changes fit, or `never`. */
+/** Returns the minimum `Closeness` at which the two changes can be merged by position, or `never`. */
 function neededCloseness(base: string, theirs: Change, own: Change): Closeness | 'never' {
   const changesOf = ([before, insert, old = '']: Change): ChangeSet => {
     const from = base.indexOf(before + old) + before.length;

@@ -10,7 +10,7 @@ import { brokenMerger, type Damage } from './broken-merger.ts';
 const stamp = { writer: 'merger', step: 1 };
 const quote = (name: string, text: string): string => `> **${name} · 2026-03-14 09:30**\n> ${text}\n`;
 
-/** Unlike `committed`, gives the lines an author. */
+/** Creates a committed note written by Eva. The lines from `committed` alone have no author. */
 const byEva = (text: string): StampedNote => edited(committed(''), 'Eva', [`{>${text}}`], log);
 
 function mergeAs(writer: string, theirs: StampedNote, own: StampedNote): CheckedMerge {
@@ -23,7 +23,7 @@ function mergeBadly(base: string, ana: Change[], bo: Change[], damage: Damage): 
   return mergeChecked(edited(start, 'Ana', ana, log), edited(start, 'Bo', bo), () => stamp, sign, brokenMerger(damage));
 }
 
-/** Changes the first line with `old`. */
+/** Damages a merge by replacing `old` with `text` in the first line that contains it. */
 const writes =
   (old: string, text: string): Damage =>
   (lines) => {

@@ -169,9 +169,9 @@ function randomEdit(random: Random, note: StampedNote, word: () => string): Chan
 }
 
 /**
- * Rare cases: competing or outdated bases, an empty result, a line quoted by two merges, a column removed from the
- * header but not from a row, and earlier merges that must not be undone (on both sides at once, or of a joined line).
- * The last six contain merges that merely resemble another partition's.
+ * Seeds that hit rare cases: competing or outdated bases, an empty result, a line quoted by two merges, a column
+ * removed from the header but not from a row, and earlier merges that must not be undone (on both sides at once, or of
+ * a joined line). The last six contain merges that merely resemble another partition's.
  */
 const rareSeeds = [
   2754292258, 2477904421, 3736281919, 2067286622, 205225363, 839810829, 221611495, 496, 1018, 28, 611, 2565, 7888, 8765,
@@ -207,7 +207,7 @@ it('random edits on three laptops never lose words or run them together, whoever
         const before = notes[at]!;
         notes[at] = replaced(before, `L${at}`, randomEdit(random, before, word));
         const kept = wordsIn(notes[at].text.toString());
-        // After a merge a word can be there twice, and two people can each delete one copy.
+        // A merge can duplicate a word, and two people can then each delete one copy.
         for (const each of wordsIn(before.text.toString())) {
           if (kept.includes(each)) kept.splice(kept.indexOf(each), 1);
           else deleted.add(each);

@@ -8,7 +8,7 @@ import { keystrokes, typed } from './typing.ts';
 
 const note = (yaml: string): StampedNote => committed(`---\n${yaml}\n---\nText`);
 
-/** Throws if the properties are invalid or have a duplicate key. */
+/** Parses a note's front matter. Throws if it is invalid or has a duplicate key. */
 function read({ text }: StampedNote): [properties: unknown, below: string] {
   const [, yaml = '', below = ''] = text.toString().split(/^---\n/m);
   const { tags, ...others } = parse(yaml) as { tags?: string[] | string };

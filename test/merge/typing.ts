@@ -9,8 +9,8 @@ import { isVersionHeading } from '../../src/notes/text/second-version.ts';
 import { changesOf, committed, log, merge, type Change } from './apart.ts';
 
 /**
- * A change is typed out: a single word is removed with Backspace, and anything longer as a selection. `paste` makes it
- * a single edit. Use `insert` for text that contains braces.
+ * An editing action. By default the change is typed key by key: a single word is removed with Backspace, and anything
+ * longer as a selection. `paste` makes it a single edit. Use `insert` for text that contains braces.
  */
 export type Action = Change | { readonly paste: Change; readonly insert?: string };
 

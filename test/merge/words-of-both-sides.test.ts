@@ -1,4 +1,7 @@
-/** Words that reached both sides by different routes appear once. Words that match by coincidence appear twice. */
+/**
+ * The same edit can reach both sides by different routes, and must then appear only once. Words that merely happen to
+ * match must both be kept.
+ */
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { mergeChecked } from '../../src/merge/gate/gate.ts';

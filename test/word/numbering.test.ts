@@ -6,7 +6,7 @@ import { byBo, converted, paragraph, row, run, setting, styled, table } from './
 
 type Level = readonly [format: string, pattern: string, more?: string];
 
-/** Defines lists 1, 2 and so on. */
+/** Builds the numbering part of a Word file, giving the lists the IDs 1, 2 and so on. */
 function lists(...definitions: (readonly Level[])[]) {
   const levelXml = ([format, pattern, more = '']: Level, level: number): string =>
     `<w:lvl w:ilvl="${level}">${setting('start', 1)}${setting('numFmt', format)}${setting('lvlText', pattern)}${more}</w:lvl>`;

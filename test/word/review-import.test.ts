@@ -8,7 +8,10 @@ import { documentOf, reviewed, withoutFingerprints } from './support/reviewed.ts
 import { afterAcceptingAll, threadsIn } from './support/threads.ts';
 import type { WordParts } from './support/word-parts.ts';
 
-/** Also checks that the text is unchanged, and that a second import adds nothing. */
+/**
+ * Imports a review into `note`. Also checks that the underlying text is unchanged, and that a second import adds
+ * nothing.
+ */
 async function imported(file: string | WordParts, note: string) {
   const document = await documentOf(typeof file === 'string' ? await reviewed(file) : file);
   const plan = planReview(document, note, new Date())!;

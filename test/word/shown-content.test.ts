@@ -1,4 +1,4 @@
-/** An imported note shows what Word shows, or the report names the difference. */
+/** An imported note must show what Word shows. Any difference must be listed in the import report. */
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
 import { UnreadableWordFileError } from '../../src/word/reader/parts.ts';

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 
 export interface NotePart {
   readonly source: string;
-  /** The text in the editor, without bullets. Compare it without white space. */
+  /** The text that the editor shows, without bullets. Ignore whitespace when comparing it. */
   readonly shown: string;
-  /** The same without comments, front matter, block IDs and used link definitions. */
+  /** The text in an export: like `shown`, but without comments, front matter, block IDs and used link definitions. */
   readonly exported: string;
   readonly tags: readonly string[];
   /** The titles of linked notes. */
@@ -75,7 +75,7 @@ const link = fc.constantFrom(
 
 const comment = '{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: **#no** [[No]] &#124; $5<<}';
 
-/** Passage marks need not be paired, and can appear at the edge of any construct. */
+/** Wraps a part in comment marks, which need not be paired and can appear at the edge of any construct. */
 const commented = (inner: NotePart): fc.Arbitrary<NotePart> =>
   fc
     .tuple(fc.constantFrom('', '{==', '{>>#k3f9x2<<}{=='), fc.constantFrom('', '==}', `==}${comment}`, '{>>Why?<<}'))
@@ -84,7 +84,10 @@ const commented = (inner: NotePart): fc.Arbitrary<NotePart> =>
 const pairs = ['**', '_', '~~', '=='];
 const linkEnds = ['](https://example.org "Title")', '](<a b>)', '][site]'];
 
-/** Starts with a word, so that it cannot open a block. `unused` lists the pairs of marks that do not enclose it yet. */
+/**
+ * Generates inline content. It starts with a word, so that it cannot open a block. `unused` lists the formatting marks
+ * that do not already enclose it.
+ */
 function inline(hasComments: boolean, unused: readonly string[] = pairs, isInLink = false): fc.Arbitrary<NotePart> {
   const choices = [word, literal, ...(isInLink ? [] : [link])];
   // Keep deep nesting rare.
@@ -121,7 +124,7 @@ const table = fc
 const leaf = fc.oneof(
   { arbitrary: paragraph, weight: 3 },
   table,
-  // A tag in a heading is text.
+  // Tags are not recognised in headings.
   anyLine.map((text) => ({ ...joined([marks('## '), text]), tags: [] })),
   word.map((text) => joined([text, marks('\n===')])),
   fc.constantFrom(
@@ -153,7 +156,7 @@ function blocks(depth: number, minLength: number): fc.Arbitrary<NotePart[]> {
     const lines = all.map(([box, item], index) =>
       prefixed(joined([part(box, number(index)), item]), marker, ' '.repeat(marker.length)),
     );
-    // The paragraph keeps two lists apart.
+    // The leading paragraph stops adjacent lists from merging.
     return joined([part('List:\n'), ...lines], '\n');
   });
   const title = fc.constantFrom(marks(''), part('[!warning]\n', 'warning'), part('[!tip]- **Tide**\n', 'Tide'));

@@ -1,4 +1,4 @@
-/** The text that a reader sees in the editor and in an export, without a window. */
+/** Computes the text that a reader sees in the editor and in an export, without needing a DOM. */
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
 import type { DecorationSet } from '@codemirror/view';
@@ -21,7 +21,7 @@ export function decorationsOf(
   isFormatted = false,
 ): DecorationSet {
   ensureSyntaxTree(start, start.doc.length, 60_000);
-  // A state keeps the tree that it was created with.
+  // An `EditorState` holds on to its original syntax tree, so an empty update is needed to get the complete one.
   const { state } = start.update({});
   const all = { from: 0, to: state.doc.length };
   return previewOf({ state, dispatch: () => undefined, visibleRanges: [all], viewport: all }, known, isFormatted)
@@ -48,5 +48,8 @@ export function exportedText(markdown: string): string {
   return decodeHTML(html.replace(/<span class="box">✓?|<[^>]*>/g, ''));
 }
 
-/** Normalises legitimate differences between the two: whitespace, bullets, and the delimiter after a list number. */
+/**
+ * Normalises legitimate differences between the editor and the export: whitespace, bullets, and the delimiter after a
+ * list number.
+ */
 export const comparable = (text: string): string => text.replace(/(?<=\d)\)/g, '.').replace(/[\s•]/g, '');

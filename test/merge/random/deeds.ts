@@ -1,4 +1,4 @@
-/** The things that people do to a note. None of them touches an unresolved conflict. */
+/** The editing actions ("deeds") that random stories are made of. None of them touches an unresolved conflict. */
 import type { Text } from '@codemirror/state';
 import { tagChanges, type TagEdit } from '../../../src/markdown/tags/tag-edits.ts';
 import { splicesOf } from '../../../src/notes/text/allowed-part.ts';
@@ -114,7 +114,7 @@ export function editsOf(deed: DeedName, seed: number, note: Text, phrases: Phras
   return [];
 }
 
-/** A window sends a few characters at a time. */
+/** Splits the text into edits of a few characters each, as an editor would send them. */
 function typing(at: number, text: string): Splice[][] {
   return spansOf(/\n|.{1,4}/g, { from: at, text }).map(({ from, text: insert }) => [{ from, to: from, insert }]);
 }
@@ -135,7 +135,7 @@ function retagging(note: Text, edit: TagEdit): Edits {
   return step.value && [splicesOf(step.value)];
 }
 
-/** Returns null if the word is the first on its line. */
+/** Returns the range of the space before the word, or null if the word starts its line. */
 function spaceBefore({ note, word, line }: Cursor): Omit<Span, 'text'> | null {
   if (word.from === wordsOf(line)[0]!.from) return null;
   return { from: word.from - Number(note.sliceString(word.from - 1, word.from) === ' '), to: word.from };

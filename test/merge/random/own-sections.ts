@@ -9,9 +9,9 @@ import { editsOf, everydayDeeds, mechanicalDeeds, reshapingDeeds } from './deeds
 import { Phrases } from './phrases.ts';
 import { committed, firstVersion, log, mergeContext } from './play.ts';
 
-/** Ana writes in the log. */
+/** Ana's edits go directly to the log. */
 const names = ['Ana', 'Bo', 'Chen'];
-/** One initial is a person who edits, and two are laptops that meet. */
+/** In each plan, a single initial means that the person edits, and a pair means that those two laptops merge. */
 const plans = ['A B AB', 'A B C BC AB', 'A B C AB AC', 'B C BC B AC A AB', 'A B C BC B C AB A B AC AB'];
 const deeds = [...everydayDeeds, ...reshapingDeeds].filter((deed) => !mechanicalDeeds.includes(deed));
 

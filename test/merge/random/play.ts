@@ -1,4 +1,4 @@
-/** Plays a random story with the pure merge. */
+/** Runs a random story directly against the merge function. */
 import { ChangeSet } from '@codemirror/state';
 import { mergeNotes, type MergeContext } from '../../../src/merge/merge-notes.ts';
 import { clockAfter, logWriter, nextStamp } from '../../../src/notes/stamps/version-vector.ts';
@@ -31,7 +31,7 @@ export function play(story: RandomStory, merge = mergeNotes): StoryEnding {
   return group.ending();
 }
 
-/** Describes the shortest form of a story whose ending still satisfies `endsSo`. */
+/** Shrinks a story for as long as its outcome satisfies `endsSo`, and returns the resulting trace. */
 export function retell(story: RandomStory, endsSo: (ending: StoryEnding) => boolean, merge = mergeNotes): string {
   const short = shrink(story, (each) => endsSo(play(each, merge)));
   const { trace, faults } = play(short, merge);
@@ -126,7 +126,7 @@ export function mergeContext(writer: string, own: StampedNote): MergeContext {
   };
 }
 
-/** The log keeps no earlier texts. */
+/** Returns the note as the log would store it, without the earlier texts of its lines. */
 export function committed(note: StampedNote): StampedNote {
   return { ...note, earlier: [], clock: clockAfter(note.clock, nextStamp(note.clock, log)) };
 }

@@ -3,23 +3,26 @@ import { Random } from '../../../src/simulation/shared/random.ts';
 import { everydayDeeds, reshapingDeeds, type DeedName } from './deeds.ts';
 import { Phrases, type Script } from './phrases.ts';
 
-/** Ana writes in the log, unless the shape is `rooms`. */
+/** Ana's edits go directly to the log, unless the story's shape is `rooms`. */
 export const people = ['Ana', 'Bo', 'Chen', 'Dee'] as const;
 export type Person = (typeof people)[number];
 
 export type StoryStep =
   | { readonly type: 'edit'; readonly who: Person; readonly deed: DeedName; readonly seed: number }
-  /** `who` merges, and both have the result. */
+  /** `who` performs the merge, and both laptops adopt the result. */
   | { readonly type: 'meet'; readonly who: Person; readonly other: Person };
 
 export interface RandomStory {
   readonly shape: Shape;
   readonly kind: NoteKind;
   readonly script: Script;
-  /** Another laptop repeats each merge, and must get the same lines. That takes twice as long, so only some stories do. */
+  /**
+   * Whether a second laptop repeats each merge to check that it gets the same lines. This doubles the running time, so
+   * only some stories do it.
+   */
   readonly mergesTwice: boolean;
   readonly lines: readonly string[];
-  /** Afterwards, each laptop meets Ana's. */
+  /** After the last step, every laptop merges with Ana's. */
   readonly steps: readonly StoryStep[];
 }
 

@@ -1,4 +1,4 @@
-/** People comment in real editors, on laptops with the real sessions, drafts, merge and state machine. */
+/** Tests concurrent commenting, using the real editor, sessions, drafts, merge and state machine. */
 import { describe, expect, it } from 'vitest';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
@@ -11,7 +11,7 @@ import { note } from '../support/commands.ts';
 
 stopTheClock();
 
-/** Lets a person act on the text that their laptop shows. */
+/** Runs `action` in an editor on the laptop's current text, and submits the resulting edit. */
 function act(office: Office, laptop: TestLaptop, action: (keys: Keyboard) => void): void {
   const keys = new Keyboard(laptop.window(note)!.text.toString());
   action(keys);

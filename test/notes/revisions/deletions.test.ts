@@ -30,7 +30,7 @@ class Writing {
     return this.machine.document(note)!.text.length;
   }
 
-  /** Oldest first. */
+  /** The text of each version, oldest first. */
   get versions(): string[] {
     return [...stepsBack(this.machine.past(note)!)].map(({ after }) => after.toString()).reverse();
   }

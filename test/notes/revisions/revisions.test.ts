@@ -47,7 +47,7 @@ it('edits by two people are grouped into the same revisions even if their clocks
     write(machine, 'ann', minute, 'a');
     write(machine, 'ben', minute - 300, 'b');
   }
-  // Ben's first edit looks like one after a pause.
+  // Ben's clock skew makes his first edit look as if it followed a pause.
   expect(versionsOf(machine).map(({ length }) => length)).toEqual([1, 123, 180]);
 });
 

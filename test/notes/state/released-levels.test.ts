@@ -93,7 +93,7 @@ function randomCommand(
   const splices = Array.from({ length: 1 + random.below(2) }, () => {
     const from = random.chance(0.1) ? 0 : random.below(length + 1);
     const to = Math.min(length, from + random.pick([0, 0, 0, 1, 1, 5, 200, random.chance(0.2) ? length : 0]));
-    // A few of the long texts exceed the budget of a note's revisions.
+    // Occasionally insert a long text. A few of them are enough to exceed a note's revision budget.
     return { from, to, insert: random.chance(0.03) ? '帐篷'.repeat(20_000) : random.pick(['', 'a', 'tent\n', '😀']) };
   });
   const changes = changesToJson(ChangeSet.of(splices, length));
@@ -118,7 +118,7 @@ function otherCommands(
     { type: 'empty-bin', upTo: random.below(400) },
     { type: 'set-register', name, value },
     { type: 'compare-and-set-register', name, expected: Uint8Array.of(1), value },
-    // Eve holds the level back.
+    // Eve supports only level 1, which stops the level from being raised.
     { type: 'introduce-member', member, name, addresses: [name], featureLevel: member === 'eve' ? 1 : 2 },
     { type: 'raise-feature-level', level: 2 },
     { type: 'name-cluster', name },

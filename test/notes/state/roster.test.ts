@@ -4,7 +4,7 @@ import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { limits, type RosterEntry } from '../../../src/notes/types.ts';
 import { Machine, machineWithNote, noEffect } from '../support/commands.ts';
 
-/** A state machine of a cluster with these members. */
+/** Creates a state machine for a cluster with these members. */
 function cluster(...members: string[]): Machine {
   const machine = new Machine();
   machine.configured(members);

@@ -21,15 +21,15 @@ export interface Logged {
   readonly member: string;
 }
 
-/** The log, and the connections to it. */
+/** The simulated environment: the shared log, and how members propose to it. */
 export interface World {
   readonly random: Random;
   readonly log: readonly Logged[];
-  /** The members, if the log raises the feature level. */
+  /** The cluster's members. Only needed if the log raises the feature level. */
   readonly configuration?: readonly string[];
   propose(command: Command, member: string): void;
   withdraw?(command: Command): void;
-  /** True if a command of the member can still reach the log. */
+  /** Whether any of the member's proposals could still reach the log. */
   isProposing?(member: string): boolean;
 }
 
@@ -52,12 +52,12 @@ export class Queue {
   }
 }
 
-/** The member of a laptop, with its real documents and state machine. */
+/** A simulated member that uses the real documents and state machine. */
 export class TestMember {
   readonly #world: World;
   readonly name: string;
   readonly windows: TestWindow[] = [];
-  /** The disk writes of the current process. */
+  /** The current process's pending disk writes. */
   disk = new Queue();
   readonly outbox = new Map<string, Uint8Array>();
   #applied = 0;
@@ -104,7 +104,7 @@ export class TestMember {
     return true;
   }
 
-  /** Applies the rest of the log at once, and durably. */
+  /** Simulates installing a snapshot, by durably applying the rest of the log at once. */
   installSnapshot(): void {
     this.#skipTo(this.#world.log.length);
     this.#savedAppliedIndex = this.#applied;
@@ -213,7 +213,7 @@ export class TestWindow implements Member, Editor {
   }
 
   takeSome(): boolean {
-    // After a crash, a note may need entries that only the others have.
+    // Retry, because after a crash a note may not open until missing entries arrive from other members.
     if (this.session.state.type === 'failed' && this.#member.isConnected) void this.session.open();
     return [this.toMember.takeOne(), this.toWindow.takeOne()].includes(true);
   }
@@ -263,7 +263,7 @@ export class TestWindow implements Member, Editor {
   }
 }
 
-/** Resolves after all promises that can settle now. */
+/** Resolves once all pending microtasks have run. */
 export function endOfTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -46,7 +46,7 @@ export class AppSimulation implements World {
   propose(command: Command, member: string): void {
     const decoded = decodeCommand(encodeCommand(command)) as Command;
     this.#proposals.push({ command: decoded, member });
-    // After a lost acknowledgement, the member repeats the command.
+    // Simulate a lost acknowledgement, which makes the member resend the command.
     if (this.random.chance(0.1)) this.#proposals.push({ command: decoded, member });
   }
 

@@ -85,7 +85,7 @@ class Tokens {
     return String.fromCharCode(this.#han);
   }
 
-  /** Returns an unused second half for a surrogate pair with U+D83D, or null. */
+  /** Returns an unused low surrogate to pair with U+D83D, or null if none is left. */
   freshLowHalf(): string | null {
     return this.#lowHalf > 0xdfff ? null : String.fromCharCode(this.#lowHalf++);
   }
@@ -235,7 +235,7 @@ export class Window {
   inbox: DocumentChange[] = [];
   state: EditorState;
   readonly clientId: string;
-  /** Typed since the last push. */
+  /** The characters typed since the last push. */
   #typed = '';
 
   constructor(simulation: MergeSimulation, clientId: string, startVersion: number, doc: string) {
@@ -302,8 +302,8 @@ export class Window {
     const low = this.#simulation.tokens.freshLowHalf();
     if (low === null) return;
     const found = this.doc.toString().indexOf(highHalf, at);
-    // Some editors only replace half a pair. Two such edits at once cannot both survive, so these are not counted as
-    // saved.
+    // Some editors replace only half of a surrogate pair. Two such concurrent edits cannot both survive, so they are
+    // not counted as saved.
     if (found >= 0 && this.#simulation.random.chance(0.5))
       this.#edit({ from: found + 1, to: found + 2, insert: low }, '');
     else this.#edit({ from: at, insert: highHalf + low }, highHalf + low);

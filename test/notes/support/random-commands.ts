@@ -12,7 +12,10 @@ const id = fc.oneof({ weight: 20, arbitrary: fc.constantFrom(...ids) }, { weight
 const bytes = fc.uint8Array({ maxLength: 3 });
 const number = fc.oneof({ weight: 10, arbitrary: fc.nat(6) }, { weight: 1, arbitrary: fc.double() });
 const part = fc.oneof(number, fc.tuple(number, text), fc.tuple(number, text, text));
-/** With `fit`, `fitted` replaces the random values by valid ones for the current state. */
+/**
+ * A random edit command. If `fit` is set, `fitted` replaces its random values with ones that are valid in the current
+ * state.
+ */
 const edit = fc.record({
   type: fc.constant('edit-note' as const),
   note: id,
@@ -65,12 +68,12 @@ const other = fc.oneof(
   fc.record({ type: fc.constant('name-cluster'), name: fc.oneof(text, anything) }),
 );
 
-/** Mostly edits of two notes, and mostly invalid other commands. */
+/** Random command sequences: mostly edits to two notes, mixed with other commands that are usually invalid. */
 export const drafts = fc.array(fc.oneof({ weight: 6, arbitrary: edit }, { weight: 1, arbitrary: other }), {
   maxLength: 60,
 });
 
-/** Returns the log position and sender for the command of a draft. */
+/** Returns the log index and sender with which to apply a generated command. */
 export function contextOf(draft: unknown, index: number): ApplyContext {
   return { index, member: (draft as { readonly editor?: string }).editor ?? 'm' };
 }

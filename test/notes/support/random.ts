@@ -2,7 +2,7 @@ import { seededRandom } from '../../support/seeded-random.ts';
 
 export { seeds } from '../../support/seeded-random.ts';
 
-/** Random numbers from a seed. */
+/** A seeded random number generator. */
 export class Random {
   /** Uniform in [0, 1). */
   readonly next: () => number;
@@ -11,7 +11,7 @@ export class Random {
     this.next = seededRandom(seed);
   }
 
-  /** A whole number in [0, bound). */
+  /** Returns an integer in [0, bound). */
   below(bound: number): number {
     return Math.floor(this.next() * bound);
   }

@@ -51,7 +51,7 @@ export class StampedLog extends Machine {
     return commands.map((command) => decodeCommand(encodeCommand(command)) as Command);
   }
 
-  /** Returns the result of the last command. */
+  /** Applies the commands in order, and returns the last result. */
   runAll(commands: readonly Command[], member = 'chen'): Applied {
     return commands.map((command) => this.run(command, member)).at(-1)!;
   }

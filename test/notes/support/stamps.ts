@@ -17,7 +17,7 @@ export function appending(note: StampedNote, insert: string): ChangeSpec {
   return { from: note.text.length, insert };
 }
 
-/** A laptop that orders its own edits. */
+/** A laptop that acts as its own sequencer. */
 export class Laptop {
   readonly name: string;
   /** The time of the next edit. */

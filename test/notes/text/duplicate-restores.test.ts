@@ -8,7 +8,7 @@ const start = 'Bread\nSoup\nSalt\n';
 const accident: Step = ['other', { from: 6, to: 11 }];
 const soupAt = (from: number, insert = 'Soup\n'): ChangeSpec => ({ from, insert });
 
-/** Returns the ranges that a laptop deletes after these edits. */
+/** Returns the ranges that a laptop deletes as duplicates after these edits. */
 function deleted(...steps: readonly Step[]): unknown {
   let text = Text.of(start.split('\n'));
   const mends = new DuplicateRestores(text);
@@ -20,7 +20,7 @@ function deleted(...steps: readonly Step[]): unknown {
   });
 }
 
-// Removing this range from "Bread\nSoup\nSoup\nSalt\n" gives the text before the accident.
+// The second "Soup" in "Bread\nSoup\nSoup\nSalt\n". Removing it restores the text from before the accidental deletion.
 const second = [{ from: 12, to: 17 }];
 
 it('when two people restore the same text, both laptops delete the same duplicate', () => {

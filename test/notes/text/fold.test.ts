@@ -6,7 +6,7 @@ import { FoldedText } from '../../../src/search/folded-text.ts';
 import { SearchCache } from '../../../src/search/search-cache.ts';
 import { finish } from '../../../src/notes/text/finish.ts';
 
-/** The part of a text that a word matches. */
+/** Returns the part of `text` that a search for `word` matches, or null. */
 function match(text: string, word: string): string | null {
   const from = fold(text).indexOf(fold(word));
   return from === -1 ? null : text.slice(...unfoldRange(text, [from, from + fold(word).length]));

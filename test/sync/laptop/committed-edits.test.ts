@@ -5,7 +5,7 @@ import { note } from '../../notes/support/commands.ts';
 import { Office } from './support/office.ts';
 import type { TestLaptop } from './support/test-laptop.ts';
 
-/** Laptop A has just seen its `!` commit. */
+/** Returns an office in which laptop A has typed `!` and just seen it committed. */
 function afterCommit(seed = 1): { office: Office; a: TestLaptop } {
   const office = new Office({ laptops: 3, text: 'Tents', seed });
   office.arrange('ABC');
@@ -41,7 +41,7 @@ describe('A committed edit', () => {
     expect(textInOutbox(a)).toBeNull();
   });
 
-  // The seed decides whether the log on the disk shows the edit as committed.
+  // The seed decides whether the commit index reached the disk before the crash.
   it.each([1, 2, 3, 4, 5, 6])(
     'is applied exactly once after a crash, even if the laptop then works offline (seed %i)',
     (seed) => {

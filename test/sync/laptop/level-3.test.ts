@@ -6,7 +6,7 @@ import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { note, otherNote } from '../../notes/support/commands.ts';
 import { Office } from './support/office.ts';
 
-/** A group at level 2, in which Bo has written a line alone. */
+/** Returns a group at feature level 2 in which Bo has written a line while offline. */
 function groupWithDraft() {
   const office = new Office({ laptops: 3, text: 'Bring tea\nMeet at nine', featureLevel: 2 });
   const [ana, bo] = [office.laptop('A'), office.laptop('B')];

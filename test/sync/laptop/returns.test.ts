@@ -9,7 +9,7 @@ afterEach(() => void Object.assign(limits, { notes }));
 
 const plan = 'Chen writes the text on Monday\nCatering 800\n';
 
-/** Five laptops that have been together, and are now in these rooms. */
+/** Returns five laptops that were in sync, and are now partitioned into these rooms. */
 function officeIn(rooms: string[], featureLevel?: number) {
   const office = new Office({ laptops: 5, text: plan, ...(featureLevel === undefined ? {} : { featureLevel }) });
   move(office, 'ABCDE');
@@ -36,7 +36,7 @@ function type(office: Office, laptop: TestLaptop, before: string, letters: strin
   }
 }
 
-/** Returns the texts of a line's versions, sorted. */
+/** Returns each conflict version of the line containing `word`, sorted. */
 const versions = (laptop: TestLaptop, word: string): string[] =>
   (laptop.text(note)!.match(new RegExp(`${word}.*`, 'g')) ?? []).sort();
 const noticesOf = (laptop: TestLaptop): string[] => laptop.notices.map(({ type }) => type);

@@ -5,10 +5,16 @@ import { Office } from './support/office.ts';
 import type { TestLaptop } from './support/test-laptop.ts';
 
 const maxLines = 100;
-/** The first lines are touched only on every sixtieth day, so their writers are long forgotten by then. */
+/**
+ * The number of lines at the top that are edited only every 60 days, long after their writers have been dropped from
+ * the version vector.
+ */
 const oldLines = 10;
 
-/** Five people start their laptops at home each day. Each adds, changes and deletes a line, and then all meet. */
+/**
+ * Each day, five people start their laptops offline. Each adds, changes and deletes a line, and then they all
+ * reconnect.
+ */
 class Years {
   readonly office = new Office({ laptops: 5, text: 'Log\n' });
   readonly wanted = new Set<string>();

@@ -48,7 +48,7 @@ class TwoLaptops implements World {
     if ('note' in command && this.random.chance(0.2)) this.#proposals.push({ command, member });
   }
 
-  /** A laptop without a connection has not delivered its proposals. */
+  /** Drops a proposal, unless it has already been delivered. A disconnected laptop's proposals have not. */
   withdraw(command: Command): void {
     this.#proposals = this.#proposals.filter((each) => each.command !== command || this.#arrives(each));
   }
@@ -197,7 +197,10 @@ it("typing during a line-based merge continues in the typist's own version of th
   expect(await laptops.settle()).toMatch(/\nBo: ten\n.*\n> Bo: eight\n$/);
 });
 
-/** With these seeds, a crash closes the note, and the window reopens it later than the member could have. */
+/**
+ * With these seeds, a crash closes the note, and the window does not reopen it until some time after it becomes
+ * available.
+ */
 const lateReopenings = [1848, 173057265];
 const crashSeeds = [...new Set([...seeds(40), ...lateReopenings])];
 

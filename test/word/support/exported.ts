@@ -2,7 +2,7 @@ import type { WordSource } from '../../../src/word/types.ts';
 import { wordFileOf } from '../../../src/word/word-file.ts';
 import { elementsIn, paragraphsIn, partsOf, valuesIn } from './word-parts.ts';
 
-/** Exports one text as the note Plan, or several by their titles. */
+/** Exports a single text as a note titled "Plan", or several texts keyed by title. */
 export async function exported(texts: string | Record<string, string>, more: Partial<WordSource> = {}) {
   const notes = Object.entries(typeof texts === 'string' ? { Plan: texts } : texts).map(([title, text]) => ({
     note: `id of ${title}`,
@@ -18,7 +18,7 @@ export async function exported(texts: string | Record<string, string>, more: Par
     body,
     losses,
     lost: Object.fromEntries(losses.map(({ kind, count }) => [kind, count])),
-    /** Without the first title. */
+    /** Skip the first paragraph, which is the title. */
     paragraphs: elementsIn(body, 'w:p').slice(1),
     lines: paragraphsIn(body).slice(1),
     addresses: valuesIn(parts['word/_rels/document.xml.rels'], 'Relationship', 'Target').filter((each) =>

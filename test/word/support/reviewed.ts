@@ -16,7 +16,10 @@ type Revision = (typeof brackets)[keyof typeof brackets];
 
 const startTag = ([type, author]: Revision): string => `<w:${type} w:author="${author}" w:date="2026-05-01T10:00:00Z"`;
 
-/** Exports Markdown, in which Bo has ⟦inserted⟧ and ⟪deleted⟫, and Chen has ⌈inserted⌉ and ⌊deleted⌋, with tracked changes. */
+/**
+ * Builds a Word file with tracked changes from Markdown. Brackets mark Bo's ⟦insertions⟧ and ⟪deletions⟫, and Chen's
+ * ⌈insertions⌉ and ⌊deletions⌋.
+ */
 export async function reviewed(markdown: string, more: Partial<WordSource> = {}): Promise<WordParts> {
   const { parts, body } = await exported(markdown, { hasComments: true, ...more });
   return { ...parts, 'word/document.xml': tracked(body), 'word/footnotes.xml': tracked(parts['word/footnotes.xml']!) };

@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import { decodeXML } from 'entities/decode';
 import yauzl, { type Entry, type Options, type ZipFile } from 'yauzl';
 
-/** The parts of a Word file by their paths. Each byte of a picture is one character. */
+/** The parts of a Word file, keyed by path. Images are stored as binary strings, one character per byte. */
 export type WordParts = Readonly<Record<string, string>>;
 
 export async function partsOf(bytes: Uint8Array): Promise<WordParts> {

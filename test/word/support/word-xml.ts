@@ -15,7 +15,10 @@ export const field = (type: string, data = ''): string =>
   `<w:r><w:fldChar w:fldCharType="${type}">${data}</w:fldChar></w:r>`;
 export const instruction = (text: string): string => `<w:r><w:instrText>${text}</w:instrText></w:r>`;
 
-/** Imports a body as a new note. `parts` replace those of an export. */
+/**
+ * Imports a document with this body XML as a new note. `parts` overrides the file's other parts, which come from an
+ * export.
+ */
 export async function converted(body: string, parts: WordParts = {}) {
   const { text, simplified } = noteOfDocument(
     await documentOf({ ...(await withBody(body)), ...parts }),

@@ -50,7 +50,7 @@ export function randomReport(random: Random): string {
   return [`# ${phrase(random)}`, paragraph(), list, `## ${phrase(random)}`, table, paragraph()].join('\n\n');
 }
 
-/** Returns the words that a reader sees, with the full stop after them. */
+/** Returns the range of each visible word, including any trailing full stop. */
 export function wordsIn(text: string): { from: number; to: number }[] {
   const found = text.matchAll(/\{>>.*?<<\}|\]\(.*?\)|^\d\. |\[x\]|((?:[a-z]+|\d[\d.,]*|\p{sc=Han}{1,3})[.。]?)/gmu);
   return [...found].flatMap(({ 1: word, index }) => (word ? { from: index, to: index + word.length } : []));

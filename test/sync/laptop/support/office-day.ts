@@ -20,7 +20,7 @@ export interface DayResult {
   readonly words: number;
   /** Words that are duplicated, or have reappeared after being deleted. */
   readonly repeated: number;
-  /** Words whose halves are at different places, because the cursor jumped or another person changed the line. */
+  /** The number of words whose halves were separated, because the cursor jumped or someone else changed the line. */
   readonly torn: number;
   readonly texts: readonly string[];
 }

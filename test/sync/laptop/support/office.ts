@@ -1,4 +1,7 @@
-/** Laptops, the links between them, and a log that commits while one laptop reaches a majority. */
+/**
+ * A simulated office: laptops, the links between them, and a log that commits as long as some laptop can reach a
+ * majority.
+ */
 import type { DraftMessage } from '../../../../src/sync/drafts/messages.ts';
 import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
 import type { Command } from '../../../../src/notes/types.ts';
@@ -58,7 +61,7 @@ export class Office {
     return this.#links.has(a + b);
   }
 
-  /** Links the laptops of each room, for example `'AB', 'BC'`, and no others. */
+  /** Partitions the network into rooms, such as `'AB', 'BC'`. Only laptops that share a room are connected. */
   arrange(...rooms: string[]): void {
     for (const a of this.names)
       for (const b of this.names)

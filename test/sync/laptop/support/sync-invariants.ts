@@ -14,7 +14,7 @@ type Session = Pick<NoteSession, 'note' | 'text' | 'base' | 'draft' | 'waitingEd
  */
 export class SyncInvariants {
   readonly #checked = new WeakSet<StampedNote>();
-  /** The text of each line under each stamp, on any laptop. */
+  /** The text seen for each combination of line and stamp, across all laptops. */
   readonly #lines = new Map<string, string>();
 
   check(laptop: string, notes: NotesState, sessions: Iterable<Session>): void {

@@ -118,7 +118,7 @@ export class TestLaptop {
     this.local.changed(session);
   }
 
-  /** Begins or completes a write. Returns false if there is none. */
+  /** Starts or completes a disk write. Returns false if there is nothing to write. */
   stepDisk(): boolean {
     const write = this.#write;
     if (write === null) {
@@ -136,7 +136,7 @@ export class TestLaptop {
 
   /** Applies the next entry of the log, or answers a read barrier. */
   stepLog(): boolean {
-    // This run's introduction is queued behind the previous run's proposals.
+    // After a restart, the laptop's introduction is queued behind the proposals it made before.
     if (this.#barrier !== null && this.#isIntroducing) {
       this.#isIntroducing = this.proposals.length > 0;
       this.#barrier = this.#isIntroducing ? Infinity : this.#office.log.length;
@@ -176,7 +176,7 @@ export class TestLaptop {
     this.#write = null;
   }
 
-  /** A member does this within 150 ms after a commit. */
+  /** Persists the commit index, as a real member does within 150 ms of a commit. */
   saveCommitIndex(): void {
     this.#savedIndex = this.applied;
   }

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../../src/notes/types.ts';
 import type { Random } from '../../../notes/support/random.ts';
 import type { NoteWindow, TestLaptop } from './test-laptop.ts';
 
-/** A word has two keystrokes, which are unique: `A7x` and `A7y`. */
+/** Each word is typed as two unique "keystrokes", such as `A7x` and `A7y`. */
 const keystrokes = /[A-G]\d+[xy]/g;
 
 interface Keystroke {
