@@ -1,5 +1,9 @@
 /** A method that waits before it edits must not undo what other people wrote in the meantime. */
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { addNotes } from '../../src/member/files/import/add-notes.ts';
+import { originOf } from '../../src/member/files/import/imported-ids.ts';
+import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 
@@ -48,4 +52,44 @@ describe.each([true, false])('restoring a version during a stall, with local: %s
   it('restores the text once if a colleague restores it too', async () => {
     expect(await restoreDuringStall(local, (bo, version) => bo.call('history.restore', version))).toBe(packed);
   });
+});
+
+it('a resumed import keeps what a colleague types into the unfinished note while the file is being read', async () => {
+  const office = await Office.open({ laptops: 3 });
+  onTestFinished(() => office.close());
+  const { time } = office;
+  const [ana, bo] = office.laptops as [Laptop, Laptop];
+  const note = await office.createNote('', 'Camp');
+  // The file is read twice: to recognise the unfinished note, and to fill it.
+  const file = { title: 'Camp', origin: originOf('Camp.md'), text: () => time.delay(2_000).then(() => packed) };
+  const options = { mark: ' (imported)', timeoutMs: 10_000, progress: () => undefined };
+  const imported = addNotes(ana.member.lifecycle.requireCluster(), [file], options);
+  await time.pass(3_000);
+  await time.finish(bo.call('notes.append', { note, text: 'Ask Chen' }));
+  await time.finish(imported);
+
+  const notes = await office.gather();
+  expect(notes).toHaveLength(1);
+  expect(notes[0]!.text).toContain('Ask Chen');
+  expect(notes[0]!.text).toContain(packed);
+});
+
+it('accepting all suggestions leaves one open that arrives while the note is being parsed', async () => {
+  const office = await Office.open({ laptops: 3 });
+  onTestFinished(() => office.close());
+  const { time } = office;
+  const ana = office.laptops[0]!;
+  const note = await office.createNote('Tea at nine');
+  await time.finish(ana.call('suggestions.add', { note, from: 7, to: 11, insert: 'ten' }));
+
+  const late = writeComment({ name: 'Bo', time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, '"Tea" → "Beer"');
+  // Parsing takes no virtual time, so the suggestion has to arrive within the same turn of the event loop.
+  const { documents } = ana.member.lifecycle.requireCluster().parts;
+  vi.spyOn(documents, 'use').mockImplementationOnce((id) => {
+    queueMicrotask(() => void documents.edit(note, threadSplices(0, 'Tea', 'k3f9x2', late), null));
+    return documents.use(id);
+  });
+  const accepted = ana.call('suggestions.acceptAll', { note });
+  expect(await time.finish(accepted)).toMatchObject({ accepted: 1, remaining: 1 });
+  expect(withoutCriticMarks((await office.gather())[0]!.text)).toBe('Tea at ten');
 });
