@@ -59,6 +59,8 @@ export interface LevelRules {
   readonly returnsDeletionsOfNewComments: boolean;
   /** Comment markup neither starts a revision nor counts as deleted text (revisions/grouping.ts). */
   readonly versionsIgnoreComments: boolean;
+  /** A visitor's first edit begins an ordinary revision. Earlier levels treat it as a restore, which takes no further edits. */
+  readonly continuesVisitorRevisions: boolean;
   /** Limits on the total size and number of a note's revisions. The oldest are evicted first. */
   readonly noteRevisionBytes: number;
   readonly noteRevisions: number;
@@ -117,6 +119,7 @@ const level1: LevelRules = {
   carriesFormerTitles: false,
   returnsDeletionsOfNewComments: false,
   versionsIgnoreComments: false,
+  continuesVisitorRevisions: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
   revisionPlaces: Infinity,
@@ -200,6 +203,7 @@ const level7: LevelRules = {
   carriesFormerTitles: true,
   returnsDeletionsOfNewComments: true,
   versionsIgnoreComments: true,
+  continuesVisitorRevisions: true,
 };
 
 const levels = { 1: level1, 2: level2, 3: level3, 4: level4, 5: level5, 6: level6, 7: level7 };

@@ -4,8 +4,8 @@ import { growthOf } from './describe-revision.ts';
 import type { RevisionStep } from '../revisions/versions.ts';
 
 /**
- * Finds the revisions that restored a version. A change of tags and a visitor's first edit begin the same kind of revision, so the only
- * proof is an older version with the same text, apart from comments.
+ * Finds the revisions that restored a version. A change of tags begins the same kind of revision, as does a visitor's first edit
+ * below feature level 7, so the only proof is an older version with the same text, apart from comments.
  */
 export class Restorations {
   /** By log index. */

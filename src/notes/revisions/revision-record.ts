@@ -17,7 +17,8 @@ export interface Revision {
    * - `restore`: began with the restoration of an earlier version.
    * - `before-restore`: the first author's next edit restores a version. Contains the edits of others until then.
    * - `piece`: continues the record before it, see deletions.ts.
-   * - `finished`: writing that was commented on after a pause. It takes further comments, but no more text.
+   * - `finished`: writing that was commented on after a pause, or that precedes a visitor's first edit. It takes
+   *   further comments, but no more text.
    */
   readonly kind: (typeof kinds)[number];
   /** `editor` is the editor's index within the note, and `startMs` is when the revision started by that editor's clock. */

@@ -121,6 +121,13 @@ export class Revisions {
     return this.#with({ ended: this.#ended(text), pieces: [emptyRevision(kind, by)] }, rules);
   }
 
+  /** Makes the next change of the text begin a revision, as it does after a restore anyway. */
+  finished(rules: LevelRules): Revisions {
+    if (this.#newest === null || this.#newest[0].kind === 'restore') return this;
+    const [first, ...later] = this.#newest;
+    return this.#with({ ended: [], pieces: [{ ...first, kind: 'finished' }, ...later] }, rules);
+  }
+
   /** Adds a version of a draft as a revision of its own, unless it only changes comments. */
   withVersion({ index, atMs, authors, changes, before }: DraftRevision, rules: LevelRules): Revisions {
     if (changes.empty) return this;

@@ -52,6 +52,19 @@ describe("a visitor's change", () => {
     expect(isOwnChange(await line(ana), ana.member.self)).toBe(true);
   });
 
+  it('starts one new version, which includes her later keystrokes', async () => {
+    const { time, bo, note, call, enter } = await sharedPlan();
+    const mia = await enter('Mia');
+    for (const digit of '321') {
+      await time.finish(mia.write(note, 'Maps', digit));
+      await time.pass(300);
+    }
+    const texts: string[] = [];
+    for (const { index } of (await call(bo, 'history.list', { note })).versions)
+      texts.push((await call(bo, 'history.read', { note, index })).text);
+    expect(texts).toEqual(['Tents\nBoats\nMaps123', 'Tents\nBoats\nMaps']);
+  });
+
   it('can share a commit with changes from a class and the host, and each line keeps its author', async () => {
     const { time, ana, bo, note, call, enter, lineAuthors, versionAuthors } = await sharedPlan();
     const names = Array.from({ length: 10 }, (_, index) => `${index} Pupil`);
