@@ -61,7 +61,7 @@ export function aroundComments(
 }
 
 /** A mark before a bullet, or outside a row's outer pipes, would turn the line into plain text. */
-function nearestText(state: EditorState, position: number): number {
+export function nearestText(state: EditorState, position: number): number {
   const text = passageIn(state, state.doc.lineAt(position));
   return text === null ? (placeNear(state, position) ?? position) : clamp(position, text);
 }

@@ -13,6 +13,7 @@ import { diffText } from '../../notes/text/text-diff.ts';
 import { limits } from '../../notes/types.ts';
 import { keepsSurrogatePairs, removeLoneSurrogates, widenToPairs } from '../../notes/text/unicode.ts';
 import { composed } from './listed-commands.ts';
+import { moveStrandedComments } from './stranded-comments.ts';
 
 /** Client IDs for updates that do not come from a window: those of other laptops and repairs, and those of scripts. */
 export const remoteClientId = 'cluster';
@@ -38,8 +39,8 @@ export interface PushedUpdate {
 }
 export type PushResult =
   /**
-   * `updates` holds the accepted updates, without duplicates, plus an extra one if two windows have left a lone
-   * surrogate to remove. `edits` holds the same changes, widened to whole surrogate pairs.
+   * `updates` holds the accepted updates, without duplicates, plus repairs if concurrent edits have left a lone
+   * surrogate or a stranded comment. `edits` holds the same changes, widened to whole surrogate pairs.
    */
   | {
       readonly type: 'accepted';
@@ -170,8 +171,14 @@ export class LocalDocument {
   }
 
   #acceptAll(updates: readonly LocalUpdate[]): PushResult {
-    const result = this.#accept(updates);
-    return result.type === 'accepted' ? result : this.#acceptOneByOne(updates);
+    const before = this.#text;
+    const atOnce = this.#accept(updates);
+    const result = atOnce.type === 'accepted' ? atOnce : this.#acceptOneByOne(updates);
+    const changes = composed(result.edits);
+    const move = changes === null ? null : moveStrandedComments({ changes: changes.desc, before, after: this.#text });
+    if (move === null) return result;
+    const repair = this.applyRemote({ changes: move, continues: false });
+    return { ...result, updates: [...result.updates, repair], edits: [...result.edits, repair] };
   }
 
   #accept(updates: readonly LocalUpdate[]): PushResult {
@@ -195,7 +202,7 @@ export class LocalDocument {
     return { type: 'accepted', updates: [...updates, ...repairs], edits, isTooLong: false };
   }
 
-  #acceptOneByOne(pushed: readonly LocalUpdate[]): PushResult {
+  #acceptOneByOne(pushed: readonly LocalUpdate[]): Extract<PushResult, { type: 'accepted' }> {
     const updates: LocalUpdate[] = [];
     const edits: Edit[] = [];
     let [next, ...later] = pushed;

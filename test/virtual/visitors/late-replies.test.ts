@@ -1,0 +1,55 @@
+/** Editors rebase by position, so a comment can outlive its line. Between laptops, see crossing-decisions.test.ts. */
+import { describe, expect, it } from 'vitest';
+import { visitorMarks } from '../../../src/api/visits/visitor.ts';
+import { writeComment } from '../../../src/notes/text/critic-marks.ts';
+import { VisitorPage } from './page.ts';
+import { sharedWork } from './scene.ts';
+
+const comment = (name: string, text: string): string =>
+  writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
+const line = `We need {==chairs==}${comment('Bo', 'How many?')} soon.\n`;
+const answer = comment(`Mia${visitorMarks[0]}`, 'Twenty.');
+const base = `${line}## Budget\n\n#work`;
+const expected = `## ${answer}Budget\n\n#work`;
+
+const endOfThread = line.indexOf(' soon');
+const reply = { from: endOfThread, to: endOfThread, insert: answer };
+const deletion = { from: 0, to: line.length, insert: '' };
+
+describe('a reply that crosses the deletion of its line leaves the next heading intact', () => {
+  it.each([
+    ['replies', reply, deletion],
+    ['deletes', deletion, reply],
+  ])('if an editor %s just after a script on its laptop', async (_action, ofEditor, ofScript) => {
+    const { office, time, ana } = await sharedWork();
+    const note = await office.createNote(base);
+    const window = await time.finish(ana.open(note));
+    const edited = ana.call('notes.edit', { note, splices: [ofScript] });
+    window.replace(ofEditor);
+    await time.finish(edited);
+    await office.gather();
+    expect(window.text).toBe(expected);
+  });
+
+  describe.each(['resume', 'reconnect'] as const)('if a page must %s after', (ending) => {
+    it.each([
+      ['a reviewer has replied', 'suggest', reply, deletion],
+      ['a writer has replied', 'write', reply, deletion],
+      ['a writer has deleted the line', 'write', deletion, reply],
+    ] as const)('%s', async (_action, access, ofVisitor, ofMember) => {
+      const { office, time, bo, mia, call } = await sharedWork(access);
+      const note = await office.createNote(base);
+      await time.pass(5_000);
+      const page = new VisitorPage(mia, note);
+      await time.finish(page.window.session.open());
+      page.stall();
+      page.window.replace(ofVisitor);
+      await call(bo, 'notes.edit', { note, splices: [ofMember] });
+      await time.pass(1_000);
+      page[ending]();
+      await time.pass(1_000);
+      expect(await office.gather()).toContainEqual({ note, title: 'Plan', text: expected });
+      expect(page.window.text).toBe(expected);
+    });
+  });
+});
