@@ -8,7 +8,7 @@ import { setUpDesktop } from '../support/set-up.ts';
 
 const patience = { timeout: patienceMs };
 
-describe('three people and one comment', () => {
+describe('three people in one comment thread', () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
   let bo: DesktopApp;
@@ -97,7 +97,7 @@ describe('three people and one comment', () => {
       await bo.resize(1280, 800);
     });
 
-    await step('they do the same while all three are offline', async () => {
+    await step('they keep replying and editing while all three are offline', async () => {
       for (const app of [ana, bo, chen]) await app.untilSaved();
       await Promise.all([bo.close(), chen.close()]);
       for (const [app, reply] of [

@@ -53,7 +53,7 @@ it('the toolbar formats a selection by mouse or keyboard, and shows the active f
   await app.untilText('> [!warning] Warning\n> ==**boats**==');
 });
 
-it('Chinese punctuation opens the menus, which can link to a heading in another note', async () => {
+it("Chinese punctuation triggers the completion menus, including the one for another note's headings", async () => {
   await openNote('Route', '# Harbour\n\n## Lighthouse');
   await openNote('Links', 'a\n');
   for (const [typed, option] of [
@@ -66,7 +66,7 @@ it('Chinese punctuation opens the menus, which can link to a heading in another 
   await app.untilText('a\n- [ ] [[Route#Lighthouse]]');
 });
 
-it('a picture is enlarged and resized, and an export keeps its width', { tags: 'electron' }, async () => {
+it('an image can be enlarged and resized, and keeps its width when exported', { tags: 'electron' }, async () => {
   const { content, name } = png(640, 200);
   await writeFile(desktop.file('plan.png'), content);
   await member.call('images.add', { path: desktop.file('plan.png') });

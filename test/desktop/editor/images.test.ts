@@ -120,7 +120,7 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
   await bo.screenshot('images-history');
 });
 
-it('a laptop that joins later can save an identical PDF and show a copy', { tags: 'electron' }, async () => {
+it('a laptop that joins later can save an attached PDF unchanged, and reveal a copy of it', { tags: 'electron' }, async () => {
   await openNote('Offer', 'From the hotel:\n');
   await dropFiles(ana, '.cm-line:last-child', [await file('Offer [v2] #final.pdf', offer)]);
   const bo = await letBoJoin();

@@ -126,7 +126,7 @@ describe('a writer navigating the app', () => {
     expect(await titles()).not.toContain('Manual');
   });
 
-  it('leaves no empty new note behind, but keeps one with a half-typed title', async () => {
+  it('has an empty new note discarded, but not one with a half-typed title', async () => {
     await press('ControlOrMeta+n');
     await focused('note-title');
     await app.page.keyboard.type('Ide');
@@ -151,7 +151,7 @@ describe('a writer navigating the app', () => {
     expect(await app.get('people').count()).toBe(1);
   });
 
-  it('does not confirm a deletion with Enter', async () => {
+  it('cannot confirm a permanent deletion just by pressing Enter', async () => {
     const { note } = await member.call('notes.create', { title: 'Old' });
     await member.call('notes.delete', { note });
     await app.get('nav-bin').click();

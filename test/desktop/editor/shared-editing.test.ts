@@ -57,7 +57,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     await ana.untilSaved();
   }
 
-  it('each lists the laptops that found the cluster and joined after approval', async () => {
+  it('every app lists all three laptops once they have been discovered and approved', async () => {
     for (const app of all()) {
       await app.get('nav-cluster').click();
       await app.page.locator('[data-testid=member-card]').nth(2).waitFor();
@@ -236,7 +236,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
 describe('without mDNS', () => {
   const desktop = setUpDesktop();
 
-  it('a laptop can join by address, is told who rejected its request, and who removed it', async () => {
+  it('a laptop can join by address, and is told who rejected its request or removed it', async () => {
     const [ana, bo] = (await Promise.all(['Ana', 'Bo'].map((profile) => desktop.start(profile, '--no-mdns')))) as [
       DesktopApp,
       DesktopApp,

@@ -17,7 +17,7 @@ beforeAll(async () => {
   await app.createNote('Minutes');
 });
 
-it("typing updates the note's row without another pass over the list", async () => {
+it("typing updates the note's row without iterating over the whole list", async () => {
   await app.type('First');
   await app.untilCommitted('First');
   await app.page.evaluate(`{

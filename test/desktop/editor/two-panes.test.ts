@@ -52,13 +52,13 @@ async function drag(divider: Locator, distance: number): Promise<void> {
   await app.page.mouse.up();
 }
 
-it('a person writes from a source in a second pane', story, async () => {
+it('a user writes one note while consulting another in a second pane', story, async () => {
   const [source, map] = [await write('Source', 'facts'), await write('Map', 'roads')];
   const essay = await write('Essay', 'See [[Source]]');
   const [left, right] = [app.get('note-pane').first(), app.get('note-pane').last()];
   await openAlone(essay);
 
-  await step('a link, a menu, a row or a shortcut opens a note there, but never in both panes', async () => {
+  await step('a link, menu, list row or shortcut opens a note in the other pane, but never in both', async () => {
     await left.locator('.cm-note-link').click({ modifiers: ['Alt'] });
     await untilPanes('Essay', 'Source*');
     await rowOf(essay).click({ modifiers: ['Alt'] });
@@ -112,7 +112,7 @@ it('a person writes from a source in a second pane', story, async () => {
   });
 });
 
-it('a half-typed shared tag keeps its delay and its card when the pane loses focus', async () => {
+it('sharing through a half-typed tag is still delayed, with its warning shown, when the pane loses focus', async () => {
   const [salaries, other] = [await write('Salaries', ''), await write('Other', '')];
   await openAlone(salaries);
   const { visit } = await member.call('visits.create', { scope: { type: 'tag', tag: 'work' } });

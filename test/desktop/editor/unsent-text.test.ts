@@ -58,7 +58,7 @@ describe('unsent text', () => {
       await expect.poll(unsent, patience).toEqual(words);
     });
 
-    await step('they survive a crash, as does a title', async () => {
+    await step('unsent comments and a half-typed title survive a crash', async () => {
       await app.get('note-title').fill('Trip to the');
       await expect
         .poll(async () => (await client.call('unsent.read', {})).notes[0]?.typedTitle, patience)
@@ -75,7 +75,7 @@ describe('unsent text', () => {
       client = await app.connectToMember();
     });
 
-    await step('a sent comment is forgotten, and a notice offers the rest when the note is deleted', async () => {
+    await step('sending a comment clears its draft, and deleting the note offers the remaining drafts in a notice', async () => {
       await app.get('unsent-comment').last().click();
       await app.get('send-comment').click();
       await app.createNote('Packing');

@@ -157,7 +157,7 @@ describe('a slow drop or paste', () => {
   const progress = () => app.page.locator('.cm-progress');
   const shortText = async (): Promise<string> => (await app.text()).replace(/\(attachments\/[\w.]+\)/g, '()');
 
-  it('keeps its place and shows its progress while people write elsewhere', async () => {
+  it('keeps its insertion point and shows its progress while people edit elsewhere', async () => {
     const note = await open('Talk', 'Recording:\n\n## Decisions\n');
     await writeFile(desktop.file('Talk.mp4'), 'film');
     const release = await app.holdCalls('files.add');

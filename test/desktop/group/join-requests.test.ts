@@ -49,7 +49,7 @@ describe('the window, when a join request fails,', () => {
     await capture('no-cluster');
   });
 
-  it('shows the exchange of the verification code, and a timeout', async () => {
+  it('shows that the verification code is being exchanged, and then that the request timed out', async () => {
     const slow = await startLaptop('Chen’s Air');
     let answer = (): void => undefined;
     const ready = new Promise<void>((resolve) => (answer = resolve));

@@ -32,7 +32,7 @@ describe('after losing the majority', () => {
   const banner = (type: string) => app.page.locator(`[data-testid=recovery-banner][data-type=${type}]`);
 
   it('each laptop takes a turn at continuing alone, and no text is lost', story, async () => {
-    await step('the window names the missing members and what still works', async () => {
+    await step('the window lists the missing members, and explains what still works', async () => {
       await ana.end('SIGKILL');
       await banner('lost').waitFor();
       await app.type(' Typed without a majority.');

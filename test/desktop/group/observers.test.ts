@@ -42,7 +42,7 @@ describe('a guest without a vote', () => {
     await app.close();
   });
 
-  it('is offered no decisions, writes drafts without the host, and starts a group of its own', async () => {
+  it('is not asked to make group decisions, writes drafts while the host is offline, and can start its own group', async () => {
     const [app, [host]] = await Promise.all([
       desktop.start('Guest', '--no-mdns'),
       desktop.members.cluster('Ana’s laptop'),

@@ -7,7 +7,7 @@ import { setUpDesktop } from '../support/set-up.ts';
 describe('a traveller who recovers alone', () => {
   const desktop = setUpDesktop({ noOtherNote: 'the test compares all notes of the group' });
 
-  it('rejoins the team, which only has to decide about the laptop he blocked', story, async () => {
+  it('can rejoin the team, which is only asked whether to keep the laptop he blocked', story, async () => {
     const [ana, chen] = [await desktop.start('Ana', '--no-mdns'), await desktop.start('Chen', '--no-mdns')];
     let bo = await desktop.members.start({ name: 'Bo' });
     await bo.call('create', { clusterName: 'Camp', votes: 'keep' });
@@ -47,7 +47,7 @@ describe('a traveller who recovers alone', () => {
       expect(await ana.get('elsewhere').count()).toBe(0);
     });
 
-    await step('Ana keeps Bo, and everyone gets the merged note', async () => {
+    await step('Ana chooses to keep Bo in the group, and everyone gets the merged note', async () => {
       await chen.get('rejoin-button').click();
       await chen.get('awaits-removal').waitFor();
       await checkScreen(chen, 'traveller-2-waiting');

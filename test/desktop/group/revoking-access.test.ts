@@ -22,7 +22,7 @@ describe('revoking access', () => {
     await app.get('confirm-button').click();
     await everyoneVotes([ana, chen, dana], 4);
 
-    await step('a guest that was left out needs approval', async () => {
+    await step('a guest that was left out of the recovery needs approval to rejoin', async () => {
       await app.kill();
       await Promise.all([chen.end('SIGKILL'), dana.end('SIGKILL')]);
       const { cluster } = await ana.until(

@@ -9,7 +9,7 @@ import { setUpDesktop } from '../support/set-up.ts';
 const desktop = setUpDesktop();
 const patience = { timeout: patienceMs };
 
-it('two laptops out of five write a list with an image, and one of them passes it on to two others', async () => {
+it('two of five laptops write a list with an image, which is committed when one of them reaches two others', async () => {
   const [ana, bo, others] = await Promise.all([
     desktop.start('Ana', '--no-mdns'),
     desktop.start('Bo', '--no-mdns'),

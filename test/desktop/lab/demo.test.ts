@@ -10,7 +10,7 @@ import { patienceMs } from '../support/desktop.ts';
 
 const names = ['Ana', 'Bo', 'Chen'];
 
-it("the demo's windows follow the four steps of its note", { ...story, tags: 'linux' }, async () => {
+it('the demo behaves as the four steps in its note describe', { ...story, tags: 'linux' }, async () => {
   await buildIfNeeded(['command']);
   const demo = new DemoRun(new Shell({}).start('demo', '--', '--remote-debugging-port=0', '--ozone-platform=x11'));
   await demo.printed(/The demo is ready/);
@@ -35,25 +35,25 @@ it("the demo's windows follow the four steps of its note", { ...story, tags: 'li
     await untilAllShow('[data-testid=raft-entry]');
   });
 
-  await step('replication', async () => {
+  await step('an edit is replicated to every window', async () => {
     await type('One');
     await untilAllShow('[data-testid=raft-entry][data-committed=true]', 'One');
   });
 
-  await step('election', async () => {
+  await step('a new leader is elected after a crash', async () => {
     await crashLeader();
     await demo.printed(/leader +term/);
     await type('Two');
     await untilAllShow('[data-testid=editor]', 'Two One');
   });
 
-  await step('lost majority', async () => {
+  await step('a second crash shows that the majority is lost', async () => {
     await crashLeader();
     await untilAllShow('[data-testid=raft-warning]');
     await type('Three');
   });
 
-  await step('catching up', async () => {
+  await step('the restarted members catch up', async () => {
     await demo.enter('restart', /(?:\w+ +(?:leader|follower) .*\d\n *){3}/);
     await findWindows();
     await untilAllShow('[data-testid=editor]', 'Three Two One');

@@ -55,7 +55,7 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
     await page.close();
   });
 
-  it("shows Figure 2 in a lecture hall: a leader's state, and a message's fields and rule", async () => {
+  it("shows a leader's state, and a message's fields and Figure 2 rule, on a lecture hall screen", async () => {
     const page = await open(`${onDisk}#5;2;300;time-out,0@0;cut,0,3@200;write,0,rope@208`, {
       viewport: { width: 1920, height: 1080 },
       permissions: ['clipboard-read', 'clipboard-write'],
@@ -92,7 +92,7 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
     await page.close();
   });
 
-  it('shows a run of a student’s program from its link and from its file', async () => {
+  it('opens a recorded run of a student’s program from a link or a file', async () => {
     const page = await open(`${onDisk}#${await encodeRunLink(exampleRun)}`, { locale: 'zh-CN', colorScheme: 'dark' });
     await page.getByTestId('run-to-breach').click();
     await page.keyboard.press('ArrowRight');

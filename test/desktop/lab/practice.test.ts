@@ -167,7 +167,7 @@ describe('the practice lab', () => {
     await press('Escape');
   });
 
-  it('violates a rule with each bug enabled, and none with it disabled', async () => {
+  it('shows a rule violation for each bug when it is enabled, and none when it is disabled', async () => {
     for (let slower = 0; slower < 8; slower += 1) await app.get('lab-slower').click();
     await app.get('lesson-bugs').click();
     await app.get('bug').press('ArrowRight');

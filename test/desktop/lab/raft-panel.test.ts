@@ -21,7 +21,7 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
   const toggleInMenu = (): Promise<void> =>
     ana.electron.evaluate(({ Menu }) => void Menu.getApplicationMenu()?.getMenuItemById('raft-panel')?.click());
 
-  await step('it is off by default, and search finds both it and the live view', async () => {
+  await step('the panel is off by default, and the command palette finds both it and the live view', async () => {
     expect(await ana.get('raft-panel').count()).toBe(0);
     for (const query of ['live', 'raft']) {
       await search(query, 'Laptops');
@@ -61,7 +61,7 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
     await expect.poll(() => ana.page.evaluate('window.followsLog')).toBe(true);
   });
 
-  await step('without a majority, it says that the commit index has stopped', async () => {
+  await step('without a majority, the panel warns that the commit index is no longer advancing', async () => {
     await ana.get('unplug').click();
     await ana.get('unplug').getByText('Disconnected').waitFor();
     // Keeps the majority lost even if the next steps outlast the disconnection.

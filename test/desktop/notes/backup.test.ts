@@ -88,7 +88,7 @@ describe('a backup', () => {
     await ana.page.getByText('0 notes were imported. 1 note was already here.').waitFor();
   });
 
-  it('cannot be saved by the page to a file that the person did not choose', async () => {
+  it('cannot be saved by the renderer to a path that the user did not choose', async () => {
     const outcome = await ana.page.evaluate<string>(`(async () => {
       const port = await new Promise((resolve) => {
         addEventListener('message', ({ data, ports }) => data === 'raftpad-member-port' && resolve(ports[0]));

@@ -134,8 +134,8 @@ describe('a user organising many notes', () => {
   });
 
   it.each([
-    ['the menu of the note', () => app.get('menu-button').click()],
-    ['the menu of its row', () => row('Ideas').press('Shift+F10')],
+    ["the note's menu", () => app.get('menu-button').click()],
+    ["its row's context menu", () => row('Ideas').press('Shift+F10')],
   ])('does not unpin a note that someone else pins while %s is open', async (_place, open) => {
     const { notes } = await member.call('notes.list', {});
     const { note } = notes.find(({ title }) => title === 'Ideas')!;

@@ -21,7 +21,7 @@ function filesWithSecret(folder: string): string[] {
 describe('a permanently deleted note', { tags: 'electron' }, () => {
   const desktop = setUpDesktop();
 
-  it('leaves no text in the profile or the mirror, even if 0.7 showed it', story, async () => {
+  it('leaves no text in the profile or the mirror, even if it was viewed in release 0.7', story, async () => {
     const app = await desktop.start('Ana', '--no-mdns');
     const mirror = desktop.file('mirror');
     mkdirSync(mirror);

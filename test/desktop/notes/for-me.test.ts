@@ -114,7 +114,7 @@ describe('a user in a team', () => {
       writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
     const reply = ana.get('mentions').getByTestId('mention').filter({ hasText: 'Ten suits me' });
 
-    await step('while she is in her private notes, a reply adds to the count and puts a dot on its group', async () => {
+    await step('while she is in her private notes, a reply increments the unread count and flags its group', async () => {
       await ana.get('group-menu').click();
       await ana.get('group-item').filter({ hasText: 'Private' }).click();
       await ana.get('nav-people').filter({ hasText: 'Private' }).waitFor();

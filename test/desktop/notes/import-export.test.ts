@@ -78,7 +78,7 @@ describe('notes as files', () => {
     await ana.get('confirm-dialog').waitFor({ state: 'detached' });
   }
 
-  it('import a Word review as one undo step, or as a new note', async () => {
+  it('can be imported from a Word review, as one undo step or as a new note', async () => {
     const text = 'We meet at nine by the gate.\n\nBring rope.';
     const note = await writeNote(bo, 'Meeting', text);
     const review = await reviewed('We meet at ⟪nine⟫⟦ten⟧ by the ⌈north ⌉gate.\n\nBring ⟪tents⟫⟦pegs⟧ for $n$.');
@@ -244,7 +244,7 @@ describe('notes as files', () => {
     expect(pdf).not.toContain(`/Width ${icon.readUInt32BE(16)}`);
   });
 
-  it('are mirrored, except for files that someone changed', async () => {
+  it('are mirrored to a folder, without overwriting files that were edited there', async () => {
     await bo.call('notes.import', { path: await writeFolder(desktop.file('Originals'), sameBytes) });
     await ana.get('note-item').nth(2).waitFor();
     const folder = await writeFolder(desktop.file('Mirror'), {});

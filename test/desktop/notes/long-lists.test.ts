@@ -28,7 +28,7 @@ function* longLists(): Generator<Command> {
   }
 }
 
-describe('a long list renders only the rows near the window', () => {
+describe('a long list renders only the rows near the viewport', () => {
   const desktop = setUpDesktop({ calm: 'an edit would move the oldest note to the top' });
   let app: DesktopApp;
 

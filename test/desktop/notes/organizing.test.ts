@@ -43,7 +43,7 @@ describe('two people organising their notes', () => {
     for (const key of keys) await ana.page.keyboard.press(key);
   }
 
-  it('share their pins', async () => {
+  it("see each other's pinned notes", async () => {
     await ana.openNote('Offsite');
     await ana.chooseInMenu('pin-note');
     await list(bo).toEqual(['Pinned', 'Offsite', 'today', 'Monday', 'Packing', '读书笔记']);

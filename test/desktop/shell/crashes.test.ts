@@ -12,12 +12,12 @@ describe("the app's processes", () => {
     onTestFinished(() => printing.mockRestore());
     const app = await desktop.start('Crashing', '--no-mdns');
     await app.get('welcome').waitFor();
-    await step('a member that is killed', async () => {
+    await step('a killed member is reported', async () => {
       process.kill(app.memberPid()!, 'SIGKILL');
       await expect.poll(() => printing).toHaveBeenCalled();
       expect(throwIfCrashed).toThrow('The process Raftpad member was killed');
     });
-    await step('a window that crashes too late for Electron to emit an event', async () => {
+    await step('a renderer crash is reported even if it happens too late for Electron to emit an event', async () => {
       const crashed = await app.electron.evaluate(({ BrowserWindow }) => {
         const window = BrowserWindow.getAllWindows()[0]!;
         const [pid, destroy] = [window.webContents.getOSProcessId(), window.destroy.bind(window)];

@@ -62,7 +62,7 @@ it(
     });
 
     await step(
-      'a member change restarts the members as soon as it compiles, and the page has never reloaded',
+      "a change to the member's source restarts the members once it compiles, without reloading the page",
       async () => {
         session.edit('src/member/main.ts', (source) => `${source}console.log('Edited', 'member'`);
         await session.printed(/The build failed/);

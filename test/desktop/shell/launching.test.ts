@@ -17,7 +17,7 @@ describe('an app launched outside the checkout, on a small screen and the fallba
   });
   afterAll(() => desktop.close());
 
-  it('keeps a log', async () => {
+  it('writes a log file', async () => {
     expect(await log()).toContain('starts on Electron');
   });
 

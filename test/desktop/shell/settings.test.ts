@@ -32,7 +32,7 @@ describe('the settings', () => {
     await app.get('own-fingerprint').waitFor({ state: 'hidden' });
   });
 
-  it('make no internet requests, and nor do startup, spell checking or PDF export', { tags: 'electron' }, async () => {
+  it('make no internet requests, and neither do startup, spell checking or PDF export', { tags: 'electron' }, async () => {
     // The update check uses a session like this one, with no page.
     await app.electron.evaluate(({ session }) => void session.fromPartition('without-a-page'));
     await app.createNote('Letter');

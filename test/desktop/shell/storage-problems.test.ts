@@ -94,7 +94,7 @@ describe('the window shows', () => {
   it('a member restoring its notes from the others', story, async () => {
     let others: readonly MemberProcess[] = [];
 
-    await step('repair with no other members, too few, and enough', async () => {
+    await step('the repair screen with no other members online, then too few, then enough', async () => {
       app = await desktop.start('Repaired', '--no-mdns');
       const [bo, chen] = await desktop.members.cluster('Bo’s laptop', 'Chen’s laptop');
       if (bo === undefined || chen === undefined) throw new Error('the cluster has two members');

@@ -16,7 +16,7 @@ describe('the window', () => {
   const isVisible = (): Promise<boolean | undefined> =>
     app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible());
 
-  it('undoes and redoes the text with the menu, and leaves the title alone', async () => {
+  it("applies the Edit menu's Undo and Redo to the text, not the title", async () => {
     await app.createNote('Minutes');
     await app.insert('Agreed');
     await chooseInEditMenu('undo');
@@ -26,7 +26,7 @@ describe('the window', () => {
     expect(await app.get('note-title').inputValue()).toBe('Minutes');
   });
 
-  it('undoes the title with the menu while the title has the focus', async () => {
+  it("applies the Edit menu's Undo to the title while the title has focus", async () => {
     await app.createNote('Agenda');
     await app.insert('Agreed');
     // Type a single character, since a busy machine can split several into two undo steps.

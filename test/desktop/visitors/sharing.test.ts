@@ -162,7 +162,7 @@ describe('a host who shares with browsers', () => {
 describe('a colleague of the host', () => {
   const desktop = setUpDesktop();
 
-  it('sees what is shared, and shares nothing by accident', story, async () => {
+  it('can see what is shared, and cannot share a note by accident', story, async () => {
     const ana = await desktop.members.start({ name: 'Ana' });
     await ana.call('create', { clusterName: 'Camp' });
     const notes = { Offer: '#work', Salaries: 'Bo earns 71,000. #staff', Plan: 'Tents', Bid: '#template #work' };
@@ -187,7 +187,7 @@ describe('a colleague of the host', () => {
       await app.page.keyboard.press('Escape');
     });
 
-    await step('typing a shared tag holds the note back, and says who will see it', async () => {
+    await step('typing a shared tag delays sharing the note, and warns who will see it', async () => {
       await app.openNote('Salaries');
       await app.type(' #work');
       await app.get('waiting-share').getByText('Mia is here').waitFor();

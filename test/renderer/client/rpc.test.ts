@@ -51,7 +51,7 @@ describe('the connection to the member', () => {
     });
   });
 
-  test('confirms each `trace` event after the listeners have handled it', () => {
+  test('acknowledges each `trace` event after the listeners have handled it', () => {
     const sent: number[] = [];
     connection.on('trace', () => sent.push(port.sent.length));
     port.receive({ jsonrpc: '2.0', method: 'trace', params: { lines: [], isPast: false } });
@@ -59,7 +59,7 @@ describe('the connection to the member', () => {
     expect(port.sent).toHaveLength(sent[0]! + 1);
   });
 
-  test('subscribes to every other topic before the first call', () => {
+  test('subscribes to all topics except `trace` before the first call', () => {
     expect(port.sent[0]).toMatchObject({
       method: 'subscribe',
       params: {
@@ -106,7 +106,7 @@ describe('the connection to the member', () => {
     expect(heard).toEqual([{ notes: [] }]);
   });
 
-  test('rejects open calls when a restarted member opens a new port, and ignores the old port', async () => {
+  test('rejects pending calls when a restarted member opens a new port, and ignores the old port', async () => {
     const lost = connection.call('status', {});
     const heard: unknown[] = [];
     connection.on('notes', (event) => heard.push(event));
@@ -119,7 +119,7 @@ describe('the connection to the member', () => {
     expect({ heard, connected, closed: port.closed }).toEqual({ heard: [], connected: 1, closed: true });
   });
 
-  test('rejects calls at once without a member', async () => {
+  test('rejects calls immediately while disconnected', async () => {
     connection.disconnect();
     await expect(connection.call('status', {})).rejects.toMatchObject({ code: 'disconnected' });
   });

@@ -11,30 +11,30 @@ const docs = (html: string): string => `<b style="font-weight:normal" id="docs-i
 const wordItem = (level: number, sign: string, text: string): string =>
   `<p style='mso-list:l3 level${level} lfo2'><![if !supportLists]><span style='mso-list:Ignore'>${sign}&nbsp;&nbsp;</span><![endif]>${text}<o:p></o:p></p>`;
 
-describe('text', () => {
+describe('pasting HTML text', () => {
   it.each([
     ['a link that looks like a callout', '<a href="https://example.org/">!note</a>', '[\\!note](https://example.org/)'],
     ['tags', '<h2><b>Camp</b></h2><p>Bring <b>warm </b><i>clothes</i>.</p>', '## Camp\n\nBring **warm** *clothes*.'],
     [
-      'the styles of Google Docs',
+      'Google Docs styles',
       docs(
         '<p><span style="font-weight:700">Go</span> on <span style="text-decoration:underline line-through">Monday</span> <span style="background-color:#ffff00">now</span></p>',
       ),
       '**Go** on ~~Monday~~ ==now==',
     ],
-    ['a style of a class', '<style><!-- .xl7 {font-style:italic} --></style><p class=xl7>paid</p>', '*paid*'],
+    ['a style set by a CSS class', '<style><!-- .xl7 {font-style:italic} --></style><p class=xl7>paid</p>', '*paid*'],
     [
-      'the background of a page',
+      "a page's background colour out of the result",
       '<p style="background:#fff"><span style="background:#f6f8fa"><b>a</b></span>',
       '**a**',
     ],
     ['powers', '10<sup>6</sup> H<span style="vertical-align:sub">2</span>O', '10<sup>6</sup> H<sub>2</sub>O'],
     ['bold brackets within a word', 'a<b>(b)</b>c', 'a(**b**)c'],
-    ['harmless signs', '<p>2 * 3 [1] $5 a_b</p><p>a &lt; b</p>', '2 * 3 [1] $5 a_b\n\na < b'],
-    ['signs that would be marks', '<p>*a* and [[b]]</p><p>1. May</p>', '\\*a\\* and \\[\\[b\\]\\]\n\n1\\. May'],
-    ['the lines of a mail', '<div><b>Hi</b></div><div>you</div><div><br></div><div>Bo</div>', '**Hi**\nyou\n\nBo'],
+    ['harmless punctuation unescaped', '<p>2 * 3 [1] $5 a_b</p><p>a &lt; b</p>', '2 * 3 [1] $5 a_b\n\na < b'],
+    ['Markdown-like punctuation literal', '<p>*a* and [[b]]</p><p>1. May</p>', '\\*a\\* and \\[\\[b\\]\\]\n\n1\\. May'],
+    ['the lines of an email', '<div><b>Hi</b></div><div>you</div><div><br></div><div>Bo</div>', '**Hi**\nyou\n\nBo'],
     [
-      'the paragraphs of Slack',
+      'Slack paragraphs',
       'one<br>two<span data-stringify-type="paragraph-break"></span><img alt=":tada:" src="https://example.org/a.png"><b>!</b>',
       'one\ntwo\n\n:tada:**!**',
     ],
@@ -44,7 +44,7 @@ describe('text', () => {
       '<a href="https://example.org/a(b)">the <b>plan</b></a>',
       '[the **plan**](https://example.org/a%28b%29)',
     ],
-    ['hidden text', '<b>a</b><span style="display:none">b</span><span hidden>c</span>', '**a**'],
+    ['hidden text out of the result', '<b>a</b><span style="display:none">b</span><span hidden>c</span>', '**a**'],
   ])('keeps %s', converts);
 
   it('drops scripts and unsafe URLs', () => {
@@ -68,46 +68,46 @@ describe('text', () => {
   });
 });
 
-describe('lists', () => {
+describe('pasted lists', () => {
   it.each([
     [
-      'within an item',
+      'nested in an item',
       '<ul><li>food<ul><li>cheese</li></ul></li><li><p>tents</p></li></ul>',
       '- food\n  - cheese\n- tents',
     ],
-    ['within a list', docs('<ol><li>Pack</li><ol><li>Tent</li></ol><li>Go</li></ol>'), '1. Pack\n   1. Tent\n2. Go'],
-    ['with a jump', '<ol start="3"><li>three</li><li value="7">seven</li></ol>', '3. three\n7) seven'],
+    ['nested directly in a list', docs('<ol><li>Pack</li><ol><li>Tent</li></ol><li>Go</li></ol>'), '1. Pack\n   1. Tent\n2. Go'],
+    ['with a gap in the numbering', '<ol start="3"><li>three</li><li value="7">seven</li></ol>', '3. three\n7) seven'],
     [
-      'of Word',
+      'from Word',
       wordItem(1, '4.', 'Pack') + wordItem(2, 'o', 'Tent') + wordItem(1, '5.', 'Go') + wordItem(2, 'a)', 'East'),
       '4. Pack\n   - Tent\n5. Go\n   1. East',
     ],
     [
-      'of Word for the web',
+      'from Word for the web',
       '<div><ul><li data-aria-level="1"><p>a</p></li></ul></div><div><ul><li data-aria-level="2"><p>b</p></li></ul></div>',
       '- a\n  - b',
     ],
     [
-      'with boxes',
+      'with checkboxes',
       '<ul><li><input type="checkbox" checked> hut</li><li><label><input type="checkbox"> food</label></li></ul>',
       '- [x] hut\n- [ ] food',
     ],
     [
-      'with the ticks of Google Docs',
+      'with Google Docs checkboxes',
       docs('<ul><li role="checkbox" aria-checked="true"><img alt="checked" src="data:,"><p>Rope</p></li></ul>'),
       '- [x] Rope',
     ],
   ])('%s', converts);
 });
 
-describe('code and formulas', () => {
+describe('pasted code and formulas', () => {
   const code = 'if a:\n    # *b*\n\n    c';
   const katex = (tex: string): string =>
     `<span class="katex"><math><semantics><mi>x</mi><annotation encoding="application/x-tex">${tex}</annotation></semantics></math><span aria-hidden="true">x2</span></span>`;
   it.each([
     ['a bare block', `<pre>${code}\n</pre>`, `\`\`\`\n${code}\n\`\`\``],
     [
-      'a block in a frame',
+      'a block with a header and Copy button',
       `<pre><div>python<button>Copy</button></div><div><code class="language-py">${code}</code></div></pre>`,
       `\`\`\`py\n${code}\n\`\`\``,
     ],
@@ -122,7 +122,7 @@ describe('code and formulas', () => {
   ])('keeps %s', converts);
 });
 
-describe('tables', () => {
+describe('pasted tables', () => {
   it.each([
     [
       'with blocks in a cell',
@@ -139,12 +139,12 @@ describe('tables', () => {
       '<table><caption>Prices</caption><tr><th colspan=2>May<tr><th>Item<th>Euro<tr><td>Boat<td>240</table>',
       'Prices\n\nMay\n\n| Item | Euro |\n| --- | --- |\n| Boat | 240 |',
     ],
-    ['that only arrange text', '<table><tr><td><h1>Hi</h1><p>you</p></td></tr></table>', '# Hi\n\nyou'],
+    ['that are only used for layout', '<table><tr><td><h1>Hi</h1><p>you</p></td></tr></table>', '# Hi\n\nyou'],
   ])('%s', converts);
 });
 
-describe('pictures', () => {
-  it("come from the HTML, or from Word's RTF", () => {
+describe('pasted images', () => {
+  it("are extracted from the HTML, or from Word's RTF", () => {
     const content = read('<p><img src="data:image/png;base64,AQI="><img alt="Map" src="file:///C:/clip_image001.png">');
     const files = pictureFiles(content.pictures, '{\\pict\\pngblip\\bliptag-7{\\*\\blipuid ab}0a\r\nff}');
     expect([...files.values()].map((bytes) => [...bytes]).sort()).toEqual([
@@ -155,7 +155,7 @@ describe('pictures', () => {
     expect([pasted.markdown, ...pasted.losses]).toEqual(['![](attachments/0.png)![Map](attachments/1.png)']);
   });
 
-  it('are not guessed if the RTF has a different number of them', () => {
+  it('are not taken from the RTF if it has a different number of images', () => {
     const { pictures } = read('<img src="file:///a.png"><img src="file:///b.png">');
     expect(pictureFiles(pictures, '{\\pict\\jpegblip 0aff}').size).toBe(0);
   });
@@ -180,7 +180,7 @@ it.each([
   expect([...read(html).losses]).toEqual([]);
 });
 
-it.each(['footnote', 'endnote'])('a Writer %s number stays separate from adjacent numbers', (kind) => {
+it.each(['footnote', 'endnote'])('a LibreOffice Writer %s number stays separate from adjacent numbers', (kind) => {
   const reference = (number: number): string => `<a class="sd${kind}anc" href="#a"><sup>${number}</sup></a>`;
   const text = `<div id="sd${kind}1"><p><a class="sd${kind}sym" href="#b">1</a>25 euros</p></div>`;
   expect(markdownOf(`<p>Tents${reference(1)}${reference(2)}</p>${text}`)).toBe(

@@ -30,7 +30,7 @@ it.each([
   ['a reference', '\n[the map][the\nplace]\n\n[the place]: /a', '\nthe map\n\n\n[the place]: /a'],
   ['two prices', '\nEggs $4\nTotal 9$', '\nEggs $4\nTotal 9$'],
   ['a formula', '\n$a\nb$ $a\\\nb$', '\n$a\nb$ $a\nb$'],
-])('keeps the line breaks of %s over two lines', (_what, text, expected) => {
+])('the live preview keeps the line break in %s spanning two lines', (_what, text, expected) => {
   expect(shownText(stateOf(text))).toBe(expected);
 });
 
@@ -109,7 +109,7 @@ const pieces = fc.constantFrom(
   ],
 );
 
-it('random text with random edits only gets decorations that CodeMirror accepts, and cached ones match fresh ones', () => {
+it('random edits produce only valid decorations, and cached decorations match fresh ones', () => {
   const edit = fc.record({ at: fc.nat(), removed: fc.nat({ max: 8 }), insert: pieces });
   const text = fc.array(pieces, { maxLength: 40 }).map((all) => all.join(''));
   fc.assert(

@@ -22,7 +22,7 @@ it("a reading position saved by 0.7 still finds its line, but no longer stores t
   expect(stored).toBe('{}');
 });
 
-it.each(['Rent is due.', 'Prices m', 'Two of'])('a suggester returns to the cursor after "%s"', (words) => {
+it.each(['Rent is due.', 'Prices m', 'Two of'])('in suggesting mode, a saved cursor position after "%s" is restored', (words) => {
   const mia = new SuggestingEditor('- Prices may rise.‸\n- Two of us retire.\n\nThank you.');
   mia.press('Enter', '"Rent is due."').pause().clickAfter(words);
   expect(mia.wordings).toEqual([['rise.', 'rise.\n- Rent is due.']]);

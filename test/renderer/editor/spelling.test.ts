@@ -24,7 +24,7 @@ describe('the spell checker', () => {
     ['the text of a link', '[our shopp](https://exmple.org/shopp)', ['shopp']],
     ['a word with marks in it', '**rec**ieve and **rec**eive', ['rec**ieve']],
     ['a commented word, but not the comment', '{==teh==}{>>Bo: wrnog<<} end', ['teh']],
-    ['English between Chinese', '我们用shedule和calendar。', ['shedule']],
+    ['English words within Chinese text', '我们用shedule和calendar。', ['shedule']],
     ['both parts of a compound', 'well-knwon and/orr', ['knwon', 'orr']],
   ])('finds mistakes in %s', (_what, text, words) => {
     expect(underlined(text)).toEqual(words);
@@ -35,7 +35,7 @@ describe('the spell checker', () => {
     ['code', '`teh` and `teh`s\n\n```\nteh\n```\n\n    teh\n\n```mermaid\nflowchart teh\n```'],
     ['formulas and properties', '---\ntitel: teh\n---\n\n$teh$\n\n$$\nteh\n$$'],
     ['addresses', 'https://exmple.org/teh www.exmple.org <https://teh.org> bo@exmple.org exmple.org/teh'],
-    ['paths and names in programs', '/usr/teh ~/teh src/teh/abcx teh.txt teh_x getTeh TEH teh2 --teh <divv>'],
+    ['paths and code identifiers', '/usr/teh ~/teh src/teh/abcx teh.txt teh_x getTeh TEH teh2 --teh <divv>'],
     ['tags and the targets of links', '#tehh [[Tehh]] fact[^tehh] ^tehh\n\n[^tehh]: Source\n\n[tehh]: https://a.org'],
     ['attachments', `![scrn](attachments/${'a'.repeat(64)}.png) [Tlak notez.pdf](attachments/${'a'.repeat(64)}.pdf)`],
     ['other scripts', '我们九点在港口见面。 Мы встречаемся в порту. こんにちは'],

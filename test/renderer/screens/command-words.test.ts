@@ -13,7 +13,7 @@ test.each([
   expect(matchesWordPrefixes(query, name)).toBe(expected);
 });
 
-test('an exact command name needs all its words, but not the ellipsis', () => {
+test('an exact match for a command needs all its words, but not the ellipsis', () => {
   expect(isName(' export ALL notes', 'Export all notes…')).toBe(true);
   expect(isName('export all', 'Export all notes…')).toBe(false);
 });

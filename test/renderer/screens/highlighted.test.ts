@@ -13,7 +13,7 @@ test('matches are highlighted, with adjacent ones merged', () => {
   expect(show(highlighted('Camp in June', matches))).toBe('<Ca>mp <in> June');
 });
 
-test('a narrow row begins shortly before the first match', () => {
+test('an excerpt for a narrow row is trimmed to start shortly before the first match', () => {
   expect(nearFirstMatch('We meet at the old harbour', [[19, 26]])).toEqual({
     text: '…old harbour',
     matches: [[5, 12]],

@@ -31,7 +31,7 @@ it.each([
   expect(htmlOf(text)).toContain(html);
 });
 
-it('a wide formula and a wide table state their width, so that print can shrink them', () => {
+it('a wide formula and a wide table declare their width, so that they can be scaled down for printing', () => {
   const note = { note: '1', title: '' };
   const page = new NotePage([note], (tex) => tex.length);
   page.add(note, `$$${'a+'.repeat(30)}b$$\n\n${'| 1201.50 '.repeat(13)}|\n${'|-'.repeat(13)}|`);

@@ -31,10 +31,10 @@ it.each([
   ['# Camp in June\nTents', 'Camp in June Tents'],
   ['Camp is fun', 'Camp is fun'],
   ['# Camp\n%%only a remark%%', 'Camp'],
-])('below the title Camp, %j reads %j', (preview, expected) => {
+])('in a note titled Camp, %j is previewed as %j', (preview, expected) => {
   expect(previewBelowTitle({ title: 'Camp', preview })).toBe(expected);
 });
 
-it('the history keeps the cells and rows of a table apart', () => {
+it('a history excerpt puts separators between table cells and rows', () => {
   expect(plainExcerpt('| Ana | tents |\n| Bo | pegs |')).toBe('Ana · tents, Bo · pegs');
 });

@@ -35,7 +35,7 @@ it.each([
   expect(isShortcut(press, shortcut)).toBe(false);
 });
 
-it("the lab's shortcut keys also have Latin names", () => {
+it('a key on a non-Latin layout also matches by its Latin name', () => {
   expect(namesOfKey({ key: 'к', keyCode: 82 })).toEqual(['к', 'r']);
   expect(namesOfKey({ key: 'ArrowLeft', keyCode: 37 })).toEqual(['arrowleft']);
 });

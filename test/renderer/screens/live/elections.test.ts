@@ -22,7 +22,7 @@ it('the live view counts every pre-vote that a member grants, and restarts the c
   expect([2, 4, 9].map((ms) => countsAt(ms).join(''))).toEqual(['11000', '22000', '12000']);
 });
 
-it('the live view gives the lost leader as the reason for an election, and claims no timeout', () => {
+it('the live view attributes an election to losing the leader, not to a timeout', () => {
   const { story } = replayOf(become(0, 20, 'pre-candidate'), become(0, 21, 'follower'), become(0, 50, 'pre-candidate'));
   const names = laptops(5).map(([, name]) => name);
   const asks = story.events.filter(({ type }) => type === 'pre-vote');
@@ -32,7 +32,7 @@ it('the live view gives the lost leader as the reason for an election, and claim
   ]);
 });
 
-it('the live view counts the election of a term once, even if a later one comes between its candidates', () => {
+it('the live view counts one election per term, even if candidates of different terms are interleaved', () => {
   const replay = replayOf(become(0, 1, 'candidate', 2), become(1, 2, 'candidate', 3), become(2, 3, 'candidate', 2));
   expect(replay.measurements.series('elections', startMs, startMs + 999).summary).toBe(2);
 });

@@ -15,7 +15,7 @@ const lines = exampleTrace(3, 3_000);
 const example = new Recording(laptops(3), lines);
 
 describe('a recording', () => {
-  it('shows the same state at a given moment, wherever the slider came from', () => {
+  it('shows the same state at a given time, regardless of the order of seeks', () => {
     const first = initialState([...example.names.keys()], lines);
     for (const position of [2_999, 0, 255, 256, 257, 1_700, 1_690, 1_710, 511]) {
       const { atMs } = lines[position]!;
@@ -23,14 +23,14 @@ describe('a recording', () => {
     }
   });
 
-  it('measures the time to a majority, disks, elections and commands', () => {
+  it('measures commit latency, disk latency, elections and commands', () => {
     const series = (['majority', 'disk', 'elections', 'commands'] as const).map((measure) =>
       example.replay.measurements.series(measure, startMs, startMs + 600_000),
     );
     expect(series.map(({ summary }) => summary)).toEqual([3, 1, 9, 1]);
   });
 
-  it('counts commands that were reported together with their commit, but not their duration', () => {
+  it('counts commands that were traced together with their commit, but ignores their latency', () => {
     const commands = (from: number, to: number, ms: number, tookMs: number) => [
       line(0, ms, { type: 'appended', from, to, term: 1, kind: 'command' }),
       line(0, ms + tookMs, { type: 'committed', index: to }),
@@ -70,7 +70,7 @@ describe('a recording', () => {
     expect([0.9, 1.5, 2.9].map((ms) => kinds(ms, 0.4))).toEqual(['entries,entries', '', 'stored,stored']);
   });
 
-  it('gives the diagram each message with its true times, and the inspector the fields of its trace', () => {
+  it("provides each message's real times for the diagram, and its traced fields for the inspector", () => {
     const sentAtMs = lines[3]!.atMs;
     const arrows = example.replay.flights.between(sentAtMs, sentAtMs + 3, shownAt(example, 0).ids);
     expect(arrows.map((each) => [each.from, each.to, each.sentAtMs - sentAtMs, each.arrivesAtMs - sentAtMs])).toEqual([
@@ -143,7 +143,7 @@ describe('a recording', () => {
     expect(rolesAt(recording, 100)).toEqual(['follower', 'off', 'follower']);
   });
 
-  it('shows no logs while the watcher was paused, and no return afterwards, even when loaded from a file', async () => {
+  it('shows no logs while watching was paused, and no false reconnection afterwards, even when loaded from a file', async () => {
     const pause = { ...line(0, 20, { type: 'lost' }), event: { type: 'unwatched' } } as const;
     const before = [...states(3, 0, 0, 1), line(2, 10, { type: 'lost' })];
     const saved = new Recording(laptops(3), [...before, pause, ...states(3, 9_000, 0, 1)]);
@@ -152,7 +152,7 @@ describe('a recording', () => {
     expect(headlinesOf(recording)).toEqual(['lost']);
   });
 
-  it('fills in, only once, what happened on members that were out of reach', () => {
+  it('backfills events from members that were unreachable, without duplicating them', () => {
     const recording = new Recording(laptops(3), [
       ...states(3, 0, 0, 1),
       line(1, 10, { type: 'lost' }),
@@ -181,7 +181,7 @@ describe('a recording', () => {
     expect([1, 2, 3, 4].map(terms)).toEqual(['11111', '11', '112', '2'.repeat(50)]);
   });
 
-  it('forgets its oldest events, but not their result', () => {
+  it('discards its oldest events, but keeps the state that they produced', () => {
     const recording = new Recording(laptops(3), [...lines, line(2, 600_000, { type: 'lost' })]);
     const summary = () =>
       shownAt(recording, Infinity).members.map(({ power, role, term, log }) => ({ power, role, term, log }));
@@ -211,14 +211,14 @@ describe('a recording file', async () => {
   const lost = '{"member":"m1","atMs":1,"event":{"type":"lost"}}';
   it.each<[string, () => Uint8Array]>([
     ['is not compressed', () => Buffer.from(text)],
-    ['is cut off', () => new Uint8Array(bytes.slice(0, -20))],
-    ['has another format', () => gzipSync(text.replace('recording-1', 'recording-2'))],
+    ['is truncated', () => new Uint8Array(bytes.slice(0, -20))],
+    ['has an unknown format', () => gzipSync(text.replace('recording-1', 'recording-2'))],
     ['has an impossible time', () => gzipSync(text.replace(String(startMs), '1e300'))],
     ['has an unknown role', () => gzipSync(text.replace('"follower"', '"constructor"'))],
     ['has too many laptops', () => gzipSync(text.replace('[[', `[${'["a","b"],'.repeat(maxLaptops)}[`))],
     ['has too many events', () => gzipSync(text + `${lost}\n`.repeat(maxLines))],
-    ['has an endless row', () => gzipSync(`${text}${lost.padEnd(100_000)}\n`)],
-    ['expands too much', () => gzipSync(text + `${lost.padEnd(10_000)}\n`.repeat(4_000))],
+    ['has an overlong line', () => gzipSync(`${text}${lost.padEnd(100_000)}\n`)],
+    ['is too large when decompressed', () => gzipSync(text + `${lost.padEnd(10_000)}\n`.repeat(4_000))],
   ])('is rejected if it %s', async (_, file) => {
     await expect(decodeRecording(new Uint8Array(file()).buffer)).rejects.toThrow();
   });

@@ -22,7 +22,7 @@ async function privateNotes(): Promise<MemberProcess> {
   return member;
 }
 
-it('notes arrive with their titles, comments and attachments, and without deleted text', async () => {
+it('copied notes keep their titles, comments and attachments, but not their deleted text', async () => {
   const [source, target] = await Promise.all([privateNotes(), laptops.start({ name: 'Ana', listen: 'none' })]);
   const path = join(await laptops.folder(), 'offer.pdf');
   await writeFile(path, '%PDF-1.7');
@@ -42,7 +42,7 @@ it('notes arrive with their titles, comments and attachments, and without delete
     expect((await target.call('history.read', { note: copy, index })).text).not.toContain('secret');
 });
 
-it('a copy needs no majority, and none is made while an attachment is missing', async () => {
+it('copying a note works without a majority, but fails while an attachment is missing', async () => {
   const [source, target, away] = await Promise.all([
     privateNotes(),
     laptops.start({ name: 'Ana' }),

@@ -43,7 +43,7 @@ const groupsOn14th = (...lines: NoteLine[]): string[] =>
     ].join(' '),
   );
 
-it('a wrong clock changes neither the order, nor the day of another note', () => {
+it('a note with a skewed timestamp affects neither the list order nor the dates of other notes', () => {
   const ahead = { ...changedOn('ahead', 14), isClockAhead: true } as const;
   const groups = groupsOn14th(changedOn('behind', 1), changedOn('a', 12), ahead, changedOn('b', 11), line('c', 0));
   expect(groups).toEqual(['earlier behind:1 a:12 ahead:12 b:11 c']);

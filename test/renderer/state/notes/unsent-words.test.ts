@@ -53,7 +53,7 @@ it('stored words survive a failed read', async () => {
   expect((await disk.read()).map(({ typedTitle }) => typedTitle).sort()).toEqual(['Costs', 'Trip']);
 });
 
-it('a failed write is reported, and the next connection repeats it', async () => {
+it('a failed write is reported, and retried on reconnecting', async () => {
   const disk = new Disk();
   const words = await disk.openPage();
   words.keepTitle('a', 'Old');

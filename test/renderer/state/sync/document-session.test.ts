@@ -105,7 +105,7 @@ describe('an open note', () => {
     expect([client.text, document.text.toString()]).toEqual(['base typed', 'base typed']);
   });
 
-  test('returns a comment that the member undid, even if its answer was lost', async () => {
+  test('gives back a comment that the member reverted, even if the response was lost', async () => {
     const document = new LocalDocument('base');
     const client = await opened(document);
     client.type(4, 4, '{>>Why?<<}');

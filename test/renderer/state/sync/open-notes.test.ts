@@ -82,7 +82,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a prepared note has its text before its editor exists, and gets a new editor', async () => {
+test('a preloaded note has its text before its editor is created', async () => {
   const window = new Window(new LocalDocument('kept'));
   window.notes.prepare(note);
   await window.client.settle();
@@ -93,7 +93,7 @@ test('a prepared note has its text before its editor exists, and gets a new edit
 });
 
 describe('a note that is closed', () => {
-  test('while the disk is full still gets the last input when there is space again', async () => {
+  test('while the disk is full still saves its last edits once there is space', async () => {
     const { document, window } = await typeOnFullDisk();
     window.leave();
     expect(window.unkept).toEqual([note]);
@@ -121,7 +121,7 @@ describe('a note that is closed', () => {
     expect(window.unkept).toEqual([]);
   });
 
-  test('while the member is down still gets the last input after the restart', async () => {
+  test('while the member is down still saves its last edits after the restart', async () => {
     const document = new LocalDocument('one');
     const window = new Window(document);
     await window.open();
@@ -135,7 +135,7 @@ describe('a note that is closed', () => {
     expect([window.unkept, window.notes.unsettled()]).toEqual([[], []]);
   });
 
-  test('while a batch is in flight still gets the rest of the input', async () => {
+  test('while a batch is in flight still sends its remaining edits', async () => {
     const document = new LocalDocument('');
     const window = new Window(document);
     await window.open();
@@ -230,7 +230,7 @@ describe('a note that was closed long ago', () => {
     expect(document.text.toString()).toBe('Bo: Camp\ntents, rope');
   });
 
-  test('is forgotten when the notes that were closed later fill the budget', async () => {
+  test('is evicted when more recently closed notes fill the cache', async () => {
     const window = new Window(new LocalDocument('x'.repeat(900_000)));
     const sessions = [];
     for (let number = 0; number < 20; number += 1) sessions.push(await visit(window, String(number)));
@@ -277,8 +277,8 @@ describe("a closed tab's edits", () => {
 
   test.each([
     ['the call was lost', 0],
-    ['the event and the answer were lost', 1],
-    ['the answer was lost', 2],
+    ['the event and the response were lost', 1],
+    ['the response was lost', 2],
   ])('arrive once if %s', async (_case, messages) => {
     const { document, tab } = await startTyping();
     if (messages > 0) await tab.client.memberReceives();
@@ -311,7 +311,7 @@ describe("a closed tab's edits", () => {
     expect([document.text.toString(), next.client.text]).toEqual(Array(2).fill('Camp\nBring rope and tea!'));
   });
 
-  test('are given back, and not sent twice, if the member has forgotten the editor', async () => {
+  test('are returned to the user rather than resent if the member has forgotten the editor', async () => {
     const { document, tab } = await startTyping();
     await tab.client.memberReceives();
     const next = closeAndReopen(document, tab);
@@ -331,7 +331,7 @@ describe("a closed tab's edits", () => {
     expect([document.text.toString(), next.doubtful]).toEqual(['Camp\nBring rope and tea', []]);
   });
 
-  test('are shown as whole lines, without the old lines beside them', async () => {
+  test('are shown as whole lines, without the unchanged lines around them', async () => {
     const tab = new Window(new LocalDocument('one\ntwo\nthree\nfour'), true);
     await tab.open();
     tab.type(18, 'teen');
