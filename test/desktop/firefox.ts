@@ -1,6 +1,7 @@
 /**
- * `node test/desktop/firefox.ts`: passes the first lesson of the web page in Firefox, from disk. Needs `out/lab/`, and `firefox`
- * and `geckodriver` on the PATH. Playwright drives only its own build of Firefox, so this script speaks WebDriver.
+ * `node test/desktop/firefox.ts` completes the lab page's first lesson in Firefox, loading it from disk. Requires
+ * `out/lab/`, with `firefox` and `geckodriver` on the PATH. Playwright only drives its own Firefox build, so this
+ * script uses WebDriver.
  */
 import { spawn } from 'node:child_process';
 import { on, once } from 'node:events';

@@ -15,7 +15,7 @@ describe('three people in one comment thread', () => {
   let chen: DesktopApp;
 
   beforeAll(async () => {
-    // The apps restart, and can only find each other on the same ports.
+    // Use fixed ports, because without mDNS the apps could not otherwise find each other after restarting.
     const start = async (name: string) =>
       desktop.start(name, '--no-mdns', '--listen', `127.0.0.1:${await reservePort()}`);
     [ana, bo, chen] = await Promise.all([start('Ana'), start('Bo'), start('Chen')]);

@@ -1,4 +1,4 @@
-/** Formats, pictures and comments, with the mouse and plain typing. */
+/** Tests formatting, images and comments using only the mouse and ordinary typing. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import type { ControlClient } from '../../member/support/harness.ts';

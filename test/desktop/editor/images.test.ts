@@ -28,7 +28,8 @@ async function start(name: string): Promise<DesktopApp> {
 }
 
 beforeEach(async () => {
-  // Not done after each test, because a failed test still needs the apps for screenshots.
+  // Kill the previous test's apps here rather than in `afterEach`, because a failed test still needs them for
+  // screenshots.
   await Promise.all(apps.map((app) => app.kill()));
   ana = await start('Ana');
   await ana.resize(1280, 800);
@@ -149,7 +150,7 @@ it('a laptop that joins later can save an attached PDF unchanged, and reveal a c
   expect(offer.equals(await readFile(desktop.file('Raftpad/Offer [v2] #final (2).pdf')))).toBe(true);
 });
 
-/** Returns a grainy picture whose top left corner is black. */
+/** Returns a noisy image with a black top left corner. */
 async function photo(type: string, width: number, height: number): Promise<Buffer> {
   const address = await ana.page.evaluate<string>(`{
     const canvas = Object.assign(document.createElement('canvas'), { width: ${width}, height: ${height} });

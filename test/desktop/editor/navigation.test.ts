@@ -38,7 +38,7 @@ describe('a writer navigating the app', () => {
   const focused = (testId: string) => app.get(testId).and(app.page.locator(':focus')).waitFor();
   const line = (text: string) => app.page.locator('.cm-line', { hasText: text });
   const titles = async () => (await member.call('notes.list', {})).notes.map(({ title }) => title);
-  /** The distance of an element from the lower edge of the window. */
+  /** Returns the distance from an element to the bottom of the window, or -1 if it starts above the top. */
   async function roomBelow(element: ReturnType<typeof line>): Promise<number> {
     const { y, height } = (await element.boundingBox())!;
     return y < 0 ? -1 : (await app.page.evaluate<number>('innerHeight')) - y - height;

@@ -4,7 +4,7 @@ import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const desktop = setUpDesktop({ calm: 'the tests count work and stop the member' });
-/** More than the sidebar draws. */
+/** More notes than the sidebar renders at once. */
 const noteCount = 60;
 let app: DesktopApp;
 

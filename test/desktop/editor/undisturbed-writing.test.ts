@@ -75,7 +75,7 @@ describe('while another person writes in the same note', () => {
       await ana.untilText(await bo.text());
       expect(await firstVisibleLine(ana)).toEqual(before);
     };
-    // At the end of the text, then in the middle, then with the cursor where the person reads.
+    // Check at the end of the note, in the middle, and finally with the cursor in the visible text.
     await scrollTo(100_000);
     await expectSameLine(() => bo.type('\nthe\nend'));
     await scrollTo(5_000);

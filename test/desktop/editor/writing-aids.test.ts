@@ -147,7 +147,7 @@ describe('spelling', { tags: ['electron', 'no-mac'] }, () => {
     onTestFinished(() => app.page.evaluate('void raftpad.setSettings({ checkSpelling: true })'));
     await expect.poll(() => app.page.evaluate('raftpad.getSettings()')).toMatchObject({ checkSpelling: false });
     await app.openNote('Names');
-    // Timers run in order, so the editor's pause has ended before this one.
+    // Timers fire in order, so the spell checker's delay will have elapsed before this one does.
     await app.page.evaluate('new Promise((resolve) => setTimeout(resolve, 1000))');
     await untilUnderlined();
   });

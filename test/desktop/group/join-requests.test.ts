@@ -76,7 +76,7 @@ describe('the window, when a join request fails,', () => {
     const chen = await startLaptop('Chen’s Air');
     await chen.requestJoin(address, clusterId);
     await app.get('join-request').waitFor();
-    // Simulates a request that replaced another one just before the click.
+    // Simulate the request being replaced by another one just before the click.
     await app.page.evaluate(`(() => {
       const post = MessagePort.prototype.postMessage;
       MessagePort.prototype.postMessage = function (message, ...rest) {

@@ -9,7 +9,7 @@ import { checkScreen } from '../support/appearance.ts';
 
 const clusterName = '网络实验室';
 
-/** The app and then the other member recover from a lost majority. */
+/** First the app recovers from a lost majority, and later the other member does. */
 describe('after losing the majority', () => {
   const desktop = setUpDesktop({ noOtherNote: 'the test compares all notes of the group' });
   let app: DesktopApp;

@@ -117,7 +117,7 @@ it('a student reproduces Figure 8 by hand, fixes the program, and replays the ru
   expect(await page.pageErrors()).toEqual([]);
 });
 
-/** Returns when the list of steps shows the move. */
+/** Performs a move, and waits until it appears in the list of steps. */
 async function perform(page: Page, move: string): Promise<void> {
   const steps = page.getByTestId('run').getByRole('list');
   const before = await steps.textContent();

@@ -7,7 +7,7 @@ import { checkScreen } from '../support/appearance.ts';
 import { patienceMs, type DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
-/** Ana watches. */
+/** The live view is open in Ana's app. */
 describe('the live view', { tags: 'linux' }, () => {
   const desktop = setUpDesktop({
     noOtherNote: 'the test compares the ends of the logs',
@@ -56,7 +56,7 @@ describe('the live view', { tags: 'linux' }, () => {
     story,
     async () => {
       await step('transfers leadership by keyboard, and shows changes in flight', async () => {
-        // A transfer fails after an election timeout, which is too short on a busy machine.
+        // Retry, because a transfer is aborted after one election timeout, which may be too short on a busy machine.
         await eventually(async () => {
           if ((await statusOf(bo)).cluster?.role === 'leader') return;
           if (await ana.get('fault-menu').isVisible()) await ana.page.keyboard.press('Escape');

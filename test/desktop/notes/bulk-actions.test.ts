@@ -233,7 +233,7 @@ describe('a user organising many notes', () => {
     await Promise.all(Array.from({ length: 200 }, (_, n) => member.call('notes.create', { title: `Day ${n}` })));
     await app.createNote('Latest');
     await app.reload();
-    // A real window cannot be taller than the screen.
+    // Emulate the size, because a real window cannot be taller than the screen.
     const devTools = await app.page.context().newCDPSession(app.page);
     await devTools.send('Emulation.setDeviceMetricsOverride', {
       width: 0,

@@ -6,7 +6,7 @@ import { patienceMs } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const patience = { timeout: patienceMs };
-/** Has no repetitions, so that Chromium's compression leaves it intact. */
+/** The secret has no repeated sequences, so it can still be found in files that Chromium has compressed. */
 const secret = 'Qx7Zk2Wj9Vb4';
 
 function filesWithSecret(folder: string): string[] {
@@ -56,7 +56,7 @@ describe('a permanently deleted note', { tags: 'electron' }, () => {
       await member.call('notes.delete', { note });
       for (const control of ['nav-bin', 'empty-bin', 'confirm-button']) await app.get(control).click();
       await app.get('restore-note').waitFor({ state: 'detached' });
-      // Shutdown would finish both, but only within a time limit.
+      // Wait for the purge and the mirror. Shutdown would finish both, but only within a time limit.
       await expect.poll(async () => (await member.call('bin.list', {})).notes, patience).toEqual([]);
       await expect.poll(async () => (await member.call('status', {})).cluster!.purge, patience).toBeUndefined();
       await member.call('mirror.check', {});

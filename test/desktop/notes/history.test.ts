@@ -11,7 +11,7 @@ import { patienceMs, type DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const note = 'a'.repeat(32);
-/** A note with the same history. Each test leaves its text as it was. */
+/** A second note with the same history. Every test that uses it restores its text afterwards. */
 const twin = 'b'.repeat(32);
 const firstText = `We meet at the **harbour** at ten, next to the [old lighthouse](https://example.org). If it rains we take the tram and have breakfast first.
 

@@ -274,7 +274,7 @@ describe('notes as files', () => {
 
   it('are printed with Ctrl+P, and offered as a PDF if that fails', async () => {
     await writeNote(bo, 'Offsite in Lisbon', offsite);
-    // The hidden print window stays open, and `resize` would pick it up.
+    // Close the hidden print window, which `resize` would otherwise mistake for the main one.
     onTestFinished(() =>
       ana.electron.evaluate(({ BrowserWindow }) => {
         for (const each of BrowserWindow.getAllWindows()) if (!each.isVisible()) each.destroy();

@@ -11,7 +11,10 @@ const length = 400;
 const maxRenderedRows = 60;
 const idOf = (number: number): string => number.toString(16).padStart(32, '0');
 
-/** As many notes, tags and deleted notes as `length`. The oldest note has that many versions, and all others link to it. */
+/**
+ * Yields commands that create `length` notes, tags and deleted notes. The oldest note has `length` versions, and all
+ * the others link to it.
+ */
 function* longLists(): Generator<Command> {
   const hourMs = 3_600_000;
   let atMs = Date.now() - 4 * length * hourMs;

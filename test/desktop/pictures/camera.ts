@@ -9,8 +9,8 @@ import { palettePng } from './palette-png.ts';
 type Part = string | number;
 
 /**
- * Takes one picture per guide language. They are saved afterwards, because the name label on a cursor would fade in the
- * meantime.
+ * Takes one screenshot per guide language. Both are taken before either is saved, because a cursor's name label would
+ * otherwise fade.
  */
 export async function takeGuidePictures(app: DesktopApp, name: string, part?: Part): Promise<void> {
   const english = await screenshotOf(app, part);
@@ -42,7 +42,7 @@ export async function savePng(png: Buffer, name: string): Promise<void> {
 }
 
 async function screenshotOf({ page }: DesktopApp, part?: Part): Promise<Buffer> {
-  // The pointer and the focus would highlight whatever was clicked last.
+  // Clear the hover and focus highlights from whatever was clicked last.
   await page.mouse.move(0, 0);
   await page.evaluate('document.activeElement?.blur()');
   const animations = 'disabled';

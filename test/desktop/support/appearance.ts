@@ -32,8 +32,8 @@ const startAppearance: Appearance = ['en', 'light'];
 const oppositeAppearance: Appearance = ['zh-CN', 'dark'];
 
 /**
- * Returns every appearance in a thorough run, and otherwise one of two opposites. The choice depends on the screen's
- * name, so that it is independent of test order.
+ * Returns the language and colour scheme combinations to check: all of them in a thorough run, and otherwise one of two
+ * opposite ones. The choice depends on the screen's name, so that it is independent of test order.
  */
 export function appearancesOf(screen: string): readonly Appearance[] {
   if (isThorough || isReview) return [['zh-CN', 'light'], ['en', 'dark'], oppositeAppearance, startAppearance];
@@ -87,7 +87,7 @@ async function setAppearance(app: DesktopApp, [language, colorScheme]: Appearanc
     () => app.page.evaluate<boolean>(`matchMedia('(prefers-color-scheme: ${colorScheme})').matches`),
     () => Promise.resolve('another colour scheme'),
   );
-  // Axe would measure the contrast of a colour that is still changing.
+  // Wait for CSS transitions, or axe would measure the contrast of a colour that is still changing.
   await app.page.evaluate(`Promise.allSettled(
     document.getAnimations().filter((each) => each instanceof CSSTransition).map(({ finished }) => finished),
   ).then(() => null)`);
@@ -104,7 +104,7 @@ export async function expectAccessible(app: Pick<DesktopApp, 'page'>, name: stri
 
 /** How many pixels quiet buttons overhang their parent. This equals their padding, so that their text lines up. */
 const alignment = 14;
-/** The rest of the editor has parts that CodeMirror keeps outside the window on purpose. */
+/** The only parts of the editor checked for overflow. CodeMirror deliberately positions some other parts off screen. */
 const controlsInEditor = '.cm-panels, .cm-put-back, [data-testid=picture]';
 
 /** Checks that no element overflows horizontally, unless it scrolls or is truncated with an ellipsis. */

@@ -1,7 +1,10 @@
 import { createServer, type AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
 
-/** Listens on this machine until the end of the test, to show that a page requests nothing from `remote`. */
+/**
+ * Starts a local server that counts connections until the test ends, to prove that a page requests nothing from
+ * `remote`.
+ */
 export async function countingServer(): Promise<{ readonly remote: string; readonly connections: () => number }> {
   let count = 0;
   const server = createServer((socket) => {

@@ -1,6 +1,6 @@
 import type { DesktopApp } from './desktop.ts';
 
-/** Drags files from outside the window, as Chromium receives them. */
+/** Simulates dropping files onto an element from outside the window. */
 export async function dropFiles(app: DesktopApp, selector: string, files: readonly string[]): Promise<void> {
   const { x, y, height } = (await app.page.locator(selector).boundingBox())!;
   const devTools = await app.page.context().newCDPSession(app.page);

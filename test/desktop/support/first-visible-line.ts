@@ -1,6 +1,6 @@
 import type { DesktopApp } from './desktop.ts';
 
-/** The line at the upper edge of the text, and its distance from the edge in pixels. */
+/** Returns the topmost visible line, and its offset in pixels from the top of the editor. */
 export function firstVisibleLine({ page }: DesktopApp): Promise<{ text: string; at: number }> {
   return page.evaluate<{ text: string; at: number }>(`(() => {
     const { top } = document.querySelector('.cm-scroller').getBoundingClientRect();

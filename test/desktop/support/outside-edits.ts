@@ -20,8 +20,8 @@ interface BusyApp {
 export const otherNoteTitle = 'Hubbub';
 
 /**
- * A fast typist's pace costs a fifth of a core, so CI uses it only for the in-browser editor tests. A test's apps take
- * turns.
+ * The delay between background edits, which go to each app in turn. A fast typist's pace costs a fifth of a core, so CI
+ * uses it only for the in-browser editor tests.
  */
 const pauseMs = isThorough || process.env['RAFTPAD_IN_BROWSER'] === 'true' ? 150 : 450;
 const turnsPerRealEdit = 900 / pauseMs;
@@ -37,13 +37,13 @@ export class OutsideEdits {
   readonly #hasOtherNote: boolean;
   /** Keyed by the member's data directory. */
   readonly #clients = new Map<string, ControlClient>();
-  /** A frozen member does not answer, and must not hold up the others. */
+  /** The apps with an edit in progress. A frozen member never responds, and must not hold up the others. */
   readonly #running = new Set<BusyApp>();
   readonly #turns = new Map<BusyApp, number>();
   #isLookingForOtherNote = false;
   #isStopped = false;
 
-  /** `apps` may grow. */
+  /** The caller may add to `apps` later. */
   constructor(apps: readonly BusyApp[], { hasOtherNote }: { readonly hasOtherNote: boolean }) {
     this.#apps = apps;
     this.#hasOtherNote = hasOtherNote;

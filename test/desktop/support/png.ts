@@ -1,4 +1,4 @@
-/** Just enough of PNG to look at a screenshot: eight bits for each of three or four channels, not interlaced. */
+/** A minimal PNG decoder for screenshots. Supports only non-interlaced, 8-bit RGB and RGBA. */
 import { inflateSync } from 'node:zlib';
 
 export interface Picture {

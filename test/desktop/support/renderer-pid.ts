@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 
-/** Asks Chromium, because a renderer's command line is not a reliable way to recognise it. */
+/** Gets the renderer's process ID from Chromium, because its command line does not identify it reliably. */
 export async function rendererPid(page: Page): Promise<number> {
   const devTools = await page.context().browser()!.newBrowserCDPSession();
   const { processInfo } = await devTools.send('SystemInfo.getProcessInfo');

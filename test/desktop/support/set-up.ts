@@ -11,7 +11,10 @@ interface Exceptions {
   readonly animated?: string;
 }
 
-/** Returns a busy desktop for the tests of this `describe`. It closes after them, and saves screenshots if a test fails. */
+/**
+ * Returns a desktop with background edits for the enclosing `describe`. It closes after the tests, and saves
+ * screenshots if one fails.
+ */
 export function setUpDesktop(exceptions: Exceptions = {}): Desktop {
   if (exceptions.animated !== undefined) vi.stubEnv('RAFTPAD_REDUCED_MOTION', 'false');
   const desktop = new Desktop();

@@ -7,7 +7,7 @@ import { decorationsOf } from '../../markdown/support/seen-text.ts';
 const stateOf = (doc: string, cursor = 0): EditorState =>
   EditorState.create({ doc, selection: { anchor: cursor }, extensions: noteLanguage() });
 
-/** Returns the text without its hidden parts. Formulas and boxes are hidden too. Fails if CodeMirror would refuse a decoration. */
+/** Returns the visible text, without formulas or checkboxes. Fails if CodeMirror would reject a decoration. */
 function shownText(state: EditorState, isFormatted = false): string {
   let shown = '';
   let end = 0;

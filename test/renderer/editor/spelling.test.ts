@@ -13,7 +13,7 @@ function underlined(text: string, range = { from: 0, to: text.length }): string[
 }
 
 describe('the spell checker', () => {
-  // A busy machine must not cut the search for suggestions short.
+  // Freeze the clock, so that the search for suggestions does not time out on a busy machine.
   beforeAll(() => void vi.useFakeTimers({ toFake: ['Date', 'performance'] }));
   afterAll(() => void vi.useRealTimers());
 

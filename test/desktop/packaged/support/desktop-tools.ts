@@ -1,11 +1,11 @@
-/** The programs that act on a real desktop as a user's keyboard and other apps would. */
+/** Command-line tools that drive a real desktop, standing in for the user's keyboard and other apps. */
 import type { Command } from './throwaway-system.ts';
 
 interface DesktopTools {
   type(text: string): Command;
   /** `key` is an X keysym, such as `Return`. */
   press(key: string, modifiers: readonly string[]): Command;
-  /** Keeps serving the clipboard in the background. */
+  /** Sets the clipboard. The tool keeps running in the background to serve its contents. */
   copy(text: string): Command;
   screenshot(file: string): Command;
   readonly paste: Command;

@@ -1,4 +1,7 @@
-/** Ends a note with references. Plain lines keep the cursor away, so the references stay links when a key removes another definition. */
+/**
+ * Reference definitions to append to a note, so that references stay valid when a keystroke removes another definition.
+ * The filler lines keep the cursor away from them.
+ */
 export const appendix = `\n\n${'o\n'.repeat(12)}\n[hut]: x.org\n\n[^1]: o\n\n[^map]: o`;
 
 const picture = `attachments/${'a'.repeat(64)}.png`;

@@ -12,7 +12,7 @@ const become = (member: number, ms: number, role: 'follower' | 'pre-candidate' |
   line(member, ms, { type: 'role', role, term, leader: null });
 const grant = (member: number, ms: number, candidate: number) =>
   line(member, ms, { type: 'vote', term: 2, candidate: idOf(candidate), granted: true, isPreVote: true });
-/** Eli leads five laptops at the start. */
+/** Replays these trace lines in a group of five whose initial leader is Eli. */
 const replayOf = (...lines: TraceLine[]) => new Recording(laptops(5), [...states(5, 0, 4, 1), ...lines]).replay;
 
 it('the live view counts every pre-vote that a member grants, and restarts the count for each request', () => {

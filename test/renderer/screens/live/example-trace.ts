@@ -37,7 +37,7 @@ export function role(member: number, leader: number, term: number): Extract<Trac
   return { type: 'role', role: member === leader ? 'leader' : 'follower', term, leader: idOf(leader) };
 }
 
-/** Ten minutes of commands, with an election each minute. A disk needs 1 ms, and a majority 3 ms. */
+/** Generates ten minutes of commands, with an election every minute. A disk write takes 1 ms, and a commit 3 ms. */
 export function exampleTrace(members: number, count: number): TraceLine[] {
   const lines = states(members, 0, 0, 1);
   const all = laptops(members).map((_, member) => member);

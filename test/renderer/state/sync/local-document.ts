@@ -92,7 +92,7 @@ export class LocalDocument {
     for (const client of this.#clients) client.disconnect();
   }
 
-  /** Simulates a member that has dropped the counts of old editors. */
+  /** Simulates a member that no longer knows how many updates it received from each editor. */
   forgetEditors(): void {
     this.#received.clear();
   }

@@ -219,7 +219,7 @@ describe('a note that was closed long ago', () => {
     document.edit(0, 0, 'Bo: ');
     await visit(window, note, () => {
       const { state } = window.client.editor!;
-      // A resumed editor would have the same configuration, with everything that its extensions refer to.
+      // Reusing the old configuration would keep everything that its extensions reference alive.
       expect(Reflect.get(state, 'config')).not.toBe(Reflect.get(closed, 'config'));
       expect(foldedRanges(state).iter()).toMatchObject({ from: 8, to: 14 });
       run(undo);
