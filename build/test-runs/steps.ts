@@ -84,8 +84,8 @@ function slowPlan(): Plan {
     ],
     beside: [
       { title: 'Rules of the interface, format, dead code and the other checks', script: 'lint', args: ['slow'] },
-      { title: 'Swarm test', script: 'swarm', args: ['1', '60'] },
-      { title: 'Swarm test with recoveries', script: 'swarm', args: ['81', '100', '--with', 'recovery'] },
+      { title: 'Swarm test', script: 'fuzz', args: ['swarm', '--seeds=1..60'] },
+      { title: 'Swarm test with recoveries', script: 'fuzz', args: ['swarm', '--seeds=81..100', '--with', 'recovery'] },
     ],
   };
 }
@@ -127,38 +127,42 @@ function thoroughPlan(): Plan {
         args: ['--packaged', 'installed'],
         variables: { RAFTPAD_DISPLAY_SERVER: 'wayland' },
       },
-      { title: 'Simulated clusters', script: 'simulate', args: [`--from=${seed}`] },
+      { title: 'Simulated clusters', script: 'fuzz', args: ['simulate', seedsFrom(seed, 1_000)] },
       { title: 'Every planted bug', script: 'mutate' },
       {
         title: 'Kills of real members',
-        script: 'crash',
-        args: ['--kills', '200', `--seed=${seed}`],
+        script: 'fuzz',
+        args: ['crash', '--kills', '200', `--seeds=${seed}`],
         obstacle: lanObstacle,
       },
       {
         title: 'Random faults of a LAN',
-        script: 'torture',
-        args: ['--minutes', '10', `--seed=${seed}`],
+        script: 'fuzz',
+        args: ['torture', '--minutes', '10', `--seeds=${seed}`],
         obstacle: lanObstacle,
       },
-      { title: 'Random merges', script: 'merges', args: [seed, seed + 29_999].map(String) },
-      { title: 'Merges of own sections', script: 'merges', args: ['--own-sections', '1', '10000'] },
-      { title: 'Stalls of the network', script: 'stalls' },
-      { title: 'An overloaded class', script: 'classroom', args: ['--laptops', '20', '--seeds', '1'] },
+      { title: 'Random merges', script: 'fuzz', args: ['merges', seedsFrom(seed, 30_000)] },
+      { title: 'Merges of own sections', script: 'fuzz', args: ['merges', '--own-sections', '--seeds=1..10000'] },
+      { title: 'Stalls of the network', script: 'fuzz', args: ['stalls'] },
+      { title: 'An overloaded class', script: 'fuzz', args: ['classroom', '--laptops', '20', '--seeds=1'] },
     ],
     // Each of these uses one core, and has no timeout that load from the other steps could trigger.
     beside: [
-      { title: 'Every story in every order', script: 'stories' },
-      { title: 'Random days', script: 'days', args: ['1', '250'] },
-      { title: 'Swarm test', script: 'swarm', args: [seed, seed + 599].map(String) },
+      { title: 'Every story in every order', script: 'fuzz', args: ['stories'] },
+      { title: 'Random days', script: 'fuzz', args: ['days', '--seeds=1..250'] },
+      { title: 'Swarm test', script: 'fuzz', args: ['swarm', seedsFrom(seed, 600)] },
       {
         title: 'Swarm test with recoveries',
-        script: 'swarm',
-        args: [seed + 600, seed + 899, '--with', 'recovery'].map(String),
+        script: 'fuzz',
+        args: ['swarm', seedsFrom(seed + 600, 300), '--with', 'recovery'],
       },
-      { title: 'Days in own sections', script: 'days', args: ['--own-sections', '1', '400'] },
+      { title: 'Days in own sections', script: 'fuzz', args: ['days', '--own-sections', '--seeds=1..400'] },
     ],
   };
+}
+
+function seedsFrom(first: number, count: number): string {
+  return `--seeds=${first}..${first + count - 1}`;
 }
 
 /** Returns the Vitest option that excludes all paths beginning with `start`. */

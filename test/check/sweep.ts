@@ -1,14 +1,11 @@
 /**
- * The thorough test of `raftpad check`. `verdicts.test.ts` runs a sample of it.
- *
- *     node test/check/sweep.ts [--seeds 20] [--runs 10000] [--stage NAME]
- *
- * Every planted mistake must be caught with every seed, and correct programs must pass `--runs` runs in total.
+ * The thorough test of `raftpad check`, of which `verdicts.test.ts` runs a sample. Every planted mistake must be caught
+ * with every seed, and correct programs must always pass.
  */
-import { parseArgs } from 'node:util';
 import { checkStages } from '../../src/api/checked-run/checked-run.ts';
 import { playScenes } from '../../src/check/scenes/play-scenes.ts';
 import { playRuns, usualRuns } from '../../src/check/search/play-runs.ts';
+import { parseChoice, parseCount, readCommandLine } from '../fuzz/command-line.ts';
 import { seededRandom } from '../support/seeded-random.ts';
 import { firstFailure, modelProgram } from './support/model-program.ts';
 import {
@@ -23,20 +20,17 @@ import {
 
 const runsOfProgram = 50;
 
-const { values } = parseArgs({
-  options: {
-    seeds: { type: 'string', default: '20' },
-    runs: { type: 'string', default: '10000' },
-    stage: { type: 'string', multiple: true },
-  },
+const { seeds, values } = readCommandLine('1..20', {
+  runs: { type: 'string', default: '10000', help: 'the total number of runs for correct programs' },
+  stage: { type: 'string', multiple: true, help: 'only this stage; can be repeated' },
 });
-const stages = checkStages.filter((stage) => values.stage?.includes(stage) ?? true);
-if (stages.length === 0) throw new Error(`--stage must be one of: ${checkStages.join(', ')}.`);
+const stages = values.stage?.map((stage) => parseChoice('stage', stage, checkStages)) ?? checkStages;
+const runs = parseCount('runs', values.runs, 0);
 
-await seekMistakes(Number(values.seeds));
-await seekFalseAlarms(Number(values.runs));
+await seekMistakes();
+await seekFalseAlarms(runs);
 
-async function seekMistakes(seeds: number): Promise<void> {
+async function seekMistakes(): Promise<void> {
   const planted = (Object.keys(mistakes) as Mistake[]).filter((mistake) => stages.includes(stageOf(mistake)));
   const counts = { found: 0, missed: 0, 'with another rule': 0 };
   for (const mistake of planted) {
@@ -44,7 +38,7 @@ async function seekMistakes(seeds: number): Promise<void> {
     const program = modelProgram([mistake, ...stylesOf(mistake)]);
     // The scenes are the same with every seed.
     const failedScene = await firstFailure(playScenes(program, stage));
-    for (let seed = 1; seed <= seeds; seed += 1) {
+    for (let seed = seeds.first; seed <= seeds.last; seed += 1) {
       const failed = failedScene ?? (await firstFailure(playRuns(program, { stage, seed, runs: usualRuns[stage] })));
       counts[failed === null ? 'missed' : 'found'] += 1;
       if (failed?.breach?.rule === mistakes[mistake].rule) continue;
@@ -56,14 +50,14 @@ async function seekMistakes(seeds: number): Promise<void> {
       );
     }
   }
-  console.log(`${planted.length} mistakes with ${seeds} seeds:`, counts);
+  console.log(`${planted.length} mistakes with ${seeds.count} seeds:`, counts);
 }
 
 /** Takes the named programs first, and then random mixes of their styles. Each program also plays all scenes. */
 async function seekFalseAlarms(wantedRuns: number): Promise<void> {
   const counts = { programs: 0, runs: 0, alarms: 0 };
   const reads = { 'through the log': 0, 'by ReadIndex': 0, 'in batches': 0 };
-  for (let seed = 1; counts.runs < wantedRuns; seed += 1) {
+  for (let seed = seeds.first; counts.runs < wantedRuns; seed += 1) {
     const styles = Object.values(correctPrograms)[seed - 1] ?? drawStyles(seededRandom(seed));
     counts.programs += 1;
     for (const stage of stages) {

@@ -69,6 +69,6 @@ it('adding, moving, renaming and removing tags changes no other shown word', () 
         source = after;
       }
     }),
-    { seed: oneSeed(), numRuns: Number(process.env['RAFTPAD_NOTES'] ?? 150) },
+    { seed: oneSeed(), numRuns: Number(process.env['RAFTPAD_RUNS'] ?? 150) },
   );
 });

@@ -41,7 +41,7 @@ it('a merge finds the same markers, headings, fences and cells in a line as the 
         expect([row.cells.map((cell) => cell.trim()), rowText(row)]).toEqual([cells, line]);
       }
     }),
-    { seed, numRuns: Number(process.env['RAFTPAD_NOTES'] ?? 50) },
+    { seed, numRuns: Number(process.env['RAFTPAD_RUNS'] ?? 50) },
   );
 });
 

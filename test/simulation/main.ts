@@ -1,7 +1,11 @@
-/** `npm run simulate`: runs many seeds, and reports broken guarantees of Raft. */
-import { parseArgs } from 'node:util';
+/**
+ * Simulates the Raft core over many seeds, and reports any violated guarantee. Exits with 1 if a seed fails, or 2 if
+ * the run could not finish.
+ */
+import { ScriptError } from '../../build/project.ts';
 import { largeCluster } from '../../src/simulation/shared/settings.ts';
 import { Trace } from '../../src/simulation/shared/trace.ts';
+import { parseChoice, parseCount, readCommandLine } from '../fuzz/command-line.ts';
 import { loadCore } from './load-core.ts';
 import { runSeeds, WorkerFailed } from './pool.ts';
 import { replay } from './replay.ts';
@@ -11,52 +15,38 @@ import type { VoteRule } from '../../src/raft/types.ts';
 import type { CoreModule } from '../../src/simulation/shared/core-module.ts';
 import type { SimulationOptions } from './simulation.ts';
 
-const usage = `npm run simulate -- [--seeds 1000] [--from N] [--members 3..7] [--steps N] [--workers 2] [--json]
-npm run simulate -- --replay SEED [--shrink]    prints the complete trace of one seed
---members: the size of each cluster, up to 40. Default: 3..7, and 10..40 for every ${defaultOptions.largeEvery}th seed.
---votes keep|shrink: the rule for votes. Default: each seed runs with both, and a replay with shrink.
---extensions on|off: off runs Raft as in the paper. Default: each seed also runs once without them, and a replay with them.
-Exit status: 0 no failure, 1 at least one failure, 2 the run did not finish.
-`;
 /** The number of trace lines that are printed for a failure. */
 const shownLines = 40;
 
-const { values } = parseArgs({
-  options: {
-    seeds: { type: 'string', default: '1000' },
-    from: { type: 'string', default: '1' },
-    members: { type: 'string' },
-    steps: { type: 'string' },
-    workers: { type: 'string', default: '2' },
-    core: { type: 'string' },
-    votes: { type: 'string' },
-    extensions: { type: 'string' },
-    replay: { type: 'string' },
-    shrink: { type: 'boolean', default: false },
-    json: { type: 'boolean', default: false },
-    help: { type: 'boolean', default: false },
+const { seeds, values } = readCommandLine('1..1000', {
+  members: {
+    type: 'string',
+    help: `the cluster size, up to 40 (default: 3..7, and 10..40 for every ${defaultOptions.largeEvery}th seed)`,
   },
+  steps: { type: 'string', help: 'the length of each run' },
+  workers: { type: 'string', default: '2', help: 'the number of threads' },
+  core: { type: 'string', help: 'the URL of another Raft core to test' },
+  votes: { type: 'string', help: 'keep or shrink (default: both, or shrink in a replay)' },
+  extensions: { type: 'string', help: 'on, or off for Raft as in the paper (default: both, or on in a replay)' },
+  shrink: { type: 'boolean', help: 'reduce a replay to the actions that reproduce its failure' },
+  json: { type: 'boolean', help: 'print the results for a range as JSON' },
 });
 
 const variants = readVariants(readRules(values.votes), values.extensions);
 const options: SimulationOptions = { ...readOptions(values.members, values.steps), ...variants[0] };
-if (values.help) process.stdout.write(usage);
-else if (values.replay !== undefined)
-  process.exitCode = await replaySeed(readCount('replay', values.replay), values.shrink);
-else process.exitCode = await runAll().catch(reportWorkerFailure);
+if (values.shrink && !seeds.isReplay) throw new ScriptError('--shrink needs a single seed, such as --seeds 17.');
+process.exitCode = seeds.isReplay ? await replaySeed(seeds.first) : await runAll().catch(reportWorkerFailure);
 
 async function runAll(): Promise<number> {
-  const seeds = readCount('seeds', values.seeds);
-  const from = readCount('from', values.from);
   const startedMs = performance.now();
   const result = await runSeeds({
-    from,
-    count: seeds,
+    from: seeds.first,
+    count: seeds.count,
     options,
     variants,
-    workers: Math.max(1, readCount('workers', values.workers)),
+    workers: parseCount('workers', values.workers),
     ...(values.core === undefined ? {} : { coreUrl: values.core }),
-    onProgress: showProgress(seeds),
+    onProgress: showProgress(seeds.count),
   });
   const { failures, coverage } = result;
   const eventsPerSecond = Math.round(result.eventsPerSecond);
@@ -71,7 +61,7 @@ async function runAll(): Promise<number> {
     return failures.length === 0 ? 0 : 1;
   }
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
-  print(`${result.seeds} seeds (${from} to ${from + seeds - 1}), ${result.events} events in ${seconds} s`);
+  print(`${result.seeds} seeds (${seeds.first} to ${seeds.last}), ${result.events} events in ${seconds} s`);
   print(`${eventsPerSecond} events per second on one core`);
   print('\nCovered:');
   for (const [name, times] of Object.entries(coverage.counts)) print(`  ${String(times).padStart(10)}  ${name}`);
@@ -93,9 +83,9 @@ async function runAll(): Promise<number> {
   return 1;
 }
 
-async function replaySeed(seed: number, isShrunk: boolean): Promise<number> {
+async function replaySeed(seed: number): Promise<number> {
   const core = await loadCore(values.core);
-  if (isShrunk) return explain(core, seed, options);
+  if (values.shrink) return explain(core, seed, options);
   const { text, failure } = replay(core, seed, options);
   process.stdout.write(text);
   return failure === null ? 0 : 1;
@@ -117,7 +107,7 @@ function explain(core: CoreModule, seed: number, options: SimulationOptions): nu
       `and from ${failed.events} to ${shrunk.events} events. The remaining actions:`,
   );
   for (const { atMs, action } of actions) print(`${atMs.toFixed(3).padStart(11)}  ${JSON.stringify(action)}`);
-  print(`\nThe last ${shownLines} lines of the trace (complete trace of the original run: --replay ${seed}):`);
+  print(`\nThe last ${shownLines} lines of the trace (complete trace of the original run: --seeds ${seed}):`);
   print(trace.lines.slice(-shownLines).join('\n'));
   return 1;
 }
@@ -142,18 +132,17 @@ function reportWorkerFailure(error: unknown): number {
 }
 
 function readOptions(members: string | undefined, stepsText: string | undefined): SimulationOptions {
-  const steps = stepsText === undefined ? defaultOptions.steps : readCount('steps', stepsText);
+  const steps = stepsText === undefined ? defaultOptions.steps : parseCount('steps', stepsText, 0);
   if (members === undefined) return { ...defaultOptions, steps };
-  const [min = 0, max = min] = members.split('..').map((part) => readCount('members', part));
-  if (min < 1 || max > largeCluster.maxMembers || max < min)
-    throw new Error(`--members expects a number from 1 to ${largeCluster.maxMembers}, or a range such as 3..7.`);
+  const [min = 0, max = min] = members.split('..').map((part) => parseCount('members', part));
+  if (max > largeCluster.maxMembers || max < min)
+    throw new ScriptError(`--members expects a number from 1 to ${largeCluster.maxMembers}, or a range such as 3..7.`);
   return { minMembers: min, maxMembers: max, steps };
 }
 
 function readRules(votes: string | undefined): readonly [VoteRule, ...VoteRule[]] {
   if (votes === undefined) return ['shrink', 'keep'];
-  if (votes !== 'keep' && votes !== 'shrink') throw new Error(`--votes expects keep or shrink, not “${votes}”.`);
-  return [votes];
+  return [parseChoice('votes', votes, ['keep', 'shrink'])];
 }
 
 function readVariants(
@@ -161,16 +150,8 @@ function readVariants(
   extensions: string | undefined,
 ): readonly Partial<SimulationOptions>[] {
   if (extensions === undefined) return [...readVariants(rules, 'on'), ...readVariants([rules[0]], 'off')];
-  if (extensions !== 'on' && extensions !== 'off')
-    throw new Error(`--extensions expects on or off, not “${extensions}”.`);
-  return rules.map((votes) => ({ votes, hasExtensions: extensions === 'on' }));
-}
-
-function readCount(name: string, text: string): number {
-  const value = Number(text);
-  if (text === '' || !Number.isSafeInteger(value) || value < 0)
-    throw new Error(`--${name} expects an integer, not “${text}”.`);
-  return value;
+  const hasExtensions = parseChoice('extensions', extensions, ['on', 'off']) === 'on';
+  return rules.map((votes) => ({ votes, hasExtensions }));
 }
 
 function print(line: string): void {

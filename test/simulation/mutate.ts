@@ -1,6 +1,6 @@
 /** `npm run mutate`: plants one bug at a time, and runs seeds until it is found: by the simulation in the core, or by the swarm elsewhere. */
-import { parseArgs } from 'node:util';
 import { allMutations } from '../../src/simulation/mutations/all.ts';
+import { parseCount, readCommandLine } from '../fuzz/command-line.ts';
 import { huntInMember, type Catch } from '../virtual/swarm/mutations/hunt.ts';
 import { memberMutations, type MemberMutation } from '../virtual/swarm/mutations/member-mutations.ts';
 import { mutatedCore } from './mutated-core.ts';
@@ -8,17 +8,12 @@ import { runSeeds } from './pool.ts';
 import { defaultOptions } from './simulation.ts';
 import type { Mutation } from '../../src/simulation/mutations/mutation.ts';
 
-const { values } = parseArgs({
-  options: {
-    seeds: { type: 'string', default: '4000' },
-    from: { type: 'string', default: '1' },
-    workers: { type: 'string', default: '2' },
-    suite: { type: 'string', default: 'all' },
-    only: { type: 'string', multiple: true },
-  },
+const { seeds, values } = readCommandLine('1..4000', {
+  workers: { type: 'string', default: '2', help: 'how many bugs to test at once' },
+  suite: { type: 'string', default: 'all', help: 'core, member or all' },
+  only: { type: 'string', multiple: true, help: 'only the bugs whose name contains this text; can be repeated' },
 });
-const from = Number(values.from);
-const count = Number(values.seeds);
+const { first: from, last, count } = seeds;
 const suites = new Map<string, readonly Mutation[]>([
   ['core', allMutations],
   ['member', memberMutations],
@@ -30,7 +25,7 @@ const waiting = suite.filter(({ name }) => values.only?.some((part) => name.incl
 const total = waiting.length;
 let foundCount = 0;
 process.stdout.write(`  seeds       time  broken guarantee             bug\n`);
-await Promise.all(Array.from({ length: Number(values.workers) }, work));
+await Promise.all(Array.from({ length: parseCount('workers', values.workers) }, work));
 process.stdout.write(`\n${foundCount} of ${total} bugs found within ${count} seeds each.\n`);
 process.exitCode = foundCount === total ? 0 : 1;
 
@@ -40,7 +35,7 @@ async function work(): Promise<void> {
 
 async function test(mutation: Mutation | MemberMutation): Promise<void> {
   const startedMs = performance.now();
-  const failure = await ('foundBy' in mutation ? huntInMember(mutation, from, from + count - 1) : huntInCore(mutation));
+  const failure = await ('foundBy' in mutation ? huntInMember(mutation, from, last) : huntInCore(mutation));
   const seconds = `${((performance.now() - startedMs) / 1000).toFixed(1)} s`;
   if (failure !== undefined) foundCount += 1;
   const seeds = failure === undefined ? `> ${count}` : String(failure.seed - from + 1);

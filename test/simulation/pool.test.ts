@@ -43,8 +43,8 @@ describe('A run of many seeds', () => {
   });
 
   it('makes the command exit with status 2 when a worker fails', async () => {
-    const main = fileURLToPath(new URL('./main.ts', import.meta.url));
-    const args = [main, '--seeds', '3', '--core', fakeCore('process.exit(7)')];
+    const main = fileURLToPath(new URL('../fuzz/main.ts', import.meta.url));
+    const args = [main, 'simulate', '--seeds', '1..3', '--core', fakeCore('process.exit(7)')];
     const failure: unknown = await promisify(execFile)(process.execPath, args).catch((error: unknown) => error);
     expect(failure).toMatchObject({ code: 2, stdout: '' });
     expect(failure).toHaveProperty('stderr', expect.stringMatching(/status 7 in seed 1.*without a result/s));

@@ -91,7 +91,7 @@ function runRange(worker: Worker, range: SeedRange, seedTimeoutMs: number): Prom
     const onMessage = (message: SeedStarted | SeedRangeResult): void => {
       timer.refresh();
       if (message.type === 'started') {
-        position = `in seed ${message.seed} (--replay ${message.seed})`;
+        position = `in seed ${message.seed} (--seeds ${message.seed})`;
       } else {
         stopListening();
         resolve(message);

@@ -35,7 +35,7 @@ describe('The trace of a seed', () => {
     'is identical in Node and in Electron (seed %i)',
     async (seed) => {
       const [inNode, inElectron] = await Promise.all([
-        outputOf(process.execPath, [pathOf('./main.ts'), '--replay', String(seed)]),
+        outputOf(process.execPath, [pathOf('./main.ts'), '--seeds', String(seed)]),
         outputOf(electron.executable, [bundle, String(seed)], { ELECTRON_RUN_AS_NODE: '1' }),
       ]);
       expect(inNode.length).toBeGreaterThan(100_000);

@@ -18,14 +18,14 @@ function run(seed: number, votes: VoteRule = 'shrink'): SimulationResult {
   const { failure } = result;
   if (failure !== null)
     throw new Error(
-      `npm run simulate -- --replay ${seed} --votes ${votes} --shrink   (${failure.invariant}: ${failure.description})`,
+      `npm run fuzz -- simulate --seeds ${seed} --votes ${votes} --shrink   (${failure.invariant}: ${failure.description})`,
     );
   return result;
 }
 
 const seedsUpTo = (last: number): number[] => Array.from({ length: last }, (_, place) => place + 1);
 
-/** Reached by only one seed in a few hundred. `npm run simulate` covers them. */
+/** Reached by only one seed in a few hundred. `npm run fuzz -- simulate` covers them. */
 const rare = [
   'voters demoted',
   'joint states reached',

@@ -4,7 +4,7 @@ import { cuts, playStall, type Stall } from './stalls/play-stall.ts';
 import { Office } from './support/office.ts';
 import { thoroughOnly } from '../support/thorough.ts';
 
-// `stalls/main.ts` plays more outages and seeds. These seeds are fixed, because a rare two-laptop stall ends with a
+// `npm run fuzz -- stalls` plays more outages and seeds. These seeds are fixed, because a rare two-laptop stall ends with a
 // conflict or warning.
 const stalls = (Object.keys(cuts) as Stall['cut'][]).flatMap((cut): Stall[] => [
   ...thoroughOnly<Stall>(

@@ -8,7 +8,7 @@ import { playStory } from './stories/play-story.ts';
 const seed = fixedSeed(1);
 const otherOrders = orders.filter((order) => order !== calmOrder);
 
-// `stories/main.ts` plays every story in every order and with other seeds, which takes some minutes.
+// `npm run fuzz -- stories` plays every story in every order and with other seeds, which takes some minutes.
 describe(`each story ends correct or flagged, with the same lines as in the calm order (seed ${seed})`, () => {
   for (const [position, story] of stories.entries()) {
     const order = otherOrders.at((position + seed) % otherOrders.length)!;

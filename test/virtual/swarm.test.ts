@@ -1,4 +1,4 @@
-/** Tests the swarm's own machinery. The seeds run as `npm run swarm`. */
+/** Tests the swarm's own machinery. The seeds run as `npm run fuzz -- swarm`. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { mutate } from '../../src/simulation/mutations/mutation.ts';

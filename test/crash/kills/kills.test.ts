@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 
-// A short `npm run crash` with a random seed, which is printed.
+// A short `npm run fuzz -- crash` with a random seed, which is printed.
 test('members that are killed at random times neither lose nor duplicate an acknowledged write', async () => {
   const program = join(import.meta.dirname, 'main.ts');
   const { stdout } = await promisify(execFile)(process.execPath, [program, '--kills', '12']);

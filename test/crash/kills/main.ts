@@ -1,11 +1,8 @@
-/**
- * `npm run crash [-- --kills N --seed S]`: kills real members at random times, and checks that they still have every
- * acknowledged edit. Exits with status 1 and prints the seed if a check fails.
- */
+/** Kills real members at random times, and checks that they still have every acknowledged edit. */
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { buildIfNeeded } from '../../../build/build.ts';
 import { run } from '../../../build/project.ts';
+import { parseCount, readCommandLine } from '../../fuzz/command-line.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../../support/namespace.ts';
 import { killAtRandom } from './kill-run.ts';
 
@@ -14,23 +11,22 @@ const manyKills = 300;
 /** Set for the process that runs inside the namespace. */
 const insideKey = 'RAFTPAD_CRASH_INSIDE';
 
-const { values } = parseArgs({
-  options: { kills: { type: 'string', default: '500' }, seed: { type: 'string', default: String(Date.now() % 1e6) } },
+const { seeds, values } = readCommandLine(String(Date.now() % 1_000_000), {
+  kills: { type: 'string', default: '500', help: 'the number of kills for each seed' },
 });
-const kills = Number(values.kills);
-const seed = Number(values.seed);
-if (!Number.isSafeInteger(kills) || kills < 1 || !Number.isSafeInteger(seed)) {
-  console.error('Usage: npm run crash -- [--kills N] [--seed S]');
-  process.exit(64);
-}
+const kills = parseCount('kills', values.kills);
 
 if (process.env[insideKey] === undefined) {
   await buildIfNeeded(['member']);
-  const itself = [process.execPath, fileURLToPath(import.meta.url), '--kills', values.kills, '--seed', values.seed];
+  const itself = [process.execPath, fileURLToPath(import.meta.url), ...process.argv.slice(2)];
   const [program = '', ...args] = inOwnNetwork(itself);
   process.exitCode = await run(program, args, { env: { ...process.env, [insideKey]: '1' } });
 } else {
   requireOwnNetwork();
+  for (let seed = seeds.first; seed <= seeds.last; seed++) await runSeed(seed);
+}
+
+async function runSeed(seed: number): Promise<void> {
   console.log(`seed ${seed}, ${kills} kills`);
   const startedAtMs = performance.now();
   try {

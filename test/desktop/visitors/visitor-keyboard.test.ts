@@ -188,7 +188,7 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
     });
   });
 
-  const seeds = Array.from({ length: Number(process.env['RAFTPAD_NOTES'] ?? 1) }, (_, index) => fixedSeed(1) + index);
+  const seeds = Array.from({ length: Number(process.env['RAFTPAD_RUNS'] ?? 1) }, (_, index) => fixedSeed(1) + index);
 
   it.each(seeds)('never changes hidden text unintentionally during random editing (seed %i)', async (seed) => {
     const { mia, editor } = await visit();

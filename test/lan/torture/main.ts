@@ -1,12 +1,9 @@
-/**
- * `npm run torture [-- --minutes N --seed S --kind K]`: random faults on five voters and two observers.
- * `npm run torture -- --hostile [--minutes N --seed S]`: a hostile member attacks three honest ones.
- */
+/** Injects random faults into a virtual LAN of five voters and two observers, all real members. */
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { buildIfNeeded } from '../../../build/build.ts';
-import { runScript } from '../../../build/project.ts';
+import { ScriptError } from '../../../build/project.ts';
 import { runMembersOnUsersNode } from '../../../build/runtime/test-programs.ts';
+import { parseChoice, readCommandLine } from '../../fuzz/command-line.ts';
 import { runIsolated } from '../support/isolated-run.ts';
 import { joinAsObservers, Lan, type Laptop } from '../support/lan.ts';
 import { attackHonestMembers } from './hostile-attack.ts';
@@ -31,38 +28,39 @@ const throttledPauseLimitMs = 25_000;
 /** A hostile member also changes lines. Then a merge waits for 20 s. */
 const hostileLinePauseLimitMs = 20_000 + pauseLimitMs;
 
-const { values } = parseArgs({
-  options: {
-    minutes: { type: 'string' },
-    seed: { type: 'string' },
-    kind: { type: 'string' },
-    hostile: { type: 'boolean', default: false },
-    inside: { type: 'boolean' },
-  },
+const { seeds, values } = readCommandLine(String(Date.now() % 1_000_000), {
+  minutes: { type: 'string', help: 'how long to run each seed (default: 30, or 10 with --hostile)' },
+  kind: { type: 'string', help: `only rounds of this kind: ${roundKinds.join(', ')}` },
+  hostile: { type: 'boolean', help: 'run a malicious member against three honest ones instead' },
+  inside: { type: 'boolean', help: 'internal: this process is already in its own namespaces' },
 });
 const minutes = Number(values.minutes ?? (values.hostile ? '10' : '30'));
-const seed = Number(values.seed ?? Date.now() % 1_000_000);
-const kinds = roundKinds.filter((kind) => values.kind === undefined || kind === values.kind);
-if (!(minutes > 0) || !Number.isSafeInteger(seed) || kinds.length === 0)
-  throw new Error(
-    `Usage: npm run torture -- [--minutes N] [--seed S] [--kind '${roundKinds.join("' | '")}' | --hostile]`,
-  );
+if (!(minutes > 0)) throw new ScriptError(`--minutes expects a positive number, not “${values.minutes}”.`);
+const kinds = values.kind === undefined ? roundKinds : [parseChoice('kind', values.kind, roundKinds)];
 
 exitOnCrash();
-if (values.inside === true) await (values.hostile ? insideHostile() : inside());
-else await runScript(outside);
+if (values.inside === true) await (values.hostile ? insideHostile(seeds.first) : inside(seeds.first));
+else process.exitCode = await outside();
 
 async function outside(): Promise<number> {
   await buildIfNeeded(['member']);
   await runMembersOnUsersNode();
-  const args = ['--minutes', String(minutes), '--seed', String(seed)];
+  for (let seed = seeds.first; seed <= seeds.last; seed++) {
+    const status = await runSeed(seed);
+    if (status !== 0) return status;
+  }
+  return 0;
+}
+
+async function runSeed(seed: number): Promise<number> {
+  const args = ['--seeds', String(seed), '--minutes', String(minutes)];
   if (values.kind !== undefined) args.push('--kind', values.kind);
   if (values.hostile) args.push('--hostile');
-  console.log(`To repeat this run: npm run torture -- ${args.join(' ')}`);
+  console.log(`To repeat this run: npm run fuzz -- torture ${args.join(' ')}`);
   return await runIsolated([process.execPath, fileURLToPath(import.meta.url), '--inside', ...args]);
 }
 
-async function inside(): Promise<void> {
+async function inside(seed: number): Promise<void> {
   const lan = await Lan.open();
   const laptops: Laptop[] = [];
   try {
@@ -108,7 +106,7 @@ function printOutputs(laptops: readonly Laptop[]): void {
   for (const { name, member } of laptops) console.error(`The last output of ${name}:\n${member.output.slice(-2_000)}`);
 }
 
-async function insideHostile(): Promise<void> {
+async function insideHostile(seed: number): Promise<void> {
   const options = { seed, totalMs: minutes * 60_000, roundMs: hostileRoundMs, leaderlessMs: 8_000 };
   const figures = await attackHonestMembers(options, console.log);
   console.log(JSON.stringify(figures, null, 2));

@@ -13,7 +13,7 @@ test('random faults lose no acknowledged line, and writes resume quickly while a
   const observers = [await lan.add('Finn', undefined, settings)];
   await joinAsObservers(laptops[0]!, ...observers);
   const seed = oneSeed();
-  const repeat = `npm run torture -- --minutes 0.25 --seed ${seed} --kind anything`;
+  const repeat = `npm run fuzz -- torture --minutes 0.25 --seeds ${seed} --kind anything`;
   const options = { seed, totalMs: 15_000, roundMs: 15_000, kinds: ['anything'], observers } as const;
   const figures = await torture(lan, laptops, options, () => undefined);
   console.log(`${repeat}: ${JSON.stringify(figures)}`);

@@ -1,34 +1,23 @@
-/**
- * Plays random stories with the pure merge, and shrinks each failure.
- *
- *     npm run merges -- 1 200000     a range of seeds, with a table of the shapes
- *     npm run merges -- 17           one seed, with its trace
- *
- * With `--own-sections`, each person edits only their own section, so the result must be exact.
- */
-import { parseArgs } from 'node:util';
+/** Plays random stories with the pure merge, and shrinks each failure. */
+import { readCommandLine } from '../../fuzz/command-line.ts';
 import { reportSections } from '../../notes/support/sections.ts';
 import { playOwnSections } from './own-sections.ts';
 import { play, retell } from './play.ts';
 import { maxMendedShare, storyOf, type Shape } from './story.ts';
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { 'own-sections': { type: 'boolean', default: false } },
+const { seeds, values } = readCommandLine('1..30000', {
+  'own-sections': { type: 'boolean', help: 'each person edits only their own section, so the result must be exact' },
 });
-const [first = NaN, last = first] = positionals.map(Number);
-if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last) || last < first)
-  throw new Error('Usage: npm run merges -- [--own-sections] FIRST_SEED [LAST_SEED]');
 
-if (values['own-sections']) await reportSections(first, last, playOwnSections);
+if (values['own-sections']) await reportSections(seeds, playOwnSections);
 else reportStories();
 
 function reportStories(): void {
   const totals = new Map<Shape, { cases: number; failed: number; repeated: number; mended: number }>();
-  for (let seed = first; seed <= last; seed++) {
+  for (let seed = seeds.first; seed <= seeds.last; seed++) {
     const story = storyOf(seed);
     const { faults, hasUnmarkedRepetition, isMended, trace } = play(story);
-    if (first === last) console.log(trace.join('\n'));
+    if (seeds.isReplay) console.log(trace.join('\n'));
     if (faults.length > 0) console.log(`\nSeed ${seed} fails: ${retell(story, (ending) => ending.faults.length > 0)}`);
     const total = totals.get(story.shape) ?? { cases: 0, failed: 0, repeated: 0, mended: 0 };
     total.cases += 1;
@@ -50,7 +39,7 @@ function reportStories(): void {
   });
   console.table(rows);
   const mended = [...totals.values()].reduce((sum, total) => sum + total.mended, 0);
-  const hidesBrokenRule = mended > Math.ceil(maxMendedShare * (last - first + 1));
+  const hidesBrokenRule = mended > Math.ceil(maxMendedShare * seeds.count);
   if (hidesBrokenRule) console.log('The gate steps in too often. A rule of the merge may be broken.');
   if (hidesBrokenRule || rows.some(({ failed }) => failed > 0)) process.exitCode = 1;
 }

@@ -18,7 +18,7 @@ it('random stories never lose or invent words, whoever merges, and rarely need t
   const sample = seeds(sampleSize(2_400));
   for (const seed of sample) {
     const ending = play(storyOf(seed));
-    if (fails(ending)) expect.fail(`npm run merges -- ${seed}\n${retell(storyOf(seed), fails)}`);
+    if (fails(ending)) expect.fail(`npm run fuzz -- merges --seeds ${seed}\n${retell(storyOf(seed), fails)}`);
     if (ending.isMended) mended.push(seed);
   }
   // The typical rate is about one in 800.
@@ -29,7 +29,7 @@ it('random stories never lose or invent words, whoever merges, and rarely need t
 
 it('a section that only one person edits ends exactly as they left it', () => {
   for (const seed of seeds(sampleSize(900)))
-    expect(playOwnSections(seed).problems, `npm run merges -- --own-sections ${seed}`).toEqual([]);
+    expect(playOwnSections(seed).problems, `npm run fuzz -- merges --own-sections --seeds ${seed}`).toEqual([]);
 });
 
 it.each<[string, (text: string) => string | null]>([

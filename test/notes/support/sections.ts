@@ -1,4 +1,5 @@
 /** A note in which each person has a section of their own, and the runner for random tests on such notes. */
+import type { SeedRange } from '../../fuzz/command-line.ts';
 
 export function noteOfSections(sections: ReadonlyMap<string, string>): string {
   return Array.from(sections, ([name, text]) => `# ${name}\n${text}\nEnd of ${name}`).join('\n\n');
@@ -17,17 +18,16 @@ export interface SectionsResult {
 
 /** Prints each failing seed, and the trace of a single one. */
 export async function reportSections(
-  first: number,
-  last: number,
+  { first, last, count, isReplay }: SeedRange,
   play: (seed: number) => SectionsResult | Promise<SectionsResult>,
 ): Promise<void> {
   let failed = 0;
   for (let seed = first; seed <= last; seed++) {
     const { problems, trace } = await play(seed);
-    if (first === last) console.log(trace.join('\n'));
+    if (isReplay) console.log(trace.join('\n'));
     if (problems.length > 0) console.log(`Seed ${seed} fails: ${problems.join('; ')}`);
     failed += Number(problems.length > 0);
   }
-  console.log(`${failed} of ${last - first + 1} seeds failed.`);
+  console.log(`${failed} of ${count} seeds failed.`);
   if (failed > 0) process.exitCode = 1;
 }

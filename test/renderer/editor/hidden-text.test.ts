@@ -1,4 +1,4 @@
-/** Edits random notes without a window. `test/desktop/editor/hidden-text.test.ts` runs a sample in one. RAFTPAD_NOTES is the number of notes. */
+/** Edits random notes without a window. `test/desktop/editor/hidden-text.test.ts` runs a sample in one. RAFTPAD_RUNS is the number of notes. */
 import { isolateHistory } from '@codemirror/commands';
 import { foldedRanges } from '@codemirror/language';
 import { Transaction } from '@codemirror/state';
@@ -68,7 +68,7 @@ class HeadlessTestEditor implements EditorUnderTest {
 
 it('hidden text never changes unintentionally, IME input matches typing, and undo restores the text', async () => {
   const first = fixedSeed(1);
-  for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 80); seed += 1)
+  for (let seed = first; seed < first + Number(process.env['RAFTPAD_RUNS'] ?? 80); seed += 1)
     expect.soft(await editAtRandom(new HeadlessTestEditor(), seed, 15)).toBe(null);
 });
 

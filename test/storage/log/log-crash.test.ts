@@ -178,7 +178,7 @@ describe('a log after a crash at any disk operation', () => {
   it.each(['power-cut', 'killed'] as const)(
     'has every acknowledged write and no corruption (%s)',
     async (end) => {
-      const seeds = Number(process.env['RAFTPAD_SEEDS'] ?? (end === 'power-cut' ? 4 : 1));
+      const seeds = Number(process.env['RAFTPAD_RUNS'] ?? (end === 'power-cut' ? 4 : 1));
       let operations = 0;
       for (let at = 0; ; at += 1) {
         let someDied = false;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { messageOf } from '../../../src/member/errors.ts';
 import { maxRepeatedShare, runDay } from './support/office-day.ts';
 
-/** Fixed seeds, because the rate of duplicated words is noisy over so few days. Use main.ts for other seeds. */
+/** Fixed seeds, because the rate of duplicated words is noisy over so few days. The `drafts` fuzz target runs others. */
 const usualSeeds = Array.from({ length: 300 }, (_, i) => i + 1);
 /** With the extra seed, a merge sees lines in two different orders while a keystroke is in flight to the log. */
 const seeds = [...usualSeeds, 1_309];
@@ -12,7 +12,7 @@ it('laptops under shifting partitions lose no words, converge, and go idle', () 
     try {
       return runDay(seed);
     } catch (error) {
-      throw new Error(`node test/sync/laptop/main.ts ${seed}: ${messageOf(error)}`, { cause: error });
+      throw new Error(`npm run fuzz -- drafts --seeds ${seed}: ${messageOf(error)}`, { cause: error });
     }
   });
   const rough = days.filter(({ kind }) => kind === 'rough');

@@ -1,37 +1,32 @@
 /**
- * Plays a class on slow laptops or a crowded radio, and prints a line for each run. The seed also chooses language, layout and live view.
- *
- *     npm run classroom -- [--laptops 3] [--loads overloads|cuts|NAME,NAME] [--first 1] [--seeds 3] [--seconds 16] [--text]
+ * Simulates a class on slow laptops or congested Wi-Fi, and prints a line for each run. The seed also determines the
+ * language, the layout and whether the live view is open.
  */
-import { parseArgs } from 'node:util';
+import { parseChoice, parseCount, readCommandLine } from '../../fuzz/command-line.ts';
 import { cuts, loads, overloads } from './loads.ts';
 import { playClass, type ClassRun } from './play-class.ts';
 
-const { values } = parseArgs({
-  options: {
-    laptops: { type: 'string', default: '3' },
-    loads: { type: 'string', default: 'overloads' },
-    first: { type: 'string', default: '1' },
-    seeds: { type: 'string', default: '3' },
-    seconds: { type: 'string', default: '16' },
-    text: { type: 'boolean', default: false },
-  },
+const { seeds, values } = readCommandLine('1..3', {
+  laptops: { type: 'string', default: '3', help: 'the size of the class' },
+  loads: { type: 'string', default: 'overloads', help: 'overloads, cuts, or a comma-separated list of loads' },
+  seconds: { type: 'string', default: '16', help: 'how long each load lasts' },
+  text: { type: 'boolean', help: 'print any text that is not exact' },
 });
 const groups: Partial<Record<string, string[]>> = { overloads: Object.keys(overloads), cuts: Object.keys(cuts) };
-const chosen = (groups[values.loads] ?? values.loads.split(',')) as ClassRun['load'][];
-if (!chosen.every((load) => load in loads)) throw new Error(`The loads are: ${Object.keys(loads).join(', ')}`);
+const loadNames = Object.keys(loads) as ClassRun['load'][];
+const chosen = (groups[values.loads] ?? values.loads.split(',')).map((name) => parseChoice('loads', name, loadNames));
 const longestRecoveryMs = 5_000;
 
 for (const load of chosen)
-  for (let seed = Number(values.first); seed < Number(values.first) + Number(values.seeds); seed++) {
+  for (let seed = seeds.first; seed <= seeds.last; seed++) {
     const run: ClassRun = {
-      laptops: Number(values.laptops),
+      laptops: parseCount('laptops', values.laptops),
       load,
       seed,
       language: seed % 3 === 0 ? 'Chinese' : 'English',
       layout: seed % 4 === 2 ? 'lines' : 'paragraph',
       isWatched: load in overloads && seed % 3 === 1,
-      loadMs: 1_000 * Number(values.seconds),
+      loadMs: 1_000 * parseCount('seconds', values.seconds),
     };
     const { text, wanted, isMarked, ...figures } = await playClass(run);
     const isExact = text === wanted;

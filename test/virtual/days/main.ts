@@ -1,33 +1,22 @@
-/**
- * Plays random days through whole members.
- *
- *     npm run days -- 1 5000     a range of seeds
- *     npm run days -- 17         one seed, with its trace
- *
- * With `--own-sections`, each person edits only their own section, so the result must be exact.
- */
-import { parseArgs } from 'node:util';
+/** Plays random days of editing on complete members, in virtual time. */
+import { readCommandLine } from '../../fuzz/command-line.ts';
 import { reportSections } from '../../notes/support/sections.ts';
 import { maxRepeatedShare } from './ledger.ts';
 import { playSectionsDay } from './own-sections/play-day.ts';
 import { playRandomStory } from './random-story.ts';
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { 'own-sections': { type: 'boolean', default: false } },
+const { seeds, values } = readCommandLine('1..250', {
+  'own-sections': { type: 'boolean', help: 'each person edits only their own section, so the result must be exact' },
 });
-const [first = NaN, last = first] = positionals.map(Number);
-if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last) || last < first)
-  throw new Error('Usage: node test/virtual/days/main.ts [--own-sections] FIRST_SEED [LAST_SEED]');
 
-if (values['own-sections']) await reportSections(first, last, playSectionsDay);
+if (values['own-sections']) await reportSections(seeds, playSectionsDay);
 else await reportDays();
 
 async function reportDays(): Promise<void> {
   const totals = { failed: 0, words: 0, repeated: 0, unmarked: 0, mended: 0 };
-  for (let seed = first; seed <= last; seed++) {
+  for (let seed = seeds.first; seed <= seeds.last; seed++) {
     const { description, problems, words, repeated, unmarked, isMended, trace } = await playRandomStory(seed);
-    if (first === last) console.log(trace.join('\n'));
+    if (seeds.isReplay) console.log(trace.join('\n'));
     if (problems.length > 0) console.log(`seed ${seed} (${description}) fails: ${problems.slice(0, 4).join('; ')}`);
     const how = unmarked.length > 0 ? 'without a mark' : 'with a mark';
     if (repeated.length > 0)
@@ -44,7 +33,7 @@ async function reportDays(): Promise<void> {
     `${count} of ${totals.words} words (${((100 * count) / totals.words).toFixed(3)} %)`;
   const { user, system } = process.cpuUsage();
   console.log(
-    `${totals.failed} of ${last - first + 1} seeds failed, in ${((user + system) / 1e6).toFixed(0)} s of processor time.`,
+    `${totals.failed} of ${seeds.count} seeds failed, in ${((user + system) / 1e6).toFixed(0)} s of CPU time.`,
   );
   console.log(`${shareOf(totals.repeated - totals.unmarked)} are repeated, and a doubt or two versions point to them.`);
   console.log(`${shareOf(totals.unmarked)} are repeated without any mark.`);

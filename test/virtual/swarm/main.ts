@@ -1,15 +1,7 @@
-/**
- * The swarm test: each seed mixes a random subset of all features with a random subset of all faults.
- *
- *     npm run swarm -- 1 500                    a range of seeds
- *     npm run swarm -- 1 500 --with recovery    always enables these features or faults; --without disables them
- *     npm run swarm -- 1 500 --bail             stops at the first failure
- *     npm run swarm -- 17                       one seed, with its trace
- *     npm run swarm -- 17 --shrink              a few of its steps that still fail in the same way
- *     npm run swarm -- 17 --steps 1,8,91        only these steps
- */
+/** The swarm test: each seed mixes a random subset of all features with a random subset of all faults. */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
+import { ScriptError } from '../../../build/project.ts';
+import { parseChoice, parseCount, readCommandLine } from '../../fuzz/command-line.ts';
 import { maxRepeatedShare } from '../days/ledger.ts';
 import { faults } from './actions/faults.ts';
 import { features, type Fault, type Feature } from './actions/features.ts';
@@ -22,27 +14,24 @@ const traceFolder = 'test-results/swarm';
 /** A smaller sample says little about a rate of 0.1%. */
 const wordsForRate = 20_000;
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    with: { type: 'string' },
-    without: { type: 'string' },
-    steps: { type: 'string' },
-    shrink: { type: 'boolean', default: false },
-    bail: { type: 'boolean', default: false },
-  },
+const { seeds, values } = readCommandLine('1..60', {
+  with: { type: 'string', help: 'always enable these comma-separated features or faults' },
+  without: { type: 'string', help: 'never enable these features or faults' },
+  steps: { type: 'string', help: 'replay only these steps, such as 1,8,91' },
+  shrink: { type: 'boolean', help: 'reduce a replay to a few steps that still fail in the same way' },
+  bail: { type: 'boolean', help: 'stop at the first failure' },
 });
-const [first = NaN, last = first] = positionals.map(Number);
-if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last) || last < first)
-  throw new Error('Usage: npm run swarm -- FIRST_SEED [LAST_SEED] [--with NAMES] [--without NAMES] [--shrink]');
-const mix = { with: namesIn(values.with), without: namesIn(values.without) };
+if (!seeds.isReplay && (values.shrink || values.steps !== undefined))
+  throw new ScriptError('--shrink and --steps need a single seed, such as --seeds 17.');
+const chosenSteps = values.steps?.split(',').map((id) => parseCount('steps', id, 0));
+const mix = { with: namesIn('with'), without: namesIn('without') };
 
-const hasPassed = positionals.length === 1 ? await replay() : await sweep();
+const hasPassed = seeds.isReplay ? await replay() : await sweep();
 process.exitCode = hasPassed ? 0 : 1;
 
 async function replay(): Promise<boolean> {
-  const { settings, steps: all } = planOf(first, mix);
-  let steps: Plan['steps'] = all.filter(({ id }) => values.steps?.split(',').includes(String(id)) ?? true);
+  const { settings, steps: all } = planOf(seeds.first, mix);
+  let steps: Plan['steps'] = all.filter(({ id }) => chosenSteps?.includes(id) ?? true);
   let result = await play({ settings, steps });
   const [problem] = result.problems;
   if (values.shrink && problem !== undefined) {
@@ -61,7 +50,7 @@ async function replay(): Promise<boolean> {
 async function sweep(): Promise<boolean> {
   const totals = { seeds: 0, failed: 0, words: 0, repeated: 0, recovered: 0, recoveredTwice: 0 };
   const unreached = new Set(Object.entries(coverage).flatMap(([method, by]) => (typeof by === 'string' ? method : [])));
-  for (let seed = first; seed <= last && !(values.bail && totals.failed > 0); seed++) {
+  for (let seed = seeds.first; seed <= seeds.last && !(values.bail && totals.failed > 0); seed++) {
     const plan = planOf(seed, mix);
     const result = await play(plan);
     if (result.problems.length > 0) reportFailure(plan, result);
@@ -95,11 +84,7 @@ function storyOf({ settings }: Plan, { trace, problems }: RunResult): string {
   return [JSON.stringify(settings), ...trace, ...problems.map(({ kind, detail }) => `${kind}: ${detail}`)].join('\n');
 }
 
-function namesIn(list: string | undefined): (Feature | Fault)[] {
-  const known = Object.keys({ ...features, ...faults });
-  const names = list?.split(',') ?? [];
-  const unknown = names.find((name) => !known.includes(name));
-  if (unknown !== undefined)
-    throw new Error(`“${unknown}” is neither a feature nor a fault. Choose from: ${known.join(', ')}.`);
-  return names as (Feature | Fault)[];
+function namesIn(option: 'with' | 'without'): (Feature | Fault)[] {
+  const known = Object.keys({ ...features, ...faults }) as (Feature | Fault)[];
+  return values[option]?.split(',').map((name) => parseChoice(option, name, known)) ?? [];
 }

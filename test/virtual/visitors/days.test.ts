@@ -7,6 +7,6 @@ const daySeeds = Array.from({ length: sampleSize(10) }, (_, i) => fixedSeed(1) +
 
 it.each(daySeeds)('a visitor is never sent a word that was not meant for the link (seed %i)', async (seed) => {
   const { problems, words } = await playSharingDay(seed);
-  expect(problems, `node test/virtual/visitors/main.ts ${seed}`).toEqual([]);
+  expect(problems, `npm run fuzz -- visitors --seeds ${seed}`).toEqual([]);
   expect(Math.min(words.secret, words.sent)).toBeGreaterThan(0);
 });

@@ -22,7 +22,7 @@ export async function huntInMember(
     const isCaught = (await failureOf(args, name)) !== null && (await failureOf(args)) === null;
     return isCaught ? { seed: first, invariant: foundBy.test } : undefined;
   }
-  const seeds = (from: number, to: number) => [...swarm, String(from), String(to), '--with', foundBy.swarmWith.join()];
+  const seeds = (from: number, to: number) => [...swarm, `--seeds=${from}..${to}`, '--with', foundBy.swarmWith.join()];
   for (let seed = first; seed <= last; seed++) {
     const output = await failureOf(seeds(seed, last), name);
     if (output === null) break;
