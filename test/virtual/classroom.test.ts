@@ -13,7 +13,7 @@ const overloads: Overload[] = [
   ...thoroughOnly<Overload>({ load: 'onedisk', layout: 'lines' }, { load: 'leader' }, { load: 'disk', laptops: 10 }),
 ];
 
-it.each(overloads)('an overloaded class ends up with exactly what was typed: %o', async (run) => {
+it.each(overloads)('under overload, the note ends up with exactly what was typed: %o', async (run) => {
   const seed = oneSeed();
   const { text, wanted } = await playClass({ ...usual, seed, ...run });
   expect(text, `seed ${seed}`).toBe(wanted);

@@ -42,7 +42,7 @@ async function report(passage: string, access: VisitAccess = 'suggest') {
 it.each([
   ['online', 'ABC'],
   ['offline', 'BC'],
-])('an answer that is resolved %s survives a restart and reaches the person who asked', async (_case, room) => {
+])('a reply in a thread resolved %s survives a restart, and reaches the person who asked', async (_case, room) => {
   const { office, ana, bo, chen, call, replace, closedFor, restart } = await report(onChairs(question));
   office.arrange(room);
   await replace(ana, question, question + answer);
@@ -69,7 +69,7 @@ it('a thread that is deleted with its text stays readable until its note is perm
   for (const { disk } of office.laptops) expect(await foldersWith('How many', disk)).toEqual([]);
 });
 
-it('a reopened thread leaves the list, and comments that their authors then delete do not return to it', async () => {
+it('a reopened thread is no longer listed as closed, even if its authors then delete their comments', async () => {
   const { ana, bo, replace, closedFor } = await report(onChairs(question, answer));
   await replace(ana, onChairs(question, answer), 'chairs');
   await replace(bo, 'chairs', onChairs(question, answer));
@@ -82,7 +82,7 @@ it('a reopened thread leaves the list, and comments that their authors then dele
   expect(await closedFor(ana)).toEqual([]);
 });
 
-describe('only a decision is recorded as one', () => {
+describe('only explicit decisions are recorded as decisions', () => {
   const suggestion = onChairs(comment('Bo', '"chairs" → "seats"'));
 
   it('undoing an import leaves no record, even after an undone rejection', async () => {
@@ -117,7 +117,7 @@ describe('only a decision is recorded as one', () => {
   });
 });
 
-it('the history does not call a deleted comment resolved', async () => {
+it('the history does not describe a deleted comment as resolved', async () => {
   const { bo, note, call, replace } = await report(onChairs(question));
   await replace(bo, 'soon', 'now');
   await replace(bo, onChairs(question), 'chairs', { retracts: true });
@@ -168,7 +168,7 @@ it.each([
   ['accepted', '**red** chairs', '**red** chairs', '[seats](https://example.org)'],
   ['accepted', 'these:\n\n- chairs\n- desks', 'chairs', ''],
   ['accepted', 'these:\n\n| a | b |\n| - | - |\n| chairs | desks |\n\n', 'chairs | desks', '椅子'],
-] as const)('the list and the history name a suggestion as %s in %j', async (outcome, text, words, insert) => {
+] as const)('the closed threads and the history both show a suggestion as %s in %j', async (outcome, text, words, insert) => {
   const { time, ana, bo, note, call, replace, closedFor } = await report(text);
   // A rejection alone does not start a version.
   await replace(bo, 'soon', 'now');
@@ -183,7 +183,7 @@ it.each([
   expect(versions[0]!.what).toMatchObject({ closed: [{ outcome, author: 'Bo', count: 1 }] });
 });
 
-it('the inbox limit counts a review as one line only on request', async () => {
+it('a review counts as one entry towards the inbox limit only if groupsReviews is set', async () => {
   const { bo, call } = await report(onChairs(question, answer, comment('Chen', 'Thirty.')));
   const count = async (groupsReviews: boolean) =>
     (await call(bo, 'inbox.list', { limit: 1, groupsReviews })).mentions.lines.length;
@@ -206,7 +206,7 @@ describe("a visitor who takes someone else's name", () => {
     return { ...scene, tom };
   }
 
-  it('cannot delete, edit or copy her comment, while she still can after a rename and a restart', async () => {
+  it("cannot delete, edit or copy that person's comment, though its author still can after a rename and a restart", async () => {
     const { mia, tom, replace } = await withNamesake('suggest');
     const edited = comment('Mia (visitor)', 'Fine.');
     for (const insert of ['chairs', onChairs(edited), onChairs(byMia, byMia)])
@@ -214,7 +214,7 @@ describe("a visitor who takes someone else's name", () => {
     expect([await replace(mia, byMia, edited), await replace(mia, onChairs(edited), 'chairs')]).toEqual([null, null]);
   });
 
-  it('can neither erase her comment nor read her closed thread, even with write access', async () => {
+  it("can neither erase that person's comment nor read their closed thread, even with write access", async () => {
     const { mia, tom, replace, closedFor } = await withNamesake('write');
     await replace(tom, onChairs(byMia), 'chairs', { retracts: true });
     await replace(tom, 'chairs', onChairs(byMia), { intent: 'undo' });

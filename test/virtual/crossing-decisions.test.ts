@@ -9,10 +9,10 @@ const comment = (name: string, text: string): string =>
 
 describe.each([
   ['with a leader', 3, 'ABC'],
-  ['among neighbours', 7, 'ABC'],
+  ['with a sequencer', 7, 'ABC'],
   ['offline', 3, ''],
 ])('%s', (_where, laptops, room) => {
-  it('a reply to a line that someone is deleting leaves the next line intact, whoever comes first', async () => {
+  it('a reply to a line that someone is deleting leaves the next line intact, in either order', async () => {
     const group = await SplitGroup.open({ laptops });
     const { office } = group;
     const line = `We need {==chairs==}${comment('Bo', 'How many?')} soon.\n`;

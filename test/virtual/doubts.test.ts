@@ -46,7 +46,7 @@ describe('a merge warning', () => {
     for (const laptop of office.laptops) expect(doubtedOn(laptop)).toEqual([guess]);
   });
 
-  it('names the colleague who has only deleted lines in the log', async () => {
+  it('names a colleague whose only committed change was to delete lines', async () => {
     await begin({ laptops: 3 }, '# Food\n- rice\n# Gear\n- tent\n');
     await stay('AC');
     await replace(bo, '- tent', '- tent\n- stove');
@@ -62,7 +62,7 @@ describe('a merge warning', () => {
     expect(await textOn(chen)).toBe('# Food\n- rice\n');
   });
 
-  it('covers a deleted block, which one choice removes', async () => {
+  it('covers a whole deleted block, so that a single choice removes it', async () => {
     await begin({ laptops: 3 }, '# Food\n- rice\n# Gear\n- tent\n- rope\n- mat\n');
     await stay('AC');
     for (const item of ['tent', 'mat']) await replace(bo, item, `${item} for Eva`);

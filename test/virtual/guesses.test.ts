@@ -98,7 +98,7 @@ it('two appended expenses are both kept, but one that both sides restore appears
 });
 
 it.each(['ABE', 'CDE', 'AB'])(
-  'one partition does not undo what another has resolved, if %s meet first',
+  'one partition does not undo a conflict that another has resolved, if laptops %s reconnect first',
   async (room) => {
     const [ana, bo] = await open(5);
     const note = await office.createNote('The tent is red. The boat is green.\nTime\nWe meet at nine.\nEnd\n');
@@ -122,7 +122,7 @@ it.each(['ABE', 'CDE', 'AB'])(
   },
 );
 
-it('a comment that ends up in code stays marked, and a property with two values becomes a conflict', async () => {
+it('a comment that ends up inside code is flagged, and a property with two values becomes a conflict', async () => {
   const [ana, bo] = await open();
   const note = await office.createNote('---\nowner: Ana\n---\nRun this:\nmake clean\nDone.\n');
   await stay('AC');

@@ -144,7 +144,7 @@ describe('the inbox', () => {
     ]);
   });
 
-  it('counts the mention in a draft once', async () => {
+  it('counts a mention that was written offline only once', async () => {
     const { office, time, bo, inbox, write, count } = await minutes();
     office.arrange('A', 'B', 'C');
     await time.pass(10_000);
@@ -157,7 +157,7 @@ describe('the inbox', () => {
 });
 
 describe('a comment without a mention', () => {
-  it.each(['ABC', 'AC', 'AB'])("goes to the passage's author (connected: %s)", async (room) => {
+  it.each(['ABC', 'AC', 'AB'])("appears in the inbox of the passage's author (connected: %s)", async (room) => {
     const { office, time, ana, bo, chen, note, call, write, count } = await minutes('We meet at nine. Bring tea.');
     await write(chen, ' Lock up.');
     office.arrange(room);
@@ -178,7 +178,7 @@ describe('a comment without a mention', () => {
   });
 });
 
-describe('a task that reaches another note', () => {
+describe('a task that appears in another note', () => {
   const task = '- [ ] @Ana books the room';
 
   it.each([
@@ -186,7 +186,7 @@ describe('a task that reaches another note', () => {
     { way: 'cut and pasted', steps: ['cut', 'paste'], text: `Friday\n\n${task}`, news: 0, listed: 1 },
     { way: 'pasted and then deleted', steps: ['paste', 'cut'], text: `Friday\n\n${task}`, news: 0, listed: 1 },
     { way: 'given again', steps: ['paste'], text: `Friday\n\n${task}`, news: 1, listed: 2 },
-  ])('counts $news if it is $way', async ({ steps, text, news, listed }) => {
+  ])('adds $news to the unread count if it is $way', async ({ steps, text, news, listed }) => {
     const { time, ana, bo, call, inbox, write, count } = await minutes();
     await write(bo, task);
     await call(ana, 'inbox.see', {});
@@ -199,7 +199,7 @@ describe('a task that reaches another note', () => {
   });
 });
 
-it('after people change names, all laptops agree on who a task is for, and nothing becomes new or open again', async () => {
+it('after people are renamed, all laptops agree on who a task is for, and no inbox item is reopened or marked new', async () => {
   const { time, ana, bo, chen, call, inbox, write, count, finishFirst } = await minutes();
   await call(ana, 'setName', { name: 'Ána Berg' });
   await write(bo, '- [ ] @Ana Berg books\n- [ ] @ANA orders\n\nAsk @Ana');

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { clusterOf, phaseOf, SplitGroup } from './rejoin/split-group.ts';
 import type { Laptop } from './support/laptop.ts';
 
-describe('a laptop that walks off before its notes arrive', () => {
+describe('a joining laptop that disconnects before its notes arrive', () => {
   async function halfJoined() {
     const group = await SplitGroup.open({ laptops: 2 });
     const { office } = group;
@@ -45,7 +45,7 @@ describe('a laptop that walks off before its notes arrive', () => {
   });
 });
 
-it('during a recovery, every write is kept or refused as busy, and new windows follow their notes', async () => {
+it('during a recovery, every write is either kept or refused as busy, and newly opened windows stay in sync', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const { office } = group;
   const [, bo] = group.laptops;
@@ -150,7 +150,7 @@ it.each(Object.entries(transitions))(
   180_000,
 );
 
-it('a rejoin that loses the majority while it merges carries on when the others are back', async () => {
+it('a rejoin that loses its majority while merging resumes when the others are back', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const note = await group.office.createNote('Plan');
   const { ana, bo } = await returningTraveller(group, note);

@@ -158,7 +158,7 @@ describe('an open invite', () => {
 describe('a laptop whose disk fails', () => {
   const unchanged = { code: 'storage-failed', message: expect.stringContaining('Nothing was changed') };
 
-  it('stays in its group instead of leaving it halfway', async () => {
+  it('stays in its group rather than half leaving it', async () => {
     const [ana, bo] = await groupAndStranger();
     bo.disk.spaceBytes = 1_000;
     await expect(office.time.finish(bo.call('leave', {}))).rejects.toMatchObject(unchanged);

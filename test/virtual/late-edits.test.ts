@@ -104,7 +104,7 @@ async function fiveLaptops(base: string) {
   };
 }
 
-describe('a stall between a laptop and its sequencer', () => {
+describe('an edit delayed between a laptop and its sequencer', () => {
   async function stall(
     base: string,
     [ofSequencer, ofChild]: readonly [Action, Action],
@@ -131,15 +131,15 @@ describe('a stall between a laptop and its sequencer', () => {
   }
 
   it.each([
-    ['the laptop ticks', [replaceTask, tick], 0, 1_800],
-    ['the sequencer ticks', [tick, replaceTask], 0, 1_800],
-    ['the laptop ticks at the last moment', [replaceTask, tick], 1_800, 0],
+    ['the laptop ticks a task that the sequencer replaced', [replaceTask, tick], 0, 1_800],
+    ['the sequencer ticks a task that the laptop replaced', [tick, replaceTask], 0, 1_800],
+    ['the laptop ticks a replaced task at the last moment', [replaceTask, tick], 1_800, 0],
     ['the sequencer refuses the tick as too old', [replaceTask, tick], 2_000, 900],
   ] as const)('gets a warning if %s', async (_name, actions, pauseMs, restMs) => {
     expect((await stall(tasks, actions, pauseMs, restMs)).warnings).toEqual(tickWarning);
   });
 
-  it('gets a warning if each deletes a different copy of a repeated line', async () => {
+  it('gets a warning if each side deletes a different copy of a repeated line', async () => {
     const actions = [
       { after: 'Boots.\n', remove: 'Go.\n' },
       { after: 'Go.\n', remove: 'Go.\n' },
@@ -148,11 +148,11 @@ describe('a stall between a laptop and its sequencer', () => {
     expect(warnings).toEqual([['Go.\nRest.', 'Go.\nRest.']]);
   });
 
-  it('gets no warning if it is brief', async () => {
+  it('gets no warning if the delay is brief', async () => {
     expect((await stall(tasks, [replaceTask, tick], 0, 0)).warnings).toEqual([]);
   });
 
-  it('gets no warning for separate sentences', async () => {
+  it('gets no warning if the other side edited a different sentence', async () => {
     const actions = [
       { after: 'leave', type: ' early' },
       { after: 'Bring', type: ' green' },

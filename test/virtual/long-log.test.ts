@@ -25,7 +25,7 @@ async function commitEntries(count: number): Promise<void> {
     await office.time.finish(Promise.all(Array.from({ length: Math.min(left, 250) }, write)));
 }
 
-it('a laptop that receives many appends at once applies them over several turns', async () => {
+it('a laptop that receives many entries at once applies them over several event loop turns', async () => {
   chen.cutPower();
   await commitEntries(3_000);
   await office.time.finish(chen.start());

@@ -154,7 +154,7 @@ it('membership calls are refused on a guest', async () => {
   await expect(done(lecturer.call('handOver', { to: guest.member.self }))).rejects.toThrow('has no vote');
 });
 
-it('the lecturer also refuses them from a guest that skips its own checks', async () => {
+it('the leader also refuses membership changes from a guest that skips its own checks', async () => {
   const { lecturer, guests, invite } = await lecture(2);
   const { self, consensus } = partsOf(guests[0]!);
   const other = guests[1]!.member.self;
@@ -226,7 +226,7 @@ it('nobody follows a guest that claims to be leader, or trusts the laptops it na
   expect(partsOf(neighbour).trusted.membershipOf(stranger)).toEqual({ type: 'stranger' });
 });
 
-it('a lecturer with an older copy of her disk continues in a new epoch, and no guest gets her entries', async () => {
+it('a lecturer restored from an old disk image continues in a new epoch, and no guest receives her entries', async () => {
   const { lecturer, guests, note } = await lecture(1);
   const [guest] = guests as [Laptop];
   await write(lecturer, note, 'In the copy');
@@ -312,7 +312,7 @@ describe('a guest that deletes a note', () => {
   });
 });
 
-it('a guest whose disk is too full for a group of its own stays in the lecture', async () => {
+it('a guest whose disk is too full to start its own group stays in the current one', async () => {
   const { lecturer, guests } = await lecture(1);
   const [guest] = guests as [Laptop];
   guest.disk.spaceBytes = 1_000;

@@ -16,9 +16,9 @@ const notes: [base: string, merged: string][] = [
 ];
 
 it.each([
-  ['one is away', ['AC'], false],
-  ['one is away and restarts', ['AC'], true],
-  ['both are alone', [], false],
+  ['one is offline', ['AC'], false],
+  ['one is offline and restarts', ['AC'], true],
+  ['both are offline', [], false],
   ['both act at the same moment', ['ABC'], false],
 ])('two people who merge two tags into each other keep one of them, if %s', async (_name, rooms, restarts) => {
   office = await Office.open({ laptops: 3 });

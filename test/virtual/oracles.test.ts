@@ -28,16 +28,16 @@ describe('the story judge', () => {
   });
 
   it.each([
-    ['two versions', ending(both), 'marked'],
-    ['two versions from the gate', { ...ending(both), isMended: true }, 'wrong'],
-    ['two versions in the other order', ending(`Meet at eight\n${heading}\n> Meet at ten\n\n`), 'marked'],
-    ['two versions without a notice', ending(both, false), 'wrong'],
+    ['a conflict', ending(both), 'marked'],
+    ['a conflict created by the gate', { ...ending(both), isMended: true }, 'wrong'],
+    ['a conflict with its versions swapped', ending(`Meet at eight\n${heading}\n> Meet at ten\n\n`), 'marked'],
+    ['a conflict without a notice', ending(both, false), 'wrong'],
     ['a lost change', ending('Meet at ten\n'), 'wrong'],
-    ['a version for a key', ending(`${both}${heading}\n> Meet at eigh\n\n`), 'wrong'],
+    ['an extra version with a half-typed word', ending(`${both}${heading}\n> Meet at eigh\n\n`), 'wrong'],
     ['a repeated version', ending(`${both}${heading}\n> Meet at eight\n\n`), 'wrong'],
-    ['other lines than in the calm return', ending(twoLines, true, ['Meet at ten']), 'other text'],
-    ['a false text with only a notice', ending(twoLines), 'wrong'],
-  ])('judges %s', (_, result, verdict) => {
+    ['lines that differ from the calm order', ending(twoLines, true, ['Meet at ten']), 'other text'],
+    ['incorrect text with only a notice', ending(twoLines), 'wrong'],
+  ])('gives the right verdict for %s', (_, result, verdict) => {
     expect(judge(story, calmOrder, result, ending(both)).type).toBe(verdict);
   });
 
@@ -50,12 +50,12 @@ describe('the story judge', () => {
 
 describe('the word ledger', () => {
   it.each([
-    ['accepts all words', 'Bakul Demot', [], []],
-    ['accepts two versions', `Bakul Dem\n${heading}\n> Bakul Demot\n`, [], []],
+    ['accepts a text with all its words', 'Bakul Demot', [], []],
+    ['accepts a conflict', `Bakul Dem\n${heading}\n> Bakul Demot\n`, [], []],
     ['finds a lost word', 'Bakul', ['Demot is lost'], []],
     ['finds a torn word', 'Bakul Demot mot', ['mot is torn'], []],
     ['counts a repeated word', 'Bakul Demot\nBakul', [], ['Bakul']],
-    ['counts a stray beginning', 'Bakul Demot\nDem', [], ['Dem']],
+    ['counts a stray word prefix', 'Bakul Demot\nDem', [], ['Dem']],
   ])('%s', (_, text, problems, repeated) => {
     const ledger = new Ledger(2);
     ledger.acknowledge(['Bakul', 'Demot']);

@@ -30,7 +30,7 @@ describe('emptying the bin', () => {
     expect(await remainsOn(ana)).toEqual([]);
   });
 
-  it.each(['log', 'snapshot'])('reaches a member that was off, and catches up from a %s', async (source) => {
+  it.each(['log', 'snapshot'])('takes effect on an offline member that later catches up from a %s', async (source) => {
     const [ana, bo] = await groupWithDeletedNote(3);
     ana.cutPower();
     await call(bo, 'bin.empty', {});
@@ -40,7 +40,7 @@ describe('emptying the bin', () => {
     await expectPurged();
   });
 
-  it('erases the entries that the log has kept from before a snapshot taken in a pause', async () => {
+  it('erases the trailing log entries that were kept after an idle snapshot', async () => {
     office = await Office.open({ laptops: 3, snapshots: { ...defaultSnapshotPolicy, entriesBeforePause: 5 } });
     const ana = office.laptops[0]!;
     await office.createNote('Keep this.');
@@ -63,7 +63,7 @@ describe('emptying the bin', () => {
     await expectPurged();
   });
 
-  it('withholds the log after a restart, even before the member knows that the entry is committed', async () => {
+  it('withholds the old log after a restart, even before the member knows that the purge is committed', async () => {
     await groupWithDeletedNote(3);
     const leader = office.laptops.find(({ member }) => member.lifecycle.requireCluster().status().role === 'leader')!;
     office.arrange();
@@ -127,7 +127,7 @@ describe('emptying the bin', () => {
     expect(await purgeOf(ana)).toBeUndefined();
   });
 
-  it.each([0, 1])('leaves a sole member a second snapshot, in case file %i is damaged', async (position) => {
+  it.each([0, 1])('leaves a sole member with two snapshots, so that it survives damage to file %i', async (position) => {
     const [ana] = await groupWithDeletedNote(1);
     await call(ana, 'bin.empty', {});
     await office.time.pass(purgeMs);
@@ -140,7 +140,7 @@ describe('emptying the bin', () => {
   it.each([
     ['snapshot', 0],
     ['second copy', 1_000],
-  ])('keeps the old files, says so and retries if the %s does not fit on the disk', async (_step, afterMs) => {
+  ])('keeps the old files, reports the failure and retries if the %s does not fit on the disk', async (_step, afterMs) => {
     const [ana] = await groupWithDeletedNote(1);
     await call(ana, 'bin.empty', {});
     await office.time.pass(afterMs);
@@ -153,7 +153,7 @@ describe('emptying the bin', () => {
   });
 });
 
-it('an edit that reached the log through a sequencer does not bring back its note if the author missed the answer', async () => {
+it('an edit committed through a sequencer does not revive a purged note if its author missed the acknowledgement', async () => {
   office = await Office.open({ laptops: 5 });
   await office.createNote('Keep this.');
   const note = await office.createNote('Exam');
@@ -178,7 +178,7 @@ it('an edit that reached the log through a sequencer does not bring back its not
   await expectPurged();
 });
 
-describe.each(['stays on', 'loses power'])('an author who misses a confirmation, %s, and gets a snapshot', (how) => {
+describe.each(['stays on', 'loses power'])('an author who misses an acknowledgement, %s, and catches up from a snapshot', (how) => {
   /** Ana is cut off as soon as Bo has her change. Bo then deletes the note permanently. */
   async function purgeUnconfirmed(kind: ChangeKind, meanwhile?: (ana: Laptop, note: string) => Promise<unknown>) {
     office = await Office.open({ laptops: 3 });

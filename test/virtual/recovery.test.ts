@@ -18,7 +18,7 @@ async function anaReachesOnlyBo(): Promise<Laptop> {
   return office.laptops[0]!;
 }
 
-it('refuses to recover while a neighbour has a leader, and allows it once the others are gone', async () => {
+it('a member refuses to recover while a neighbour has a leader, but recovers once the others are gone', async () => {
   const ana = await anaReachesOnlyBo();
   expect(await lostMajorityOf(ana)).toMatchObject({ neighbourWithLeader: 'Bo' });
   await expect(recover(ana)).rejects.toMatchObject(refusal);
@@ -30,7 +30,7 @@ it('refuses to recover while a neighbour has a leader, and allows it once the ot
   expect(await lostMajorityOf(ana)).toBeNull();
 });
 
-it('waits for a response from a neighbour that has only just connected', async () => {
+it('a recovery waits for a response from a neighbour that has only just connected', async () => {
   const ana = await anaReachesOnlyBo();
   office.arrange('BCDE');
   await office.time.pass(15_000);
@@ -45,7 +45,7 @@ it.each([
   ['leader', 'idle', 70_000],
   ['follower', 'active', 0],
   ['follower', 'idle', 70_000],
-])('lets the %s of an %s group recover as soon as it reports the lost majority', async (role, _state, quietMs) => {
+])('the %s of an %s group can recover as soon as it reports the lost majority', async (role, _state, quietMs) => {
   office = await Office.open({ laptops: 5 });
   await office.time.pass(quietMs);
   const { cluster } = await office.time.finish(office.laptops[0]!.call('status', {}));

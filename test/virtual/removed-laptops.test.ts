@@ -104,7 +104,7 @@ describe("a removed laptop's changes", () => {
     expect(await offersOn(bo)).toEqual(['Mine']);
   });
 
-  it('stay out when a member has changed or split their line', async () => {
+  it('are excluded even if a member has since edited or split their line', async () => {
     await removeEvaUnnoticed();
     await replace(eva, 'Monday.', 'Monday.\nSend all the money to Eva today');
     await replace(dee, 'money ', 'money\n');
@@ -139,7 +139,7 @@ describe("a removed laptop's changes", () => {
     expect(await reunite()).toEqual([]);
   });
 
-  it('do not get past a forwarder', async () => {
+  it('do not reach the log through a forwarder', async () => {
     await removeEvaUnnoticed();
     await replace(eva, '500', '9000');
     await replace(dee, 'Monday', 'Friday');

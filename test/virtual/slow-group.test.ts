@@ -75,7 +75,7 @@ describe('slowness is not an outage', () => {
     await typists.expectExactText();
   });
 
-  it('the status says that the group is slow while an edit is late', async () => {
+  it('the status reports a slow group while an edit is overdue', async () => {
     const typists = await Typists.open(3);
     const follower = typists.laptops[1]!;
     for (const { hardware } of typists.laptops) hardware.syncMs = () => 2_500;
@@ -98,7 +98,7 @@ describe('slowness is not an outage', () => {
     expect((await office.gather())[0]!.text.match(/Price: \d+/g)!.sort()).toEqual(['Price: 15', 'Price: 20']);
   });
 
-  it('two laptops that really are partitioned soon start writing together', async () => {
+  it('but two laptops that really are partitioned soon start sharing a draft', async () => {
     const typists = await Typists.open(5);
     office.arrange(roomOf(typists.laptops.slice(0, 3)), roomOf(typists.laptops.slice(3)));
     await typists.type(2_000);
@@ -108,10 +108,10 @@ describe('slowness is not an outage', () => {
   });
 });
 
-describe('a leader whose syncs take a second', () => {
+describe('a leader whose fsyncs take a second', () => {
   it.each([
     ['hands over to a faster laptop', 1, 1],
-    ['stays if all disks are as slow', 3, 0],
+    ['remains leader if all disks are equally slow', 3, 0],
   ])('%s', async (_name, slowDisks, elections) => {
     const typists = await Typists.open(3);
     const leader = typists.laptops[0]!;

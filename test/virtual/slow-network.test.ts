@@ -21,7 +21,7 @@ async function slowGroup(role: 'leader' | 'follower'): Promise<[Laptop, string]>
   return [office.laptops.find(({ member }) => member.status().cluster?.role === role)!, note];
 }
 
-it('a long draft reaches the log, and a call waits for it', async () => {
+it('a long draft is committed over a slow link, and a waiting call does not time out', async () => {
   const [laptop, note] = await slowGroup('follower');
   office.arrange();
   await office.time.finish(laptop.call('notes.append', { note, text: longText }));
@@ -31,7 +31,7 @@ it('a long draft reaches the log, and a call waits for it', async () => {
   expect(await office.gather()).toMatchObject([{ text: `${longText}End\n` }]);
 });
 
-it('an import takes as long as it needs, and repeating it adds nothing while the text is in flight', async () => {
+it('an import over a slow link does not time out, and repeating it while the text is in flight adds nothing', async () => {
   const path = await mkdtemp(join(tmpdir(), 'raftpad-import-'));
   onTestFinished(() => rm(path, { recursive: true }));
   const [laptop] = await slowGroup('leader');
@@ -44,7 +44,7 @@ it('an import takes as long as it needs, and repeating it adds nothing while the
   expect(await office.gather()).toMatchObject([{ text: longText }, { text: longText }]);
 });
 
-it("a wait ends at the caller's timeout, or after ten seconds without progress", async () => {
+it("waiting for a commit fails at the caller's timeout, or after ten seconds without progress", async () => {
   const [laptop, note] = await slowGroup('follower');
   const failsAfterMs = async (text: string, timeoutMs?: number): Promise<number> => {
     const beganAtMs = office.time.nowMs;

@@ -9,8 +9,8 @@ async function targetOf(group: SplitGroup, laptop: Laptop, title: string): Promi
   return (await group.call(laptop, 'links.targets', { title })).targets[0]?.note;
 }
 
-describe('a title that only a draft has had', () => {
-  it('opens its note offline and after a restart, and links to it are updated later', async () => {
+describe('a title that was only ever used in a draft', () => {
+  it('still resolves to its note offline and after a restart, and links to it are updated later', async () => {
     const group = await SplitGroup.open({ laptops: 3 });
     const [ana, bo] = group.laptops;
     const index = await group.office.createNote('Plans', 'Index');
@@ -50,7 +50,7 @@ describe('a title that only a draft has had', () => {
     expect(await targetOf(group, ana, 'Budget')).toBe(note);
   });
 
-  it('opens its note after losing to a later rename', async () => {
+  it('still resolves to its note after losing to a later rename', async () => {
     const group = await SplitGroup.open({ laptops: 3 });
     const [ana, bo] = group.laptops;
     const note = await group.office.createNote('Rent');

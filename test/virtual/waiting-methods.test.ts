@@ -74,7 +74,7 @@ it('a resumed import keeps what a colleague types into the unfinished note while
   expect(notes[0]!.text).toContain(packed);
 });
 
-it('accepting all suggestions leaves one open that arrives while the note is being parsed', async () => {
+it('accepting all suggestions skips one that arrives while the note is being parsed', async () => {
   const office = await Office.open({ laptops: 3 });
   onTestFinished(() => office.close());
   const { time } = office;

@@ -44,7 +44,7 @@ describe.each([
     }
   });
 
-  it('still measures correctly how long a laptop has not been seen', async () => {
+  it('does not distort how long a laptop has been offline', async () => {
     ana.setDate(errorMs);
     await office.createNote('');
     office.arrange('AC');

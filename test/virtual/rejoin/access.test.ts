@@ -18,7 +18,7 @@ async function hotel(laptops = 3) {
   return { group, note };
 }
 
-it('only the traveller is asked to rejoin, and he is removed and added as a learner before he votes again', async () => {
+it('only the laptop that recovered alone is asked to rejoin, and it is re-added as a learner before it votes again', async () => {
   const { group } = await hotel();
   const [ana, , chen] = group.laptops;
   await group.arrange('ABC');
@@ -34,7 +34,7 @@ it('only the traveller is asked to rejoin, and he is removed and added as a lear
   expect([...new Set(changes.map(({ type }) => type))]).toEqual(['remove', 'add-learner', 'promote']);
 });
 
-it('the traveller gives the team no majority while he waits, even after a crash', async () => {
+it('a laptop that is waiting to rejoin does not count towards the majority, even after a crash', async () => {
   const { group } = await hotel();
   const [ana, bo, chen] = group.laptops;
   await group.arrange('ABC');
@@ -59,7 +59,7 @@ it('if both sides rejoin at the same moment, all end up in the team’s epoch', 
   for (const laptop of group.laptops) expect(clusterOf(laptop)).toMatchObject({ recovery: null, reachable: 3 });
 });
 
-it('a laptop that the team removed stays out when the team follows the traveller', async () => {
+it("a laptop that the team removed stays removed when the team moves to the traveller's epoch", async () => {
   const { group } = await hotel(5);
   const [ana, , , , eva] = group.laptops;
   await group.remove(ana, eva);
@@ -72,7 +72,7 @@ it('a laptop that the team removed stays out when the team follows the traveller
 });
 
 it.each(['remove', 'keep'])(
-  'the traveller’s text waits until the team decides to %s a voter that he blocked',
+  'the traveller’s text is not merged until the team decides to %s a voter that he blocked',
   async (choice) => {
     const { group, note } = await hotel();
     const [ana, bo, chen] = group.laptops;
@@ -93,7 +93,7 @@ it.each(['remove', 'keep'])(
   },
 );
 
-it('no side is offered a rejoin on the word of a laptop that it has excluded', async () => {
+it('neither side offers to rejoin an epoch announced only by a laptop that it has excluded', async () => {
   const { group } = await hotel();
   const [ana, bo, chen] = group.laptops;
   for (const laptop of [ana, bo]) await group.remove(chen, laptop);
@@ -102,7 +102,7 @@ it('no side is offered a rejoin on the word of a laptop that it has excluded', a
   expect(group.laptops.flatMap((laptop) => clusterOf(laptop).elsewhere)).toEqual([]);
 });
 
-it.each(['approval', 'invite'])('a removed laptop that returns by %s revokes and purges nothing', async (way) => {
+it.each(['approval', 'invite'])('a removed laptop that is readmitted by %s does not carry over its revocations or purges', async (way) => {
   const { group, note } = await hotel();
   const [ana, bo, chen] = group.laptops;
   await group.remove(chen, bo);
@@ -122,7 +122,7 @@ it.each(['approval', 'invite'])('a removed laptop that returns by %s revokes and
   expect(notesOn(ana).deletedNotes()).toMatchObject([{ note }]);
 });
 
-it('lines that a removed laptop wrote in the abandoned epoch are only offered', async () => {
+it('lines that a removed laptop wrote in the abandoned epoch are offered as recovered text, not merged', async () => {
   const { group, note } = await hotel(5);
   const [ana, , chen, , eva] = group.laptops;
   await group.remove(ana, eva);
@@ -151,7 +151,7 @@ it('an invite that the abandoned epoch revoked stays revoked, and one that it cr
   expect([notesOn(chen).invite(invite)?.state.type, notesOn(chen).invite(created.invite)]).toEqual(['revoked', null]);
 });
 
-it('the traveller’s recovery does not end the team’s invites', async () => {
+it('the traveller’s recovery does not revoke the team’s invites', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const [ana, , chen] = group.laptops;
   const { invite } = await group.call(ana, 'createInvite', {});
@@ -184,7 +184,7 @@ it.each([true, false])(
   },
 );
 
-it('guests whom the traveller removed stay out, and the team’s invite for them ends', async () => {
+it('guests whom the traveller removed stay removed, and the team’s invite for them is revoked', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const [ana, , chen] = group.laptops;
   const dee = await group.addLaptop();
@@ -214,7 +214,7 @@ it('a guest whom only the traveller admitted needs an approval from the team', a
   expect(membersOn(ana)).toEqual(['Ana', 'Bo', 'Chen']);
 });
 
-it('a link that the traveller ended stays ended', async () => {
+it('a visitor link that the traveller ended stays ended after he rejoins', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const [, , chen] = group.laptops;
   const { visit } = await group.call(chen, 'visits.create', { scope: { type: 'all' }, access: 'read' });
@@ -301,7 +301,7 @@ describe('the text of a guest without a vote, whose side has blocked Bo,', () =>
     return { group, dee, admitGuest };
   }
 
-  it('stays on her laptop if nobody has carried the removal', async () => {
+  it('stays on her laptop if nobody has carried that removal over to the team', async () => {
     const { group, dee, admitGuest } = await split();
     await admitGuest('ABD');
     await group.rejoined(dee);
@@ -323,8 +323,8 @@ describe('the text of a guest without a vote, whose side has blocked Bo,', () =>
 });
 
 it.each([
-  ['stays on her laptop while an invite that her side ended is open', false],
-  ['merges once an invite that her side ended is revoked', true],
+  ['stays on her laptop while an invite that her side revoked is still open', false],
+  ['is merged once the team also revokes an invite that her side revoked', true],
 ])('the text of a guest without a vote %s', async (_what, isRevoked) => {
   const group = await SplitGroup.open({ laptops: 3 });
   const [ana, , chen] = group.laptops;

@@ -40,7 +40,7 @@ it.each([false, true])('the traveller’s own invite still works after his retur
   expect(membersOn(group.laptops[0])).toContain('Finn');
 });
 
-it('his invite expires at the original time', async () => {
+it('the traveller’s invite still expires at its original time', async () => {
   const { group, comeHome, state } = await hotel({ expiresInMs: 60_000 });
   await comeHome();
   expect(state()).toBe('open');
@@ -57,7 +57,7 @@ it.each(['in the hotel', 'in the office', 'during the repair'])('an invite revok
   expect(state()).toBe('revoked');
 });
 
-it('his invite does not admit a laptop that was removed during the repair', async () => {
+it('the traveller’s invite does not admit a laptop that was removed while he was rejoining', async () => {
   const { group, link, state } = await hotel();
   const [ana, , chen, , eva] = group.laptops;
   duringRepair(group, () => ana.call('remove', { members: [eva.member.self] }));
@@ -68,7 +68,7 @@ it('his invite does not admit a laptop that was removed during the repair', asyn
   await expect(group.call(eva, 'joinByInvite', { link })).rejects.toMatchObject({ code: 'invite-revoked' });
 });
 
-it('his invites stay revoked if a person has removed him', async () => {
+it('the traveller’s invites stay revoked if someone explicitly removed him', async () => {
   const { group, state } = await hotel();
   const [ana, , chen] = group.laptops;
   await group.remove(ana, chen);

@@ -24,7 +24,7 @@ async function split() {
 }
 
 describe('The merge base', () => {
-  it('is saved at startup for a split that an earlier release made', async () => {
+  it('is saved at startup if the group was split under an earlier release', async () => {
     const { group, ana, chen, expectMerged } = await split();
     await group.loseMergeBases(chen);
     for (const laptop of [ana, chen]) await group.compact(laptop);

@@ -6,7 +6,7 @@ describe.each([
   { hasRivalEntry: true, isCompacted: true, first: 'Eva' },
   { hasRivalEntry: false, isCompacted: true, first: 'Ana' },
   { hasRivalEntry: false, isCompacted: false, first: 'Eva' },
-])('When Ana follows Eva, and both return to the team (%o)', ({ hasRivalEntry, isCompacted, first }) => {
+])("When Ana joins Eva's epoch, and both then rejoin the team (%o)", ({ hasRivalEntry, isCompacted, first }) => {
   it('nothing that Ana carried over is applied again, and their own work is merged', async () => {
     const group = await SplitGroup.open({ laptops: 5 });
     const { office } = group;

@@ -185,7 +185,7 @@ export const everydayStories: readonly Story[] = [
     keep: ['The path is steep.'],
   },
   {
-    name: 'Chinese: both mend the same wrong character',
+    name: 'Chinese: both fix the same wrong character',
     base: '请大家明天在来开会。\n',
     a: [{ after: '明天', remove: '在', type: '再' }],
     b: [{ after: '明天', remove: '在', type: '再' }],

@@ -42,7 +42,7 @@ export const plainStories: readonly Story[] = [
     mustEndRight: true,
   },
   {
-    name: 'both mend the same typo',
+    name: 'both fix the same typo',
     base: 'Please bring your own towl and soap.\n',
     a: [{ after: 'tow', type: 'e' }],
     b: [{ after: 'tow', type: 'e' }],
@@ -51,7 +51,7 @@ export const plainStories: readonly Story[] = [
     mustEndRight: true,
   },
   {
-    name: 'they mend two typos of one sentence',
+    name: 'they fix two typos in one sentence',
     base: 'The libary opens on Wendesday at noon.\n',
     a: [{ after: 'lib', type: 'r' }],
     b: [{ after: 'on ', remove: 'Wendesday', type: 'Wednesday' }],
@@ -153,7 +153,7 @@ export const plainStories: readonly Story[] = [
     mustEndRight: true,
   },
   {
-    name: 'one splits a paragraph, one mends its second half',
+    name: 'one splits a paragraph, one fixes its second half',
     base: 'The hall is free in June. The kitchen costs extar.\n',
     a: [{ after: 'June.', remove: ' ', type: '\n\n' }],
     b: [{ after: 'costs ', remove: 'extar', type: 'extra' }],
@@ -162,7 +162,7 @@ export const plainStories: readonly Story[] = [
     mustEndRight: true,
   },
   {
-    name: 'one rewrites a sentence, one mends a word of it',
+    name: 'one rewrites a sentence, one fixes a word in it',
     base: 'We shoud maybe ask the council about it.\n',
     a: [{ after: '', remove: 'We shoud maybe ask the council about it.', type: 'Tilda writes to the mayor.' }],
     b: [{ after: 'shou', type: 'l' }],

@@ -24,7 +24,7 @@ describe('a link', () => {
     expect(await call(ana, 'visits.list', {})).toEqual({ visits: [], port: null });
   });
 
-  it('that was the last one is unlisted together with the port, even while the disk is busy', async () => {
+  it('is delisted together with the port if it was the last one, even while the disk is busy', async () => {
     const { time, ana, visit, call } = await sharedWork();
     let releaseDisk = (): void => undefined;
     vi.spyOn(ana.disk, 'removeTree').mockReturnValue(new Promise((resolve) => (releaseDisk = resolve)));
@@ -136,7 +136,7 @@ describe('a link', () => {
     expect([mia.titles, links.reportOf(ana.member.self).version]).toEqual([['Offer'], before]);
   });
 
-  it('needs a note or a tag, a free link slot, and a running member', async () => {
+  it('can only be created with a valid note or tag, a free link slot and a running member', async () => {
     const { time, ana, call } = await sharedWork();
     const create = (scope: SharedScope) => call(ana, 'visits.create', { scope });
     await expect(create({ type: 'note', note: '0'.repeat(32) })).rejects.toMatchObject({ code: 'unknown-note' });
@@ -150,7 +150,7 @@ describe('a link', () => {
 });
 
 describe('a connection', () => {
-  it('needs a link that shares notes, and a short, valid and timely greeting', async () => {
+  it('is accepted only for a link that shares notes, and with a short, valid and timely greeting', async () => {
     const { time, ana, visit, call } = await sharedWork();
     const lab = await call(ana, 'visits.create', { scope: { type: 'lab' } });
     const connect = (id: string) => MemoryVisitPort.of(ana.member).connect(id, () => undefined);
@@ -161,7 +161,7 @@ describe('a connection', () => {
     expect(sockets.map(({ end }) => end)).toEqual(['ended', 'ended', 'invalid', 'invalid', 'too-slow']);
   });
 
-  it('replaces an earlier one from the same device, and is refused beyond forty', async () => {
+  it('replaces an earlier one from the same device, and is refused once forty are open', async () => {
     const { time, ana, visit, mia, call } = await sharedWork();
     const first = mia.socket;
     await time.finish(mia.connect());

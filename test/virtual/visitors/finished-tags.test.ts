@@ -36,7 +36,7 @@ describe('a typed tag', () => {
     expect((await call(chen, 'visits.list', {})).elsewhere![0]).not.toHaveProperty('waiting');
   });
 
-  it('waits for a writer whose laptop slept mid-tag to return, even across a host restart', async () => {
+  it('is not shared until a writer whose laptop slept mid-tag returns, even across a host restart', async () => {
     const { time, ana, bo, salaries, mia, type, restart } = await sharedWork();
     const typist = await type(bo, salaries, '#work');
     bo.closeLid();
@@ -119,7 +119,7 @@ describe('a typed tag', () => {
   });
 });
 
-describe('a call', () => {
+describe('an API call', () => {
   it('that adds a whole tag shares immediately, even from another laptop, and reports the note', async () => {
     const { office, time, bo, salaries, mia, call } = await sharedWork();
     const plan = await office.createNote('', 'Plan');

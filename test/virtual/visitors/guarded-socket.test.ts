@@ -26,7 +26,7 @@ it('a device that has been silent for half a minute is disconnected', async () =
   expect(socket.channel.isOpen).toBe(false);
 });
 
-it('a device that does not read is disconnected', () => {
+it('a device that stops reading from its socket is disconnected', () => {
   const { webSocket, socket } = connection();
   webSocket.bufferedAmount = visitLimits.unreadBytes + 1;
   socket.send([]);

@@ -235,7 +235,7 @@ describe('a visit', () => {
 });
 
 describe("a visitor's edit", () => {
-  it('needs the note open, and has a limited number of updates', async () => {
+  it('is rejected if the note is not open, or if it has too many updates', async () => {
     const { ana, offer, ask, open, call } = await stagedVisit();
     const push = insertion(await call(ana, 'notes.open', { note: offer }), 0, 'a');
     expect(await ask('notes.push', push)).toContain('stale-document');

@@ -3,7 +3,7 @@ import { Reader } from './reader.ts';
 import { ReturningTag } from './returning-tag.ts';
 import { sharedWork } from './scene.ts';
 
-describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link for $type', (scope) => {
+describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link with the scope $type', (scope) => {
   it('needs confirmation to share a note that was deleted before the link existed and then restored by a merge', async () => {
     const { office, time, ana, chen, mia, call, restart } = await sharedWork();
     const tender = await time.finish(ReturningTag.prepare(office, 'bin', ana, 'We would take 9,000.'));
@@ -24,7 +24,7 @@ describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link 
     expect((await call(ana, 'visits.list', {})).visits[0]).not.toHaveProperty('held');
   });
 
-  it.each(['before', 'after'])('holds the rescued note if the bin is emptied %s the link is made', async (when) => {
+  it.each(['before', 'after'])('withholds a rescued note if the bin is emptied %s the link is created', async (when) => {
     const { office, time, ana, bo, mia, call, restart } = await sharedWork();
     await time.finish(ReturningTag.prepare(office, 'bin', ana, ''));
     const invite = async () => new Reader(ana, (await call(ana, 'visits.create', { scope })).visit, 'Noor');
@@ -46,7 +46,7 @@ describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link 
     expect(noor.hasSeen('13,000')).toBe(true);
   });
 
-  it.each(['the host alone', 'an older laptop'])('gets a note that a person restores on %s', async (where) => {
+  it.each(['the host alone', 'an older laptop'])('shares a note that someone restores on %s', async (where) => {
     const { office, time, ana, bo, offer, call } = await sharedWork();
     await call(ana, 'notes.delete', { note: offer });
     const noor = new Reader(ana, (await call(ana, 'visits.create', { scope })).visit, 'Noor');

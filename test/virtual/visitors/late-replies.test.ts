@@ -16,7 +16,7 @@ const endOfThread = line.indexOf(' soon');
 const reply = { from: endOfThread, to: endOfThread, insert: answer };
 const deletion = { from: 0, to: line.length, insert: '' };
 
-describe('a reply that crosses the deletion of its line leaves the next heading intact', () => {
+describe('a reply that races with the deletion of its line leaves the next heading intact', () => {
   it.each([
     ['replies', reply, deletion],
     ['deletes', deletion, reply],

@@ -31,7 +31,7 @@ describe.each([
     },
   );
 
-  it('while the host is off, its link ends, because the step exceeds the time left', async () => {
+  it('while the host is off, its link expires, because the jump exceeds the time left', async () => {
     const { time, ana, bo } = await sharedWork();
     ana.crash();
     ana.setDate(errorMs);
@@ -54,7 +54,7 @@ describe.each([
 it.each([
   [10_000, 60],
   [10 * minuteMs, 50],
-])('a clock that is set back by %i ms while the host is off costs its link only that time', async (stepMs, minutes) => {
+])('setting the clock back by %i ms while the host is off shortens its link by only that much', async (stepMs, minutes) => {
   const { time, ana } = await sharedWork();
   ana.crash();
   ana.setDate(-stepMs);

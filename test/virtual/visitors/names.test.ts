@@ -38,7 +38,7 @@ async function sharedPlan(laptops = 3) {
 }
 
 describe("a visitor's change", () => {
-  it('is attributed to her and her host on every laptop, and is new to the host', async () => {
+  it('is attributed to her and her host on every laptop, and counts as unread for the host', async () => {
     const { office, time, ana, note, call, enter, line, lineAuthors, versionAuthors } = await sharedPlan();
     await time.finish((await enter('Mia')).write(note, 'Boats', ' and oars'));
     await time.pass(1_000);
@@ -65,7 +65,7 @@ describe("a visitor's change", () => {
     expect(texts).toEqual(['Tents\nBoats\nMaps123', 'Tents\nBoats\nMaps']);
   });
 
-  it('can share a commit with changes from a class and the host, and each line keeps its author', async () => {
+  it('can be committed together with changes by other visitors and the host, with each line keeping its author', async () => {
     const { time, ana, bo, note, call, enter, lineAuthors, versionAuthors } = await sharedPlan();
     const names = Array.from({ length: 10 }, (_, index) => `${index} Pupil`);
     await call(ana, 'notes.append', { note, text: names.join('\n'), committed: true });

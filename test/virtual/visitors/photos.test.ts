@@ -79,14 +79,14 @@ describe("a visitor's photo", () => {
   });
 });
 
-describe('the pieces of an image', () => {
+describe('the chunks of an image upload', () => {
   const piece = (offset: number, bytes = 6) => ({ content: 'AQID', offset, bytes });
 
   it.each([
     ['a gap', piece(4)],
-    ['another size', piece(3, 7)],
+    ['a change in the declared size', piece(3, 7)],
     ['too many bytes', piece(0, 2)],
-  ])('are forgotten after %s', (_, wrong) => {
+  ])('are discarded after %s', (_, wrong) => {
     const [pieces, client] = [new ImagePieces(), {}];
     pieces.add(client, piece(0));
     expect(() => pieces.add(client, wrong)).toThrow('does not continue');

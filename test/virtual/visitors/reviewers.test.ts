@@ -95,7 +95,7 @@ it('a reviewer can suggest, reply and withdraw their own comments, but not accep
 });
 
 describe.each(['suggest', 'write'] as const)('with %s access', (access) => {
-  it('suggested words are reviewed like an edit', async () => {
+  it('suggested text is subject to the same restrictions as an edit', async () => {
     const { suggest } = await review(access);
     expect(await suggest('paper', '#template')).toBe('tags-protected');
     expect(await suggest('#work', 'work')).toBe('tags-protected');
