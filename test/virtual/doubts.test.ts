@@ -236,7 +236,7 @@ async function placeOn(laptop: Laptop): Promise<string> {
   return (await textOn(laptop)).slice(...office.doubtsIn(note, laptop)[0]!.place);
 }
 
-/** Newest first. */
+/** Returns the text of each version, newest first. */
 async function versionsOn(laptop: Laptop): Promise<string[]> {
   const { versions } = await office.time.finish(laptop.call('history.list', { note }));
   const reads = versions.map(({ index }) => laptop.call('history.read', { note, index }));

@@ -36,7 +36,7 @@ async function minutes(firstText = 'Monday\n\n') {
       await call(ana, 'inbox.setDone', { note, mention });
       return mention;
     },
-    /** Returns the words of the open mentions, and of those that are done. */
+    /** Returns the text of the open mentions, and of those marked as done. */
     words: async (): Promise<string[][]> => {
       const { mentions, done } = await inbox();
       return [mentions, done].map(({ lines }) => lines.map(({ text }) => text));

@@ -113,7 +113,7 @@ const transitions: Record<string, (group: SplitGroup, note: string) => Promise<T
   },
 };
 
-/** Bo has continued alone, has changed the note to “Trip”, and is back in the office. */
+/** Bo recovers alone, changes the note to “Trip”, and then reconnects to the others. */
 async function returningTraveller(group: SplitGroup, note: string) {
   const [ana, bo] = group.laptops;
   await group.arrange('AC');
@@ -140,7 +140,7 @@ it.each(Object.entries(transitions))(
       hasFilled = left <= 0;
       hardware.onDiskStep = null;
       disk.spaceBytes = Infinity;
-      // A transition that had not changed anything yet was refused.
+      // A transition is refused if the disk filled up before it changed anything, so start it again.
       if (!(await time.until(() => transition.isDone(), 15_000))) transition.begin().catch(() => undefined);
       const isDone = await time.until(() => transition.isDone(), 30_000);
       expect({ writes, halts, isDone }).toEqual({ writes, halts: [], isDone: true });

@@ -9,7 +9,7 @@ const hourMs = 60 * minuteMs;
 let office: Office;
 afterEach(() => office.close());
 
-/** Ana, Bo and Chen are the group, and Dee holds the link. */
+/** Returns Ana, Bo and Chen, who form the group, and Dee, who will use the invite link. */
 async function groupAndStranger(): Promise<[Laptop, Laptop, Laptop, Laptop]> {
   office = await Office.open({ laptops: 3 });
   await office.addLaptop();
@@ -71,7 +71,7 @@ describe('invite expiry', () => {
   ])('is brought forward by the %i ms that a clock was set back', async (stepMs, outcome) => {
     const [ana, bo, chen, dee] = await groupAndStranger();
     const { link } = await invite(ana);
-    // The date has still moved forward since the last run.
+    // Despite being set back, the clock still reads later than it did before the restart.
     for (const laptop of [ana, bo, chen]) laptop.dateErrorMs = -stepMs;
     await restart([ana, bo, chen], 38_000);
     expect(await join(dee, link)).toBe(outcome);

@@ -12,7 +12,7 @@ interface Stall {
   readonly stallMs: number;
   /** The time from the start of the stall to the first keystrokes. */
   readonly idleMs?: number;
-  /** By default, all laptops stall. */
+  /** Whether only the second typist's laptop stalls. By default, all do. */
   readonly onlySecond?: boolean;
 }
 
@@ -87,7 +87,7 @@ async function fiveLaptops(base: string) {
     time,
     followers,
     warningsOn,
-    /** All other laptops stay together. */
+    /** Partitions off these rooms. All other laptops stay together. */
     separate: (...rooms: Laptop[][]): void => {
       const rest = laptops.filter((laptop) => !rooms.flat().includes(laptop));
       office.arrange(...[rest, ...rooms].map((room) => room.map(({ name }) => name.charAt(0)).join('')));
@@ -165,7 +165,7 @@ describe('an edit delayed between a laptop and its sequencer', () => {
 });
 
 describe('a late edit that is rebased, but not committed yet,', () => {
-  /** The author is back just long enough to receive the new task. */
+  /** The author reconnects just long enough to receive the replaced task, but not to commit. */
   async function rebase(action: Action) {
     const scene = await fiveLaptops(tasks);
     const { time, separate, type } = scene;

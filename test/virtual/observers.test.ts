@@ -14,7 +14,7 @@ import { VirtualTime } from './support/virtual-time.ts';
 
 const weekMs = 7 * 24 * 3_600_000;
 
-/** Laptops in one room, which begin without a cluster. */
+/** A lecture hall of laptops that can all reach each other, and initially belong to no cluster. */
 class Hall {
   readonly time = new VirtualTime();
   readonly laptops: Laptop[] = [];
@@ -305,7 +305,7 @@ describe('a guest that deletes a note', () => {
     await hall.time.pass(1_000);
 
     await expect(done(guest.call('notes.delete', { note: flood }))).rejects.toMatchObject({ code: 'bin-full' });
-    // The log decides if two guests delete at the same time.
+    // The state machine enforces this too, in case two guests delete at the same time.
     await expect(done(partsOf(guest).documents.delete(flood, 5_000))).rejects.toMatchObject({ code: 'bin-full' });
     expect((await done(guest.call('notes.list', {}))).notes).toMatchObject([{ note: flood }]);
     expect((await done(lecturer.call('bin.list', {}))).notes).toMatchObject([{ note }]);

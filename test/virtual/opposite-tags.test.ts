@@ -5,7 +5,7 @@ import { Office } from './support/office.ts';
 let office: Office;
 afterEach(() => office.close());
 
-/** Each note, and its text with only one of the tags. */
+/** Each note's initial and expected text. `?` stands for whichever tag survives. */
 const notes: [base: string, merged: string][] = [
   ['Line\n\n#trip #旅行\n', 'Line\n\n#?\n'],
   ['Our #trip is a #旅行 too\n', 'Our #? is a #? too\n'],

@@ -249,7 +249,7 @@ it.each([1, 3])(
       ana.disk.dieAfter(operations);
       const emptied = ana.call('bin.empty', {}).catch(() => null);
       await office.time.pass(1_000);
-      // This edit is in no snapshot, so only the new segment can keep it.
+      // This edit is not in any snapshot, so it survives only if the new log segment does.
       let text: unknown = expect.stringMatching(/^Keep this\./);
       ana.call('notes.append', { note, text: 'And this.', committed: true }).then(
         () => (text = 'Keep this.\nAnd this.\n'),
@@ -270,7 +270,7 @@ it.each([1, 3])(
   120_000,
 );
 
-/** The note in the bin is in Ana's outbox, and in the log and a snapshot of every member. */
+/** Returns a group with a note in the bin. Its text is still in Ana's outbox, and in every member's log and snapshot. */
 async function groupWithDeletedNote(laptops: number, trailingEntries = 1_000, seed = 1): Promise<[Laptop, Laptop]> {
   office = await Office.open({ laptops, seed, snapshots: { everyEntries: 1_000, everyBytes: 1e6, trailingEntries } });
   const [ana, bo] = office.laptops as [Laptop, Laptop];

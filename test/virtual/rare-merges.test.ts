@@ -1,9 +1,12 @@
-/** Merges that need several steps to go wrong. Each step ends before the next one begins, so no story depends on its seed. */
+/**
+ * Merge bugs that take several steps to trigger. Each step finishes before the next begins, so the outcome does not
+ * depend on the seed.
+ */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { seeds } from '../support/seeded-random.ts';
 import { Office } from './support/office.ts';
 
-/** Long enough for streams to end or open, for an election, and for drafts to begin or merge. */
+/** Long enough for streams to close or open, for an election, and for drafts to start or merge. */
 const stepMs = 10_000;
 
 async function begin(laptops: number, seed: number, lines: readonly string[]) {
@@ -57,7 +60,7 @@ describe.each(seeds(2))('with any timing (seed %i)', (seed) => {
     const lines = ['Trip', 'Pack two warm green hiking tents', 'Call the ferry office', 'Buy gas and bread'];
     const { office, meet, edit } = await begin(5, seed, lines);
     await meet('ACE', 'BD');
-    // Ana joins the call to the line below, and Bo joins it to the line above.
+    // Ana joins the "Call" line to the one below, and Bo joins it to the one above.
     await edit('Ana', 'office', '\n', ' ');
     await edit('Bo', 'tents', '\n', ' ');
     await edit('Ana', 'tents', '', '\nPrint maps');

@@ -22,7 +22,7 @@ async function arrange(...rooms: string[]): Promise<void> {
 
 const removeEva = () => office.time.finish(ana.call('remove', { members: [eva.member.self], timeoutMs: 30_000 }));
 
-/** Ana removes Eva, who sits next to Dee. Neither of these two knows it. */
+/** Ana removes Eva while Eva and Dee are partitioned together, so neither of them finds out. */
 async function removeEvaUnnoticed(): Promise<void> {
   await openOffice();
   await arrange('ABC', 'DE');

@@ -10,7 +10,7 @@ import { Office } from './support/office.ts';
 let office: Office;
 afterEach(() => office.close());
 
-/** Needs more than ten seconds to reach a majority. */
+/** Long enough to take more than ten seconds to replicate to a majority. */
 const longText = Array.from({ length: 9_000 }, (_, line) => `${line} ${'minutes '.repeat(11)}\n`).join('');
 
 /** Starts three laptops whose links carry 640 kbit/s. Returns one of them, and an empty note. */

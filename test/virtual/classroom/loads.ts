@@ -17,7 +17,7 @@ type Load = (room: Room) => Partial<RadioConditions>;
 
 /** Loads that do not cut any connection. */
 export const overloads = {
-  /** Bursts of 3 to 8 s, with round trips that rise within a second to between 0.3 and 5 s. */
+  /** Bufferbloat in bursts of 3 to 8 s, during which the round-trip time rises within a second to between 0.3 and 5 s. */
   bloat: ({ time, random, endMs }) => {
     const bursts: { fromMs: number; toMs: number; tripMs: number }[] = [];
     for (let fromMs = time.nowMs; fromMs < endMs; fromMs = bursts.at(-1)!.toMs + 1_000 + random.below(3_000))

@@ -5,7 +5,7 @@ import type { VirtualTime } from '../support/virtual-time.ts';
 
 type Cancellable = Pick<Timer, 'cancel'>;
 
-/** Lets Node's timers run in virtual time, for `KeepAlive` and the live view. Returns the function that restores them. */
+/** Redirects Node's timers to virtual time, for `KeepAlive` and the live view. Returns a function that restores them. */
 export function useVirtualTimers(time: VirtualTime): () => void {
   const after = (run: () => void, delayMs = 1): Timer => time.after(Math.max(1, Math.ceil(delayMs)), run);
   const every = (run: () => void, delayMs: number): Cancellable => {

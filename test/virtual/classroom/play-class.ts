@@ -13,7 +13,7 @@ export interface ClassRun {
   readonly load: keyof typeof loads;
   readonly seed: number;
   readonly language: keyof typeof languages;
-  /** Each typist has a line, or a sentence of one paragraph. */
+  /** Whether each typist has their own line, or their own sentence in a shared paragraph. */
   readonly layout: 'lines' | 'paragraph';
   /** Whether every laptop has the live view open. */
   readonly isWatched: boolean;

@@ -20,7 +20,7 @@ const answerLimitMs = 10_000;
 export class RadioNetwork extends MemoryNetwork {
   readonly radio: Radio;
   readonly restoreTimers: () => void;
-  /** Returns true for a laptop that has frames for all others, and so dials without waiting for its turn. */
+  /** Whether a laptop has frames queued for every peer, and so skips the delay that staggers dialling. */
   isUrgent: (name: string) => boolean = () => true;
   readonly #random: Random;
   readonly #sockets = new WeakMap<StreamEnd, RadioSocket>();

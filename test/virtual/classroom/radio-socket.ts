@@ -14,7 +14,7 @@ interface Posted {
   readonly arrive: () => void;
 }
 
-/** About twice the CPU time on a server. */
+/** The simulated CPU cost, about twice what it is on a server. */
 const costMs = { packet: 0.5, frame: 0.1 };
 const packetBytes = 1_400;
 const headerBytes = 40;

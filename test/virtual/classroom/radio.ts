@@ -11,7 +11,7 @@ export interface RadioConditions {
 
 export const calmRadio: RadioConditions = { packetsPerSecond: 50_000, extraMs: () => 0, cutUntilMs: () => 0 };
 
-/** One Wi-Fi for all laptops: a single queue of packets, without loss. */
+/** A Wi-Fi channel shared by all laptops, modelled as a single lossless packet queue. */
 export class Radio {
   conditions = calmRadio;
   packets = 0;
@@ -24,7 +24,7 @@ export class Radio {
     this.#random = random;
   }
 
-  /** Returns the time that the packets wait for the radio, and the time until they arrive. */
+  /** Queues packets, and returns their queueing delay and total latency. */
   transmit(packets: number): { queueMs: number; totalMs: number } {
     const { nowMs } = this.time;
     this.packets += packets;

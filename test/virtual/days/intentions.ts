@@ -2,7 +2,7 @@ import type { Random } from '../../../src/simulation/shared/random.ts';
 import type { Action } from '../stories/story.ts';
 import type { Words } from './words.ts';
 
-/** One thing that a person does to a text. The positions of each action refer to the text after the ones before it. */
+/** One logical change to a text, made up of several actions. Each action applies to the result of the previous one. */
 export interface Intention {
   readonly name: string;
   readonly actions: readonly Action[];
@@ -17,8 +17,8 @@ const kinds = [
 ];
 
 /**
- * Chooses a change to `text`, or returns null if the chosen kind does not apply. A polite person leaves conflicts
- * alone, as well as lines on which somebody is in the middle of a word.
+ * Chooses a change to `text`, or returns null if the chosen kind does not apply. Never touches conflicts, or lines with
+ * a half-typed word.
  */
 export function intentionFor(text: string, words: Words, random: Random): Intention | null {
   const lines = text.split('\n');

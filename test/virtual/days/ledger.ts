@@ -40,7 +40,8 @@ export class Ledger {
     const lost = [...this.#acknowledged].filter((word) => !this.#deleted.has(word) && !all.includes(word));
     const torn = all.filter((part) => !startsOneOf(this.#acknowledged, part));
     const isRepeated = (word: string): boolean => countOf(word, plain) > 1 || countOf(word, all) > this.#people + 1;
-    // The first of two versions is plain text, and a merge may mark a half-typed word.
+    // Exclude both versions of each conflict, including the unquoted first one, because either may contain a half-typed
+    // word.
     const unmarked = wordsIn(texts.flatMap(linesWithoutVersions));
     const strays = unmarked.filter((part) => !this.#acknowledged.has(part));
     return {

@@ -9,7 +9,7 @@ const stepOf = (laptop: Laptop) => {
   return 'step' in phase ? phase.step.type : null;
 };
 
-/** Chen recovers alone, while the others keep their majority. */
+/** Chen ("the traveller") recovers alone, while the others ("the team") keep their majority. */
 async function hotel(laptops = 3) {
   const group = await SplitGroup.open({ laptops });
   const note = await group.office.createNote('The code is 1234.');

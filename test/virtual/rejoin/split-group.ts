@@ -32,7 +32,7 @@ export class SplitGroup {
     return this.office.time.finish(laptop.call(method, params));
   }
 
-  /** Like `Office.arrange`, and waits until all laptops have noticed. */
+  /** Like `Office.arrange`, but also waits until all laptops have noticed. */
   async arrange(...rooms: string[]): Promise<void> {
     this.office.arrange(...rooms);
     await this.office.time.pass(15_000);
@@ -91,7 +91,7 @@ export class SplitGroup {
     await this.office.time.pass(6_000);
   }
 
-  /** Restarts a laptop with the files that release 0.7 would have. */
+  /** Restarts a laptop without its saved merge bases, which release 0.7 did not keep. */
   loseMergeBases(laptop: Laptop): Promise<void> {
     return this.restart(laptop, () => laptop.disk.removeTree(mergeBasesPath));
   }

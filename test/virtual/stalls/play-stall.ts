@@ -7,7 +7,7 @@ interface Cut {
   readonly laptops: number;
   /** The indexes of the laptops on which people type. The leader is 0. */
   readonly typists: readonly number[];
-  /** Any laptop without a room is alone. */
+  /** The partitions during the outage. Any laptop not listed is isolated. */
   readonly rooms: readonly (readonly number[])[];
 }
 
@@ -27,7 +27,7 @@ export const cuts = {
 
 export interface Stall {
   readonly cut: keyof typeof cuts;
-  /** Up to 5.5 s, the links stay open and deliver late. */
+  /** The length of the outage. Up to 5.5 s, connections stay open and deliver their data late. */
   readonly breakMs: number;
   readonly language: keyof typeof languages;
   readonly seed: number;

@@ -2,9 +2,9 @@ import type { Random } from '../../../src/simulation/shared/random.ts';
 import type { NoteWindow } from '../support/note-window.ts';
 
 export interface Language {
-  /** Has one sentence for each typist, and one more. */
+  /** One sentence for each typist, plus one extra. */
   readonly paragraph: readonly string[];
-  /** Few, so that they repeat as in real prose. Some are in the paragraph too. */
+  /** A small vocabulary, so that words repeat as in real prose. Some also appear in the paragraph. */
   readonly words: readonly string[];
   readonly space: string;
   readonly stop: string;

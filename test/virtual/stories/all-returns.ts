@@ -30,7 +30,7 @@ export async function returnsOf(story: Story, seed: number, chosen = orders): Pr
   return returns;
 }
 
-/** Returns one line for each return that a person would not accept. */
+/** Returns a description of each outcome that a user would not accept. */
 export function failuresIn(returns: readonly JudgedReturn[]): string[] {
   return returns.flatMap(({ order, bosSide, ending, verdict }) =>
     'problem' in verdict

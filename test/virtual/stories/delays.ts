@@ -2,9 +2,9 @@
 import type { Order } from './orders.ts';
 import type { TwoSidedDay } from './two-sided-day.ts';
 
-/** The streams stay open for this long, and then deliver all that was sent. */
+/** Short enough for the streams to stay open, and then deliver everything that was sent. */
 const stallMs = 4_500;
-/** Neighbours keep their sequencer for this long. */
+/** Short enough for neighbours to keep their sequencer. */
 const neighbourStallMs = 2_200;
 const syncMs = 2_000;
 
@@ -15,7 +15,7 @@ export const delays: readonly Order[] = [
     isDelay: true,
     async play(day) {
       const { office } = day;
-      // Raft's timeouts adapt to these, so that the last stall can go unnoticed.
+      // Raft's timeouts adapt to these shorter stalls, so that the final one can go unnoticed.
       for (const durationMs of [500, 1_000, 1_800, 3_000]) {
         office.arrange();
         await office.time.pass(durationMs);

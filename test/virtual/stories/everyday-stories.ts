@@ -1,6 +1,6 @@
 import type { Story } from './story.ts';
 
-/** Stories in which a merge is tempted to guess. They were written down before their first run. */
+/** Stories that could tempt a merge to guess. They were written before being run for the first time. */
 export const everydayStories: readonly Story[] = [
   // A shorter word is not necessarily a half-typed longer one.
   {

@@ -17,7 +17,7 @@ export interface Ending {
   readonly trace: readonly string[];
 }
 
-/** Ana does the actions `a`, and Bo does `b`. */
+/** Plays a story in which Ana performs the actions `a`, and Bo performs `b`. */
 export async function playStory(story: Pick<Story, 'base' | 'a' | 'b'>, order: Order, seed: number): Promise<Ending> {
   const { base, a, b } = story;
   const office = await Office.open({ laptops: 5, seed, ...(order.snapshots && { snapshots: order.snapshots }) });

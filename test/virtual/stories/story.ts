@@ -6,7 +6,7 @@ export interface Story {
   readonly base: string;
   readonly a: readonly Action[];
   readonly b: readonly Action[];
-  /** The results that a person accepts without any notice. */
+  /** The results that are acceptable without a warning. */
   readonly right: readonly string[];
   /** Text that any other result must contain, in addition to being flagged. */
   readonly keep: readonly string[];

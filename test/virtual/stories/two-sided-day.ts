@@ -30,7 +30,7 @@ export class Typist {
     return this.#pressUpTo(this.#keys.length, Math.floor(Math.min(keyMs, 1_000 / this.#keys.length)));
   }
 
-  /** Stops in the middle of the last action. The remaining keys need no position, because they follow the cursor. */
+  /** Types until the middle of the last action. The remaining keys need no position, because they follow the cursor. */
   typesHalf(): Promise<void> {
     const lastActionAt = this.#keys.map(({ isAtCursor }) => isAtCursor).lastIndexOf(false);
     return this.#pressUpTo(Math.ceil((lastActionAt + this.#keys.length) / 2), keyMs);

@@ -21,7 +21,10 @@ import type { StreamEnd } from './stream.ts';
 /** Small, so that a transfer has several steps at which it can break. */
 const snapshotChunkBytes = 1_024;
 
-/** The network of one member process. It has raft streams, snapshots and invites. Everything else fails as unreachable. */
+/**
+ * One member's in-memory network endpoint. It supports Raft streams, snapshots and invites, and reports peers as
+ * unreachable for anything else.
+ */
 export class Endpoint implements Network, NetworkHost {
   readonly self: MemberId;
   readonly name: string;
@@ -46,7 +49,7 @@ export class Endpoint implements Network, NetworkHost {
     return this.#members.has(peer) && !this.#isUnplugged;
   }
 
-  /** A label for invite links. Nothing listens at this address. */
+  /** Returns a placeholder for invite links. Nothing listens at this address. */
   addresses(): readonly string[] {
     return [`/ip4/127.0.0.1/tcp/47101/p2p/${this.self}`];
   }
@@ -60,7 +63,7 @@ export class Endpoint implements Network, NetworkHost {
   }
 
   takeHints(): void {
-    // Rooms decide who reaches whom.
+    // Nothing to do, because reachability is determined by the rooms.
   }
 
   setUnplugged(isUnplugged: boolean): void {
@@ -156,7 +159,7 @@ export class Endpoint implements Network, NetworkHost {
   }
 
   announce(): void {
-    // Nobody looks for laptops nearby.
+    // This endpoint does not simulate discovery.
   }
 
   async stop(): Promise<void> {

@@ -11,7 +11,10 @@ import type { ProcessClock } from './process-clock.ts';
 const helloEveryMs = 250;
 const checkRequestEveryMs = 20;
 
-/** An endpoint that also says hello to all laptops in its room, and asks them to be admitted. It has no limits and no proofs. */
+/**
+ * An endpoint that also exchanges hellos and join requests with the laptops in its room. It enforces no limits, and
+ * checks no proofs.
+ */
 export class GreetingEndpoint extends Endpoint {
   readonly #network: MemoryNetwork;
   #nearby: readonly NearbyPeer[] = [];

@@ -8,7 +8,7 @@ type Files = ReturnType<SimulatedDisk['forThisProcess']>;
  * nothing takes any time.
  */
 export class Hardware {
-  /** All work takes this many times as long. */
+  /** The factor by which all work is slowed down. */
   throttle = 1;
   syncMs: (() => number) | null = null;
   /** Called after each write and each sync, so that a test can crash the laptop between two of them. */

@@ -80,7 +80,7 @@ export class Laptop implements ProcessListener {
     for (const window of this.#windows.values()) void window.session.open();
   }
 
-  /** Kills the member. The windows stay, and send their text after the next `start`. */
+  /** Kills the member. The windows stay open, and resend their text after the next `start`. */
   crash(): void {
     this.#log('crashes');
     this.#endProcess();
@@ -126,7 +126,7 @@ export class Laptop implements ProcessListener {
     return this.#process?.call(method, params) ?? Promise.reject(disconnectedError());
   }
 
-  /** Returns the window of a note. A note that was deleted and is back gets a new one. */
+  /** Returns a note's window, opening one if necessary. A note that was deleted and restored gets a new window. */
   async open(note: string): Promise<NoteWindow> {
     const existing = this.#windows.get(note);
     if (existing?.takesKeys === true) return existing;

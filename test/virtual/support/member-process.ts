@@ -30,7 +30,7 @@ export interface ProcessOptions {
   readonly awayMs: number;
   readonly listener: ProcessListener;
   readonly votes?: MemberOptions['votes'];
-  /** By default, the network has no hellos and no requests to join. */
+  /** The endpoint class to use. The default supports neither hellos nor join requests. */
   readonly endpoint?: typeof Endpoint;
 }
 
@@ -68,7 +68,10 @@ export class MemberProcess {
     member.events.halted.listen((error) => listener.onHalt(error));
   }
 
-  /** Requests, results and events each take one turn, so they keep their order as on the message port of a window. */
+  /**
+   * Calls an API method. Requests, results and events each take one event loop turn, so they stay in order as on a real
+   * `MessagePort`.
+   */
   call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
     return new Promise((resolve, reject) => {
       this.#openCalls.add(reject);
@@ -84,7 +87,7 @@ export class MemberProcess {
     });
   }
 
-  /** To be called when the process has ended. */
+  /** Rejects all pending calls. Call this once the process has exited. */
   disconnect(): void {
     for (const reject of this.#openCalls) reject(disconnectedError());
   }
@@ -94,7 +97,7 @@ export function disconnectedError(): MemberError {
   return new MemberError('disconnected', 'The member does not run.');
 }
 
-/** Small, so that a short run also starts new segments. */
+/** Small enough that even a short run rolls over to new segments. */
 const logSizes = { segmentBytes: 16_384, spareBytes: 2_048 };
 
 function memberOptions({ name, snapshots, awayMs, votes }: ProcessOptions): MemberOptions {

@@ -24,9 +24,9 @@ const longestLatencyMs = 4;
 /** Connects the members whose laptops share a room. A laptop can be in several rooms, and then reaches the laptops of each. */
 export class MemoryNetwork {
   snapshotsSent = 0;
-  /** The speed of each stream in each direction. */
+  /** The bandwidth of each stream, in each direction. */
   bytesPerMs = Infinity;
-  /** The time at which each stream has sent all its frames. */
+  /** When each stream will have finished sending its queued frames. */
   readonly #freeAtMs = new WeakMap<StreamEnd, number>();
   readonly #time: VirtualTime;
   readonly #random: Random;
@@ -47,7 +47,7 @@ export class MemoryNetwork {
     this.#rooms = rooms.map((names) => new Set(names));
   }
 
-  /** Replaces an earlier process of the same member. */
+  /** Registers a process, replacing any earlier one for the same member. */
   add(host: NetworkHost): void {
     this.hosts.set(host.self, host);
   }

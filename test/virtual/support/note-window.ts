@@ -4,7 +4,7 @@ import { DocumentSession } from '../../../renderer/state/sync/document-session.t
 import type { Editor } from '../../../renderer/state/sync/session-view.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 
-/** An open note: the app's own `DocumentSession` with an editor that draws nothing. */
+/** An open note, using the app's real `DocumentSession` with a headless editor. */
 export class NoteWindow implements Editor {
   readonly session: DocumentSession;
   state = EditorState.create();
@@ -31,7 +31,7 @@ export class NoteWindow implements Editor {
     return this.state.selection.main.head;
   }
 
-  /** False before the text has arrived, and after the note or the window is gone. */
+  /** Whether the window accepts input. False until the text has loaded, and once the note or window is gone. */
   get takesKeys(): boolean {
     return ['open', 'reopening'].includes(this.session.state.type);
   }

@@ -12,7 +12,7 @@ import { Trace } from './trace.ts';
 import { VirtualTime } from './virtual-time.ts';
 
 export interface OfficeOptions {
-  /** All laptops after the seventh are pupils, and share the letter P. */
+  /** The number of laptops. Any beyond the seventh are named as pupils, and share the letter P in `arrange`. */
   readonly laptops: number;
   readonly seed?: number;
   readonly network?: typeof MemoryNetwork;
@@ -98,13 +98,16 @@ export class Office {
     this.network = new Network(this.time, this.#random.fork(), this.trace);
   }
 
-  /** Starts the next laptop, which is in no group. Only `arrange` brings it into a room. */
+  /** Starts an extra laptop that belongs to no group. It is isolated until `arrange` puts it in a room. */
   async addLaptop(endpoint = Endpoint): Promise<Laptop> {
     await this.#startLaptops([new Map()], workDateMs, { laptops: 1, endpoint });
     return this.laptops.at(-1)!;
   }
 
-  /** Each argument is a room, with the first letters of its laptops: `arrange('AC', 'BD')`. Any other laptop is alone. */
+  /**
+   * Partitions the network. Each argument is a room, given as its laptops' initials: `arrange('AC', 'BD')`. Any other
+   * laptop is isolated.
+   */
   arrange(...rooms: readonly string[]): void {
     this.trace.add(`rooms: ${rooms.join(' | ')}`);
     this.network.arrange(rooms.map((room) => names.filter((name) => room.includes(name.charAt(0)))));

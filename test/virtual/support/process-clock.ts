@@ -8,7 +8,7 @@ export class ProcessClock implements LaptopClock {
   /** The date at virtual time 0. */
   firstDateMs: number;
   readonly #time: VirtualTime;
-  /** The virtual time at which `awakeMs` would have been 0 without any sleep. */
+  /** The virtual time from which `awakeMs` is measured, shifted forward by any time spent asleep. */
   #originMs: number;
   #asleepSinceMs: number | null = null;
   #waitingForWake: (() => void)[] = [];

@@ -9,7 +9,7 @@ export interface Host {
   readonly name: string;
   readonly clock: ProcessClock;
   readonly options: NetworkOptions;
-  /** The open streams, as this side sees them. The other side may have given one up. */
+  /** The streams that this side considers open. The peer may already have closed some. */
   readonly streams: Map<MemberId, StreamEnd>;
 }
 

@@ -7,7 +7,7 @@ export type ChangeKind = (typeof changeKinds)[number];
 
 interface UnconfirmedChange {
   readonly author: Laptop;
-  /** Becomes the leader. */
+  /** The laptop that is made leader, and logs the change. */
   readonly witness: Laptop;
   readonly note: string;
   readonly text: string;

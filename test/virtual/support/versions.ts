@@ -1,9 +1,9 @@
 /** Parses the conflicts in a merged text as a reader would, independently of the code that wrote them. */
 
 export interface ReadText {
-  /** The lines outside of second versions. */
+  /** The lines that are not in a conflict's quoted version. */
   readonly plain: readonly string[];
-  /** The lines of all second versions, without their quote marks. */
+  /** The lines of all quoted conflict versions, without their `>` markers. */
   readonly quoted: readonly string[];
   readonly secondVersions: number;
   readonly hasNestedVersions: boolean;
@@ -23,7 +23,7 @@ export function readVersions(text: string): ReadText {
   };
 }
 
-/** Each Chinese character counts as a word. */
+/** Splits lines into words, counting each Chinese character as one. */
 export function wordsIn(lines: readonly string[]): string[] {
   return lines.join('\n').match(/[a-z\d]+|\p{Script=Han}/giu) ?? [];
 }

@@ -64,7 +64,7 @@ export class PlainSocket implements VisitorSocket {
     };
   }
 
-  /** Waits while the host sleeps. */
+  /** Sends a message. If the host is asleep, it is delivered on waking. */
   sendToHost(message: unknown): void {
     const bytes = JSON.stringify(message).length;
     this.#clock.afterTurn(() => this.end === null && this.#take({ bytes, read: () => message }));

@@ -6,7 +6,7 @@ import type { Settings } from './model/world.ts';
 export interface Step {
   readonly id: number;
   readonly action: ActionName | 'heal' | 'checkFreshMembers';
-  /** The position of the laptop. */
+  /** The index of the laptop that takes the step. */
   readonly who: number;
   readonly seed: number;
   /** The time until the next step, which starts even if this one is still running. */
@@ -34,7 +34,7 @@ const breakMs = 30_000;
 const usualChance = 0.28;
 const chances: Partial<Record<Feature | Fault, number>> = { writing: 0.7, partition: 0.9, recovery: 0 };
 
-/** Each seed leaves out most features and faults, so that the remaining ones meet often. */
+/** Generates a seed's plan. Each seed disables most features and faults, so that the remaining ones interact often. */
 export function planOf(seed: number, mix: Mix = {}): Plan {
   const random = new Random(seed);
   const isOn = (name: Feature | Fault): boolean =>

@@ -13,7 +13,7 @@ import type { Plan, Step } from './plan.ts';
 export interface RunResult {
   readonly problems: readonly Problem[];
   readonly trace: readonly string[];
-  /** Covers every frame on the network, and its time. */
+  /** A checksum of every network frame and its timing. */
   readonly checksum: number;
   readonly succeededMethods: ReadonlySet<Method>;
   readonly words: number;
@@ -29,7 +29,7 @@ export async function play({ settings, steps }: Plan): Promise<RunResult> {
   const { error: logError } = console;
   console.error = (...parts: unknown[]) => world.log(`  ${format(...parts)}`);
   process.on('unhandledRejection', onException);
-  // Windows use Node's timers to retry.
+  // The app's windows use Node's timers to retry, so those must run in virtual time too.
   const restoreTimers = useVirtualTimers(world.time);
   for (const step of steps) if (!world.hasFailed) await take(step, world).catch(onException);
   checkAlarms(world);

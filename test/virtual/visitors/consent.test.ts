@@ -15,7 +15,7 @@ import { ReturningTag } from './returning-tag.ts';
 
 interface Row {
   readonly sharesAtOnce: boolean;
-  /** Leaves one note with `#work`, and returns the link for this tag. */
+  /** Calls the method so that one note ends up tagged `#work`, and returns the link for that tag. */
   readonly play: () => Promise<VisitList>;
 }
 type Step = (scene: { office: Office; call: Laptop['call']; note: string }) => Promise<unknown>;
@@ -101,7 +101,7 @@ const rows: Partial<Record<Method, Row>> = {
   }),
 };
 
-/** These write no text into a group that has links. */
+/** The remaining methods, which never write text into a group that has visitor links. */
 const others = `
   approve backup.inspect backup.restore backup.restoreCopied backup.save backup.startAnew bin.empty bin.list
   cancelJoin cancelRejoin cancelTest copies.delete copies.list copies.open copies.read create createInvite declineRemoval dismiss
@@ -143,7 +143,7 @@ async function afterTyping(insert: string, step: Step): Promise<VisitList> {
   return time.finish(ana.call('visits.list', {}));
 }
 
-/** Files need a real member. */
+/** Runs the step on a real member process, because it needs real files. */
 function withFiles(step: (scene: { member: MemberProcess; folder: string }) => Promise<unknown>): Row {
   async function play(): Promise<VisitList> {
     const laptops = new Laptops();

@@ -13,12 +13,12 @@ import { Typist } from './typist.ts';
 
 export interface SharingDay {
   readonly problems: readonly string[];
-  /** The number of words that stayed secret, and of those that visitors got. */
+  /** How many words stayed secret, and how many were sent to visitors. */
   readonly words: { readonly secret: number; readonly sent: number };
   readonly trace: readonly string[];
 }
 
-/** Only its owner changes the tags of a note, so the test always knows what was meant. */
+/** Only a note's owner changes its tags, so the test always knows whether it was meant to be shared. */
 interface OwnedNote {
   readonly note: string;
   readonly owner: Laptop;
@@ -44,7 +44,7 @@ export async function playSharingDay(seed: number): Promise<SharingDay> {
 class Day {
   readonly #office: Office;
   readonly #random: Random;
-  /** Chooses the setup before the work starts. */
+  /** The random source for the initial setup. */
   readonly #morning: Random;
   readonly #host: Laptop;
   readonly #notes: OwnedNote[] = [];
@@ -88,7 +88,7 @@ class Day {
     const { visit } = await this.#host.call('visits.create', { scope: { type: 'tag', tag: 'work' } });
     this.#readers = ['Mia', 'Noor'].map((name) => new Reader(this.#host, visit, name));
     for (const reader of this.#readers) reader.onMessage = (json) => this.#watch(json);
-    // Noor opens nothing by herself, and asks for all notes now and then.
+    // Noor does not open notes automatically, but periodically requests all of them.
     this.#readers[1]!.opensNotes = false;
     await Promise.all(this.#readers.map((reader) => reader.connect()));
     await this.#office.time.delay(200);
@@ -216,7 +216,7 @@ class Day {
     this.#notes.push({ note: await this.#create(owner, title, text), owner, isMeant: false, early: [title] });
   }
 
-  /** Visitors must get each note that is meant for them, or a host that sends nothing would pass. */
+  /** Checks that visitors received every note meant for them. Otherwise, a host that sent nothing would pass. */
   async #end(): Promise<void> {
     const { time, laptops } = this.#office;
     await time.finish(Promise.all(laptops.map((laptop) => laptop.call('presence.show', { selection: null }))));

@@ -1,4 +1,4 @@
-/** Most guards back each other up, so each test here stages a moment at which only one of them applies. */
+/** Most access checks overlap, so each test here sets up a situation in which only one of them applies. */
 import { describe, expect, it, vi } from 'vitest';
 import type { Method, Params, Results, SharedScope, VisitAccess } from '../../../src/api/contract.ts';
 import type { ImageLine } from '../../../src/api/attachments/images.ts';
@@ -74,7 +74,7 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
     rewrite: (note: string, insert: string): void => {
       void parts.documents.edit(note, [{ from: 0, to: parts.documents.use(note).text.length, insert }], null);
     },
-    /** Runs `step` before the nth check from now. */
+    /** Runs `step` just before the nth access check from now. */
     beforeCheck: (number: number, step: () => void): void => {
       const among = shared.among.bind(shared);
       let count = 0;

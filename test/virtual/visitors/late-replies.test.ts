@@ -1,4 +1,7 @@
-/** Editors rebase by position, so a comment can outlive its line. Between laptops, see crossing-decisions.test.ts. */
+/**
+ * Editors rebase by position, so a comment can outlive its line. For the same race between laptops, see
+ * crossing-decisions.test.ts.
+ */
 import { describe, expect, it } from 'vitest';
 import { visitorMarks } from '../../../src/api/visits/visitor.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';

@@ -29,7 +29,7 @@ async function sharedPlan(laptops = 3) {
     lineAuthors: async (laptop: Laptop): Promise<string[]> => {
       return (await call(laptop, 'history.authors', { note })).ranges.map(({ by }) => nameOf(by));
     },
-    /** Newest first, without the version in which Ana has created the note. */
+    /** Returns each version's authors, newest first, omitting the version in which Ana created the note. */
     versionAuthors: async (laptop: Laptop): Promise<string[][]> => {
       const { versions } = await call(laptop, 'history.list', { note, local: true });
       return versions.slice(0, -1).map(({ authors }) => authors.map(nameOf));

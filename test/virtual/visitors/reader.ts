@@ -4,7 +4,7 @@ import type { VisitorBatch } from '../../../src/visit/channel.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { MemoryVisitPort, type PlainSocket } from '../support/visit-port.ts';
 
-/** A visitor who keeps every byte, and opens each note that appears in the list. */
+/** A visitor who records everything the host sends, and opens each note that appears in the list. */
 export class Reader {
   /** Every message from the host, across all connections. */
   readonly received: string[] = [];
@@ -14,7 +14,7 @@ export class Reader {
   onMessage: (json: string) => void = () => undefined;
   /** Set this to false for a visitor who does only what the test says. */
   opensNotes = true;
-  /** Takes effect with the next `connect`. The device stays the same. */
+  /** The visitor's name. A change takes effect on the next `connect`, with the same device ID. */
   name: string;
   socket!: PlainSocket;
   readonly #host: Laptop;

@@ -55,7 +55,7 @@ async function review(access: VisitAccess = 'suggest') {
   const note = await office.createNote(report, 'Report');
   await time.pass(500);
   const read = async (): Promise<string> => (await call(bo, 'notes.read', { note })).text;
-  /** Checks that a colleague receives either the whole edit or none of it. */
+  /** Pushes an edit as the visitor, and checks that a colleague receives either all of it or none. */
   async function push(edit: (text: string) => ChangeSpec): Promise<string | null> {
     const { epoch, version, text } = await time.finish(mia.call('notes.open', { note }));
     const changes = ChangeSet.of(edit(text), text.length);

@@ -12,7 +12,7 @@ export class Typist {
   readonly #laptop: Laptop;
   readonly #time: VirtualTime;
 
-  /** Puts the cursor at the end of the note. */
+  /** Opens a note with the cursor at its end. */
   static async open(time: VirtualTime, laptop: Laptop, note: string): Promise<Typist> {
     let window = await laptop.open(note);
     // A member that has just started can only open a note once it has caught up with its own pending edits.

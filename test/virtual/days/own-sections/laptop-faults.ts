@@ -92,7 +92,7 @@ export class LaptopFaults {
     await laptop.start();
     this.#setUpHardware();
     const { text } = await laptop.call('notes.read', { note, local: true });
-    // The line above the sections is this laptop's own, and no typist moves it.
+    // Each laptop has its own line above the sections, which no typist touches.
     const at = text.indexOf(`${laptop.name}:`) + laptop.name.length + 1;
     await laptop.call('notes.open', { note });
     await laptop.call('notes.edit', { note, splices: [{ from: at, to: at, insert: '1' }] });
@@ -106,7 +106,7 @@ export class LaptopFaults {
     hardware.onDiskStep = () => this.#onDiskStep();
   }
 
-  /** Resolves between two writes or syncs, or after a second without enough of them. */
+  /** Resolves after a random number of disk writes and syncs, or after one second at the latest. */
   #untilDiskStep(): Promise<void> {
     let steps = 1 + this.#random.below(12);
     return new Promise((resolve) => {
@@ -118,7 +118,7 @@ export class LaptopFaults {
   }
 }
 
-/** For calls that need a majority or a running member, which the faults may take away. */
+/** Swallows the errors expected when a fault takes away the majority or stops the member, and rethrows any other. */
 export function allowRefusal(error: unknown): void {
   if (!(error instanceof MemberError) || error.code === 'internal') throw error;
 }

@@ -1,4 +1,7 @@
-/** A day with exactly one right answer: each person edits only their own section, which must end as they left it. */
+/**
+ * A simulated day with exactly one correct result: each person edits only their own section, which must end up as they
+ * left it.
+ */
 import { Random } from '../../../../src/simulation/shared/random.ts';
 import { noteOfSections, type SectionsResult } from '../../../notes/support/sections.ts';
 import { useVirtualTimers } from '../../classroom/node-timers.ts';
@@ -19,7 +22,7 @@ export async function playSectionsDay(seed: number): Promise<SectionsResult> {
     awayMs: 10_000,
     snapshots: { everyEntries: random.pick([30, 120, 50_000]), everyBytes: Infinity, trailingEntries: 5 },
   });
-  // A window retries with Node's timers after a full disk.
+  // The app's windows use Node's timers to retry after a full disk, so those must run in virtual time too.
   const restoreTimers = useVirtualTimers(office.time);
   try {
     await play(office, random);
@@ -38,7 +41,7 @@ async function play(office: Office, random: Random): Promise<void> {
   const note = await office.createNote([...laptops.map(({ name }) => `${name}:`), sections].join('\n\n'));
   const guest = random.chance(0.25) ? await office.addLaptop() : null;
   const rooms = new Rooms(office);
-  // The guest may be in or out at the end, so `gather` must not wait for it.
+  // The guest may or may not be a member at the end, so `gather` must not wait for it.
   if (guest !== null) laptops.pop();
 
   const endMs = time.nowMs + dayMs;

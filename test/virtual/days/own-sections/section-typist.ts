@@ -5,7 +5,7 @@ import type { Laptop } from '../../support/laptop.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
 import type { Office } from '../../support/office.ts';
 
-/** Few words, so that a section repeats words and lines. */
+/** The vocabularies are small, so that sections contain repeated words and lines. */
 const vocabularies: Record<string, string> = {
   Ana: 'tea milk rice salt jam',
   Bo: 'rope tent map axe peg',
@@ -18,7 +18,7 @@ export function firstSection(name: string): string {
   return [words.slice(0, 3).join(' '), ...words.slice(3)].join('\n- ');
 }
 
-/** A person who edits only their own section, and notices if it ever changes by itself. */
+/** A person who edits only their own section, and fails the run if anything else changes it. */
 export class SectionTypist {
   readonly #office: Office;
   readonly #laptop: Laptop;

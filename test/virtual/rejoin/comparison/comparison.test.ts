@@ -1,4 +1,4 @@
-/** Being offline is the oracle: the same story must end the same way across any kind of recovery. */
+/** Plain offline editing is the oracle: each story must have the same outcome across any kind of recovery. */
 import { expect, it } from 'vitest';
 import { thoroughOnly } from '../../../support/thorough.ts';
 import type { Laptop } from '../../support/laptop.ts';

@@ -8,7 +8,7 @@ export const faults = {
     const rooms = Array.from({ length: random.pick([1, 2, 2, 2, 3, 4]) }, () => new Set<string>());
     for (const { name } of world.laptops) {
       random.pick(rooms).add(name.charAt(0));
-      // A laptop in a doorway reaches two rooms.
+      // Occasionally put a laptop in a second room too, so that it bridges two partitions.
       if (random.chance(0.1)) random.pick(rooms).add(name.charAt(0));
     }
     world.office.arrange(...rooms.map((room) => [...room].join('')));
@@ -61,7 +61,7 @@ export const faults = {
   handOver: laptopFault((turn) => turn.call('handOver', {})),
 } satisfies Actions;
 
-/** Resolves at the moment of the acknowledgement, which is the worst one for a power cut. */
+/** Saves a word, and resolves as soon as it is acknowledged: the worst moment for a power cut. */
 const saveOneWord = inNote(async (seen, turn) => {
   const text = `- ${turn.newWord()}`;
   seen.say(text);

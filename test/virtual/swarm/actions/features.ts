@@ -8,7 +8,7 @@ import { conflicts, erasing, history, reshaping, typing, writing } from './text.
 import type { Action } from './turn.ts';
 import { visitors } from './visitors.ts';
 
-/** A seed switches whole features on or off, because the actions of one feature need each other. */
+/** A seed enables or disables whole features, because the actions within a feature depend on each other. */
 export const features = {
   writing,
   erasing,

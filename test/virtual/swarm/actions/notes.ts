@@ -5,7 +5,7 @@ import { Skip } from '../model/world.ts';
 import { inNote, SeenNote } from './seen-note.ts';
 import type { Actions, Turn } from './turn.ts';
 
-/** With more notes, people would rarely meet in one. */
+/** Kept low, so that people often edit the same note. */
 const maxNotes = 3;
 
 /** Each `_` becomes a word. */
@@ -14,7 +14,7 @@ const layouts = [
   '# _ _\n\n_ **_ _** _. _ _.\n\n| _ | _ |\n| --- | --- |\n| _ _ | _ |\n\n周五_出发，带上_帐篷。\n\n- _ _\n- [ ] _ _',
 ];
 
-/** Skips the step if there are enough notes. */
+/** Generates a new note's ID, title and text. Skips the step if there are already enough notes. */
 export async function draftNote(turn: Turn): Promise<{ note: string; title: string; text: string }> {
   if ((await turn.call('notes.list', {})).notes.length >= maxNotes) throw new Skip();
   const { id } = turn.step;
@@ -94,7 +94,7 @@ export const purging = {
     }
     const emptied = turn.call('bin.empty', { upTo: index });
     await emptied;
-    // A note stays if someone restored it in the meantime.
+    // A note is not purged if someone restored it in the meantime.
     for (const { note, title, text } of binned)
       if (state.purgedNotes().includes(note)) ledger.purges.push({ attempt: turn.attempt(emptied, note), title, text });
   },

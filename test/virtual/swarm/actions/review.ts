@@ -87,7 +87,7 @@ function chooseThread({ text }: SeenNote, turn: Turn): CommentThread {
   return turn.choose(threadsOf(criticMarksIn(text)).threads, ({ key }) => key);
 }
 
-/** Skips the step if the list does not belong to the text that the person sees. */
+/** Lists a note's suggestions. Skips the step if the text has changed since the person read it. */
 async function suggestionsIn({ note, text }: SeenNote, turn: Turn): Promise<readonly SuggestionLine[]> {
   const listed = await turn.call('suggestions.list', { note });
   if ((await turn.call('notes.read', { note, local: true })).text !== text) throw new Skip();
@@ -105,7 +105,7 @@ function withComment(seen: SeenNote, at: number, word: string): string {
   return seen.after({ from: at, to: at, insert: `{>>${word}<<}` });
 }
 
-/** Returns a text that has the right words on the right lines, though not in the right order. */
+/** Approximates the text after accepting a suggestion: each line has the right words, though not in the right order. */
 function afterAccepting(text: string, { before, after, place }: SuggestionLine): string {
   const added = wordsIn(after).filter((word) => !before.includes(word));
   const removed = wordsIn(before).filter((word) => !after.includes(word));

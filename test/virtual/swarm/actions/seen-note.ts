@@ -90,7 +90,7 @@ export class SeenNote {
     return this.changesTo(this.after(...splices), saved);
   }
 
-  /** Records that the person asked for `text`, by means of `work`. */
+  /** Records in the ledger that `work` is an attempt to change the note to `text`. */
   changesTo(text: string, work: Promise<unknown>): Attempt {
     const attempt = this.#turn.attempt(work, this.note);
     this.#turn.ledger.edits(attempt, this.text, text);
@@ -132,7 +132,7 @@ export class SeenNote {
     return rangesOf(/^[^>\n].*\S$(?!\n> )/gm, this.text, 0).filter(({ text }) => fragmentsIn(text).length === 0);
   }
 
-  /** A person's own saved words never disappear from their screen, even briefly. */
+  /** Checks that a person's own saved words never disappear from their screen, even briefly. */
   #checkOwnWords(): void {
     const { world, ledger, laptop } = this.#turn;
     if (ledger.recoveries.length > 0 || ledger.departures.size > 0) return;

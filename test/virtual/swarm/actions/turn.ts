@@ -16,7 +16,10 @@ interface TurnStep {
   readonly seed: number;
 }
 
-/** One step of one person. Its choices depend only on its own seed, so most of them survive the removal of other steps. */
+/**
+ * One step taken by one person. Its random choices depend only on its own seed, so they mostly stay the same when
+ * shrinking removes other steps.
+ */
 export class Turn {
   readonly world: World;
   readonly ledger: Ledger;
@@ -66,7 +69,10 @@ export class Turn {
     return attempt;
   }
 
-  /** Uses rendezvous hashing, so that the choice stays the same when other items come or go. Skips the step if there are none. */
+  /**
+   * Picks an item by rendezvous hashing, so that the choice is stable when other items come or go. Skips the step if
+   * there are none.
+   */
   choose<Choice>(items: readonly Choice[], keyOf: (item: Choice) => string): Choice {
     if (items.length === 0) throw new Skip();
     const rank = (item: Choice): number => new Random(crc32(keyOf(item)) + this.step.seed).next();
@@ -77,7 +83,7 @@ export class Turn {
     return this.choose(this.world.laptops.filter(fits), ({ name }) => name);
   }
 
-  /** Passes a step that is rarely possible to a member that can take it. */
+  /** Hands the step to a member that is able to take it. Used for steps that would otherwise rarely be possible. */
   passTo(isAble: (laptop: Laptop) => boolean): void {
     this.laptop = this.chooseLaptop((laptop) => isMember(laptop) && !this.world.occupied.has(laptop) && isAble(laptop));
   }

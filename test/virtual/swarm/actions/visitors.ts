@@ -1,4 +1,4 @@
-/** Visitor links, and visitors who try everything, whatever their link allows. */
+/** Actions for visitor links. Visitors attempt every operation, whether or not their link allows it. */
 import type { SharedScope } from '../../../../src/api/contract.ts';
 import { Writer } from '../../visitors/writer.ts';
 import type { VisitorLink } from '../model/ledger.ts';
@@ -48,7 +48,7 @@ export const visitors = {
       const written = unlessSilent(turn, visitor.writeAt(note, text, to, ` ${word}`)).then((isAccepted) => {
         if (!isAccepted) throw new Skip();
       });
-      // Any other visitor's word stays out of the ledger, so it counts as invented if it ever appears.
+      // Without write access, the word is left out of the ledger, so it counts as invented if it ever appears.
       if (access !== 'write') return await written;
       seen.changesTo(seen.after({ from: to, to, insert: ` ${word}` }), written);
     })(turn);
@@ -71,14 +71,14 @@ function openLinks({ ledger }: Turn): VisitorLink[] {
   return ledger.links.filter(({ itemsAtEnd }) => itemsAtEnd === undefined);
 }
 
-/** Also passes the step to the link's host. */
+/** Picks an open link, and hands the step to its host. */
 function chooseLink(turn: Turn): VisitorLink {
   const link = turn.choose(openLinks(turn), ({ visitor }) => visitor.name);
   turn.passTo((laptop) => laptop === link.host);
   return link;
 }
 
-/** A host that has crashed or closed the connection never answers. */
+/** Skips the step on a timeout, because a host that has crashed or closed the connection never responds. */
 function unlessSilent<Result>({ world }: Turn, answer: Promise<Result>): Promise<Result> {
   return Promise.race([answer, world.time.delay(patienceMs).then(() => Promise.reject(new Skip()))]);
 }

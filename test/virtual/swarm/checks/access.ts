@@ -59,7 +59,10 @@ function mayEverShare(ledger: Ledger, { scope }: VisitorLink, note: string): boo
   return scope.type === 'all' || ledger.had(note, 'given shared tag');
 }
 
-/** A purged note only lives on to keep a change that its deleter had not seen, and then as a single new note. */
+/**
+ * Checks that a purged note survives only to preserve a change that its deleter had not seen, and then as a single new
+ * note.
+ */
 function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
   const { ledger } = world;
   for (const { attempt, title, text } of ledger.purges) {

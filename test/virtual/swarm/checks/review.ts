@@ -56,7 +56,7 @@ function checkSettledDoubts(world: World, { note, doubts }: NoteView): void {
       world.fail('settled warning returns', short(note));
 }
 
-/** A line that nobody else has touched is attributed to its writer. */
+/** Checks that a line that nobody else has touched is attributed to its author. */
 function checkAuthors(world: World, { note, text, authors }: NoteView): void {
   for (const { 0: line, index } of text.matchAll(/^- [\w ]+z$/gm)) {
     const items = world.ledger.itemsOf(line);
@@ -69,7 +69,7 @@ function checkAuthors(world: World, { note, text, authors }: NoteView): void {
   }
 }
 
-/** A word that someone else has deleted stays in an earlier version. */
+/** Checks that a word deleted by someone other than its author is still in an earlier version. */
 async function checkHistory(world: World, { note, versions }: NoteView, reader: Laptop): Promise<void> {
   const { ledger } = world;
   if (ledger.recoveries.length > 0) return; // a rejoin does not carry intermediate versions

@@ -8,7 +8,7 @@ export type NoteView = Views['notes'][number];
 /** These fields depend on the reader or on their clock. */
 const personalFields = new Set(['mine', 'epoch', 'version', 'atMs', 'deletedAtMs', 'isNew', 'origin']);
 
-/** Reads everything that all members must show alike. */
+/** Reads everything that must be identical on all members. */
 export async function viewsOn(laptop: Laptop) {
   const call = <M extends Method>(method: M, params: Params<M>): Promise<Results[M]> => laptop.call(method, params);
   const list = comparableList((await call('notes.list', {})).notes);
@@ -34,7 +34,7 @@ export async function viewsOn(laptop: Laptop) {
   };
 }
 
-/** Every member returns the same views, and every screen shows them. */
+/** Checks that every member returns the same views, and that every screen shows them. */
 export async function checkConvergence(world: World, views: Views): Promise<void> {
   for (const laptop of world.group.slice(1)) compare(world, 'members differ', laptop, views, await viewsOn(laptop));
   const expected = {
@@ -69,7 +69,7 @@ export function compare<Shown extends Record<string, unknown>>(
   world.fail(`${kind}: ${view}`, `${name}\n  expected ${excerpt(wanted)}\n  found    ${excerpt(actual)}`);
 }
 
-/** Makes a list comparable whose order depends on the reader's clock. */
+/** Sorts a list whose order depends on the reader's clock, so that it can be compared. */
 export function unordered(lines: readonly unknown[]): string[] {
   return lines.map(toJson).sort();
 }

@@ -8,7 +8,7 @@ interface EpochLog {
   term: number;
 }
 
-/** Remembers the committed entries of each epoch, and throws if a laptop commits other ones or a later leader lacks them. */
+/** Records each epoch's committed entries, and throws if a laptop commits different ones or a later leader lacks them. */
 export class CommitLedger {
   readonly #epochs = new Map<number, EpochLog>();
 

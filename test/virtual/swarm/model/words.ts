@@ -30,7 +30,7 @@ export function isComment(item: string): boolean {
   return item.startsWith('>');
 }
 
-/** An item is a word or a comment. */
+/** Returns all words and comments in the text. */
 export function itemsIn(text: string): string[] {
   return [...wordsIn(text), ...commentsIn(text)];
 }

@@ -21,12 +21,12 @@ export interface Settings {
   readonly snapshotEvery: number;
   readonly snapshotsAtPauses: boolean;
   readonly syncMs: number;
-  /** People edit through the app's `DocumentSession`, or through `notes.edit` as scripts do. */
+  /** Whether people edit through the app's `DocumentSession`, or through `notes.edit` as scripts do. */
   readonly editsIn: 'windows' | 'scripts';
 }
 
 export interface Problem {
-  /** Shrinking preserves the kind. */
+  /** The category of problem. A shrunk run must fail with the same one. */
   readonly kind: string;
   readonly detail: string;
 }
