@@ -12,6 +12,6 @@ it.each([
   ['--profile help', 'app'],
   ['-h', 'help'],
   ['--version', 'version'],
-])('"raftpad %s" asks for: %s', (line, intent) => {
+])('the intent of "raftpad %s" is %s', (line, intent) => {
   expect(intentOf(line.split(' '))).toBe(intent);
 });

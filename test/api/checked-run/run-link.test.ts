@@ -23,13 +23,13 @@ describe('a checked run', () => {
   it.each<[string, (run: CheckedRun) => unknown]>([
     ['a message that nobody sent', (run) => (run.steps[2]!.event = { type: 'message', id: 99 })],
     ['a message for another server', (run) => (run.steps[2]!.event = { type: 'message', id: 1 })],
-    ['two messages with one id', (run) => (run.steps[0]!.sent[1]!.id = 0)],
+    ['two messages with the same ID', (run) => (run.steps[0]!.sent[1]!.id = 0)],
     ['a server that does not exist', (run) => (run.steps[0]!.me = 3)],
     ['a server that never started', (run) => run.starts.pop()],
-    ['steps after a missing answer', (run) => (run.steps[0]!.state = null)],
-    ['damage after the last step', (run) => (run.damage!.step = 8)],
-    ['endless prints', (run) => (run.steps[0]!.prints = 'x'.repeat(runLimits.printsLength + 1))],
-  ])('is refused with %s', (_, spoil) => {
+    ['steps after a missing response', (run) => (run.steps[0]!.state = null)],
+    ['a failure after the last step', (run) => (run.damage!.step = 8)],
+    ['too much debug output', (run) => (run.steps[0]!.prints = 'x'.repeat(runLimits.printsLength + 1))],
+  ])('is rejected if it has %s', (_, spoil) => {
     const run = structuredClone(exampleRun);
     spoil(run);
     expect(decodeRunFile(encodeRunFile(run))).toBeNull();

@@ -16,27 +16,27 @@ const cleaned = (bytes: Buffer): Buffer => Buffer.from(withoutLocation(new Uint8
 /** 0x26 is the offset of the GPS directory in `exif`. */
 const erased = exif(6).fill(0, 0x26);
 
-describe('A photo loses its location and nothing else', () => {
+describe('removing the location from a photo', () => {
   it.each([
     ['Exif in a JPEG', withExif(jpeg, 6), withBlock(jpeg, 'e1', 'Exif\0\0', erased)],
     ['Exif in a PNG', withExif(plainPng, 6), withBlock(plainPng, 'eXIf', erased)],
     ['Exif in a WebP', withExif(webp, 6), withBlock(webp, 'EXIF', erased)],
     ['Exif in a HEIC', heic('Exif\0\0', exif(6), 'pixels'), heic('Exif\0\0', erased, 'pixels')],
     ['XMP in a JPEG', withBlock(jpeg, 'e1', xmpName, xmp('exif:GPSLatitude')), jpeg],
-    ['XMP of a drone', withBlock(jpeg, 'e1', xmpName, xmp('drone-dji:Longitude')), jpeg],
+    ['XMP written by a drone', withBlock(jpeg, 'e1', xmpName, xmp('drone-dji:Longitude')), jpeg],
     ['XMP in a PNG', withBlock(plainPng, 'iTXt', 'XML:com.adobe.xmp\0\0\0\0\0', xmp('photoshop:City')), plainPng],
     ['XMP in a WebP', withBlock(webp, 'XMP ', xmp('exif:GPSLatitude')), webp],
     ['XMP in a HEIC', heic(xmp('exif:GPSLatitude')), heic(' '.repeat(xmp('exif:GPSLatitude').length))],
     ['a city in IPTC', withBlock(jpeg, 'ed', 'Photoshop 3.0\0', hex('1c025a0005'), 'Porto'), jpeg],
-    ['a profile of ImageMagick', withBlock(plainPng, 'zTXt', 'Raw profile type exif\0\0x'), plainPng],
-    ['a second picture', Buffer.concat([withBlock(jpeg, 'e2', 'MPF\0'), withExif(jpeg, 1)]), jpeg],
-    ['the video of a motion photo', Buffer.concat([jpeg, Buffer.from('ftypmp42©xyz+38.7-009.1/', 'latin1')]), jpeg],
-  ])('%s', (_what, photo, expected) => {
+    ['an ImageMagick profile', withBlock(plainPng, 'zTXt', 'Raw profile type exif\0\0x'), plainPng],
+    ['an embedded second image', Buffer.concat([withBlock(jpeg, 'e2', 'MPF\0'), withExif(jpeg, 1)]), jpeg],
+    ['the video in a motion photo', Buffer.concat([jpeg, Buffer.from('ftypmp42©xyz+38.7-009.1/', 'latin1')]), jpeg],
+  ])('handles %s', (_what, photo, expected) => {
     expect(cleaned(photo)).toEqual(expected);
     expect(cleaned(expected)).toEqual(expected);
   });
 
-  it('in little-endian byte order', () => {
+  it('handles little-endian Exif data', () => {
     const head = '49492a00 08000000 0200 1201 0300 01000000 08000000 2588 0400 01000000 26000000 00000000';
     const gps = hex('0100 0200 0500 03000000 38000000 00000000');
     const photo = cleaned(withBlock(jpeg, 'e1', 'Exif\0\0', hex(head), gps, latitude));
@@ -45,13 +45,13 @@ describe('A photo loses its location and nothing else', () => {
   });
 });
 
-it('a file without a location is unchanged', () => {
+it('leaves a file without a location unchanged', () => {
   const rated = withBlock(jpeg, 'e1', xmpName, xmp('xmp:Rating'));
   for (const file of [Buffer.concat([rated, jpeg]), png().content, Buffer.concat([Buffer.from('%PDF'), exif(1)])])
     expect(cleaned(file)).toEqual(file);
 });
 
-it('a damaged photo causes no error', () => {
+it('never throws on a corrupt photo', () => {
   const photos = fc.constantFrom(...[jpeg, plainPng, webp].map((image) => withExif(image, 6)), heic(exif(6)));
   const changes = fc.array(fc.tuple(fc.nat(160), fc.nat(255)), { maxLength: 4 });
   const property = fc.property(photos, changes, fc.nat(250), (photo, bytes, length) => {
