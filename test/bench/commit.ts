@@ -22,7 +22,7 @@ const laptopNames = ['Ana', 'Bo', 'Chen', 'Dana', 'Eli'];
 
 /** A system to compare with. */
 interface Rival {
-  /** The prefix of its figures. */
+  /** The prefix for the names of the rival's results. */
   readonly name: string;
   /** The suffix for the ratio of our figures to the rival's. */
   readonly ratio: string;
@@ -32,7 +32,7 @@ interface Rival {
 
 /** A running cluster of Raftpad or etcd. */
 interface System {
-  /** The prefix of the figures. */
+  /** The prefix for the names of this system's results. */
   readonly name: string;
   /** Returns a client connected to the current leader. An etcd client always puts 100 bytes. */
   readonly client: (writes: Writes) => Promise<ClientProcess>;
@@ -126,7 +126,7 @@ function rivalsOf(against: string | null): readonly Rival[] {
   return given.includes('etcd') ? [...checkouts, { name: 'etcd', ratio: 'etcdRatio', checkout: null }] : checkouts;
 }
 
-/** Closes the control connections of the harness, because members would send events to them. */
+/** Starts a Raftpad cluster. Closes the harness's control connections, because members would send events to them. */
 async function raftpad(prefix: string, size: number, laptops: Laptops, otherCheckout: string | null): Promise<System> {
   const version = otherCheckout === null ? {} : { bundle: resolve(otherCheckout, 'out/member.cjs') };
   const members = await laptops.clusterOf(laptopNames.slice(0, size).map((name) => ({ name, ...version })));

@@ -6,7 +6,7 @@ import { inTurns } from './in-turns.ts';
 
 const lettersPerRound = 10;
 
-/** The two followers of three members. The reader has the note open. */
+/** The two followers in a three-member cluster. The reader has the note open. */
 interface Followers {
   readonly author: ControlClient;
   readonly reader: ControlClient;

@@ -185,7 +185,7 @@ async function measureWithRaftPanel(rounds: number): Promise<Figures> {
   }
 }
 
-/** Most people are followers. */
+/** Adds a third member to act as leader, because most people type on a follower. */
 async function addLeader({ members }: Desktop, { bosMember }: Pair): Promise<void> {
   const chen = await members.start({ name: 'Chen' });
   await chen.call('joinByInvite', { link: (await bosMember.call('createInvite', {})).link });
@@ -230,7 +230,7 @@ async function measureAmongThreads({ ana, bosMember, note }: Pair, comment: stri
   await ana.page.evaluate(
     `${view}.dispatch({ selection: { anchor: ${insert.length / 2} }, scrollIntoView: true, userEvent: 'select' })`,
   );
-  await wait(1_000); // the parser finishes
+  await wait(1_000); // let the parser finish
   await focusText(ana);
   const endRecording = await recordSpans(ana.page);
   await typeLetters(ana);
@@ -311,7 +311,7 @@ export async function measureOtherWindow({ ana, bo }: Windows): Promise<number[]
     await ana.page.keyboard.type('x');
     const shownAtMs = await paintedAtMs(bo, length + letter);
     tookMs.push(shownAtMs - (await ana.page.evaluate<number>('window.typedAtMs')));
-    await wait(10 + Math.random() * 40); // random, so that key presses are not synchronous with frames
+    await wait(10 + Math.random() * 40); // random, so that key presses are not synchronised with frames
   }
   await blurText(ana);
   return tookMs;
@@ -341,7 +341,7 @@ async function lengthenNote({ ana, bo, bosMember, note }: Pair): Promise<void> {
     await bosMember.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: part }], committed: true });
   await ana.page.evaluate(untilFrameWith(`${view}.state.doc.length >= ${9 * part.length}`));
   await ana.page.evaluate(`${view}.dispatch({ selection: { anchor: ${middle} }, scrollIntoView: true })`);
-  await wait(3_000); // the parser and the snapshot finish
+  await wait(3_000); // let the parser and the snapshot finish
   await ana.page.evaluate(recordWork);
 }
 
@@ -392,8 +392,8 @@ const part = section.repeat(Math.floor(100_000 / section.length));
 const middle = part.length * 4 + part.indexOf('morning');
 
 /**
- * Excludes what varies between runs of the same version: uncollected garbage in the window, the benchmark's own
- * tracing, and mapped program files.
+ * Measures the app's memory, excluding what varies between runs of the same version: uncollected garbage in the window,
+ * the benchmark's own tracing, and mapped program files.
  */
 async function memoryOfApp(app: DesktopApp): Promise<number> {
   await restWindow(await app.page.context().newCDPSession(app.page), restSeconds);
@@ -418,7 +418,7 @@ async function blurText(app: DesktopApp): Promise<void> {
 export const untilFrameWith = (condition: string): string =>
   `(async () => { while (!(${condition})) await new Promise(requestAnimationFrame); })()`;
 
-/** The same clock in both windows. */
+/** An expression for the current time that is comparable between windows. */
 const now = 'performance.timeOrigin + performance.now()';
 
 const recordKeys = `window.addEventListener('keydown', () => { window.typedAtMs = ${now}; }, { capture: true })`;

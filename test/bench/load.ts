@@ -14,7 +14,7 @@ export interface LoadResult {
   readonly p99Ms: number;
 }
 
-/** Sends a command in one of the `inFlight` slots, and calls `done` after the answer. */
+/** Sends a command in one of the `inFlight` slots, and calls `done` when the response arrives. */
 export type Send = (slot: number, done: () => void) => void;
 
 /** Counts only commands that are answered in time. Resolves when the last command is answered. */

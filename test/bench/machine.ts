@@ -59,7 +59,7 @@ export class RoundTripProbe {
     return probe;
   }
 
-  /** Returns the median time in milliseconds from a frame to its answer. */
+  /** Returns the median round-trip time of a frame, in milliseconds. */
   async measure(trips: number): Promise<number> {
     this.#send(0, { do: 'round-trips', to: this.#to, count: trips });
     const { microseconds } = await this.#next(0, 'round-trips');

@@ -79,7 +79,7 @@ const withApps = [
   'practice',
   'recording',
 ];
-/** These benchmarks run both versions themselves, in turns. */
+/** These benchmarks alternate between the two versions themselves. */
 const takingTurns = ['compare', 'commit', 'class', 'keystroke', 'soak', 'organize', 'notebook', 'aged', 'snapshot'];
 
 const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|VERSION] [--rounds N] [--seconds S] [--sync-ms MS]

@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 
-/** Older versions show their window before the member has started. */
+/** Connects to the app's member. Retries, because older versions show their window before the member has started. */
 export async function memberOf(app: DesktopApp): Promise<ControlClient> {
   for (;;) {
     const client = await app.connectToMember().catch(() => null);

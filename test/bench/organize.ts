@@ -93,7 +93,7 @@ const elementOf = (testId: string): string => `document.querySelector('[data-tes
 const untilShown = (app: DesktopApp, testId: string): Promise<void> =>
   app.page.evaluate(untilFrameWith(elementOf(testId)));
 
-/** Returns the time in the window from the end of one expression to the end of another. */
+/** Awaits `start` and then `end` in the window, and returns the time between their completion. */
 function timeBetween(app: DesktopApp, start: string, end: string): Promise<number> {
   return app.page.evaluate(`(async () => {
     await ${start};

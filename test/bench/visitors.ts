@@ -76,7 +76,7 @@ interface SharedNote {
   readonly url: string;
 }
 
-/** The note has a numbered line for each visitor. */
+/** Starts a group and shares a note that has a numbered line for each visitor. */
 async function shareNote(desktop: Desktop, lines: number): Promise<SharedNote> {
   const listen = `${lanAddress}:0`;
   const laptops = await desktop.members.clusterOf(['Ana', 'Chen'].map((name) => ({ name, listen })));
@@ -111,7 +111,7 @@ async function openAtLine(client: VisitorClient, note: string, line: number): Pr
   return editor;
 }
 
-/** Like the real page, a script does not wait for responses, and reports its cursor every two seconds. */
+/** Like the real page, a scripted visitor does not wait for responses, and reports its cursor every two seconds. */
 function typeAsScript(script: VisitorEditor, letter: number): void {
   void script.type(letter % 6 === 5 ? ' ' : 'o');
   if (letter % (2 * lettersPerSecond) === 0) void script.show();

@@ -41,7 +41,7 @@ export class AgedGroup {
     this.#folder = folder;
   }
 
-  /** Measures a launch and, optionally, what a window asks for next. */
+  /** Measures the member's startup and, optionally, the calls that a window then makes to fill its sidebar. */
   async measureLaunch({ withSidebar }: { readonly withSidebar: boolean }): Promise<Figures> {
     const ana = await this.#start('Ana');
     await ana.call('notes.read', { note: handbook, local: true });
@@ -53,7 +53,7 @@ export class AgedGroup {
     return { ...start, ...sidebar };
   }
 
-  /** Chen returns after a day. This can be measured only once. */
+  /** Measures Chen catching up after a day offline. This works only once per group. */
   async measureCatchUp(): Promise<Figures> {
     const snapshots = join(this.#folder, 'Chen/snapshots');
     const { size: snapshotBytes } = await stat(join(snapshots, (await readdir(snapshots))[0]!));

@@ -35,7 +35,7 @@ async function measure(groups: readonly AgedGroup[], options: BenchOptions): Pro
   const rounds = options.rounds ?? 3;
   const has = (part: string): boolean => (options.parts ?? agedParts).includes(part);
   const launch = async (group: AgedGroup) => [await group.measureLaunch({ withSidebar: has('sidebar') })];
-  // Preparing the groups was their warm-up.
+  // No warm-up round is needed, because preparing the groups has already warmed them up.
   const launches = has('start') || has('sidebar') ? await inTurns(groups, rounds, launch, () => Promise.resolve()) : [];
   const results: Figures[] = [];
   for (const [side, group] of groups.entries()) {

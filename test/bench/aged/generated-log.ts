@@ -51,7 +51,10 @@ export class GeneratedLog {
     this.#snapshotIndex = this.#index;
   }
 
-  /** Replaces a log with the start of the tail. Like a running member, writes one frame for each entry and one for its commit. */
+  /**
+   * Replaces the log in `folder` with the first `length` entries of `tail`. Like a running member, writes one frame for
+   * each entry and one for its commit.
+   */
   async writeTail(folder: string, length: number): Promise<void> {
     await rm(folder, { recursive: true });
     const { store } = await openLogStore(folder, { files: unsyncedFiles });

@@ -9,7 +9,7 @@ import type { GeneratedLog } from './generated-log.ts';
 import { handbookTitle, names, Prose } from './prose.ts';
 
 export const handbook = idOf(0);
-/** Grows every week, and ends up with 200 comments and suggestions. */
+/** The meeting minutes: a note that grows every week, and ends up with 200 comments and suggestions. */
 const minutes = idOf(1);
 const weeks = 100;
 const weekMs = 7 * 86_400_000;

@@ -13,7 +13,7 @@ import { Typists } from './typists.ts';
 export const classParts = ['idle', 'typing', 'watching', 'mdns', 'freeze', 'failover', 'wifi'];
 
 const wifi = { delayMs: 20, jitterMs: 10, lossPercent: 2 };
-/** The time for the work that follows the last join, such as raising the feature level. */
+/** How long to wait for the work that follows the last join, such as raising the feature level. */
 const settlingSeconds = 5;
 
 /** Measures class-sized groups on a wired network, and a smaller group under latency and packet loss. */

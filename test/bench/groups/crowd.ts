@@ -7,7 +7,10 @@ import { cpuSeconds, pidOf, rssMb, sleep } from '../usage.ts';
 
 const teamSize = 4;
 
-/** Measures a room in which each laptop is in the class and in a team. Each member is a stranger to all other groups. */
+/**
+ * Measures a classroom in which each laptop belongs to two groups: the class and a team. Every other group sees its
+ * members as unknown peers.
+ */
 export async function crowd({ members, seconds }: BenchOptions): Promise<Report> {
   const [laptops = 40] = members ?? [];
   const lan = await Lan.open();

@@ -12,7 +12,7 @@ const line = [...Array.from({ length: 9 }, () => 'words '), 'last.\n'];
 /** A member that is alone in its group, and the script that writes its notes. */
 interface Writer {
   readonly member: MemberProcess;
-  /** Null for this version. */
+  /** The checkout that the member runs from, or null for this version. */
   readonly checkout: string | null;
   readonly notes: readonly { readonly note: string; edits: number; length: number }[];
 }
@@ -79,7 +79,7 @@ async function compareWithNewMember(
   const editsPerTurn = Math.ceil(editsPerNote / 5);
   const turns = await inTurns([young, old], roundCount, async (writer) => [await write(writer, editsPerTurn)]);
   await young.member.end('SIGTERM');
-  // Not the median, because only some turns contain a snapshot.
+  // Use the mean rather than the median, because only some turns include a snapshot.
   const [firstMicros = NaN, lastMicros = NaN] = turns.map(
     (own) => own.reduce((sum, { editMicros }) => sum + editMicros, 0) / own.length,
   );
@@ -95,7 +95,7 @@ function writeInTurns(writers: readonly Writer[], roundCount: number, editsPerNo
   return inTurns(writers, roundCount, measure, (writer) => warmUp(writer, editsPerNote));
 }
 
-/** Writes half a round, or JIT compilation would make the first edits look expensive. */
+/** Writes half a round to warm up. Otherwise JIT compilation would make the first edits look expensive. */
 function warmUp(writer: Writer, editsPerNote: number): Promise<Round> {
   return write(writer, Math.ceil(editsPerNote / 2));
 }

@@ -7,20 +7,20 @@
  */
 import type { Trace } from './format.ts';
 
-/** A typed character. `number` counts the patches of its author. */
+/** A typed character. `number` is the sequence number of the author's patch that inserted it. */
 interface Character {
   readonly author: number;
   readonly number: number;
   readonly letter: string;
   readonly deletions: { readonly author: number; readonly number: number }[];
-  /** The index in the order of all characters. */
+  /** The character's index in the total order. */
   place: number;
 }
 
 /** One patch, with characters instead of positions. */
 export interface OrderedEdit {
   readonly author: number;
-  /** The number of patches of each author that this one builds on. */
+  /** For each author, how many of their patches this one depends on. */
   readonly after: readonly number[];
   readonly inserted: readonly Character[];
   readonly deleted: readonly Character[];
@@ -35,7 +35,7 @@ export interface CharacterOrder {
 export function orderCharacters({ numAgents = 1, txns }: Trace): CharacterOrder {
   const order: Character[] = [];
   const edits: OrderedEdit[] = [];
-  /** For each transaction, the number of patches of each author up to it. */
+  /** The version vector after each transaction: how many patches it has seen from each author. */
   const seenAfter: number[][] = [];
   for (const { agent: author = 0, parents = [], patches } of txns) {
     const seen = Array.from({ length: numAgents }, (_, other) =>
@@ -105,7 +105,7 @@ export class ShownCharacters {
     }
   }
 
-  /** Returns the change that makes this edit in the shown text. */
+  /** Converts an edit to changes to the visible text. */
   changesFor({ inserted, deleted }: OrderedEdit): { from: number; to?: number; insert?: string }[] {
     const shown = deleted.filter(({ place }) => this.#states[place] === 1);
     const positions = shown.map(({ place }) => this.#positionOf(place));

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 
 export interface Trace {
   readonly endContent: string;
-  /** Missing if one person wrote the text. */
+  /** The number of authors. Omitted if there is only one. */
   readonly numAgents?: number;
   readonly txns: readonly Transaction[];
 }

@@ -16,7 +16,7 @@ export interface Replay {
   readonly texts: readonly string[];
   readonly edits: number;
   readonly seconds: number;
-  /** Log entries, including repeated ones. */
+  /** The number of log entries, including duplicates. */
   readonly entries: number;
   readonly snapshot: Uint8Array;
   /** The sessions and state machines, to measure their memory. */
@@ -25,7 +25,7 @@ export interface Replay {
 
 /** One patch of the trace. */
 interface Step {
-  /** The number of patches of each author that this one builds on. */
+  /** For each author, how many of their patches this one depends on. */
   readonly after: readonly number[];
   changes(): readonly ChangeSpec[];
 }
@@ -95,7 +95,7 @@ class Author {
   readonly member: TestMember;
   readonly window: TestWindow;
   steps: readonly Step[] = [];
-  /** The number of patches of each author that the window shows. */
+  /** For each author, how many of their patches the window shows. */
   readonly shown: number[] = [];
   /** Called before `shown[other]` becomes `count`. */
   onShown: (other: number, count: number) => void = () => undefined;
@@ -161,9 +161,9 @@ class UnreliableWorld implements World {
   readonly log: Logged[] = [{ command: { type: 'create-note', note, title: 'Trace' }, member: 'setup' }];
   /** The author of the edit being applied, and how many of their patches the note will then contain. */
   applying = { author: 0, count: 0 };
-  /** Proposals whose sender has no answer yet. */
+  /** Proposals that have not been acknowledged yet. */
   #unanswered: Logged[] = [];
-  /** For each log entry, how many patches of its author are in the note after it. */
+  /** For each log entry, how many of its author's patches the note contains once it is applied. */
   readonly #counts: number[] = [0];
 
   constructor(random: Random) {
@@ -197,11 +197,11 @@ class UnreliableWorld implements World {
     return isBusy;
   }
 
-  /** Proposals overtake each other. */
+  /** Delivers a randomly chosen proposal, so that proposals are reordered. */
   #deliverProposal(): void {
     const index = this.random.below(this.#unanswered.length);
     const proposal = this.#unanswered[index];
-    if (proposal === undefined || this.random.chance(0.2)) return; // lost: the sender repeats it
+    if (proposal === undefined || this.random.chance(0.2)) return; // dropped, so the sender will retry
     this.log.push(proposal);
     // Sometimes the response is lost, so the sender retries a proposal that is already in the log.
     if (this.random.chance(0.9)) this.#unanswered.splice(index, 1);
