@@ -22,7 +22,7 @@ test('small regressions and large improvements pass', () => {
   expect(regressionsIn({ ...unchanged, ...small, ...gains })).toEqual([]);
 });
 
-test('a figure without a comparison never passes', () => {
+test('a figure that was not measured in both versions counts as a regression', () => {
   expect(regressionsIn({})).toHaveLength(Object.keys(headlines).length);
   expect(regressionsIn({ ...unchanged, 'keystroke.p50Ms.ratio': NaN })).toEqual([
     'keystroke.p50Ms was not measured in both versions.',
