@@ -6,7 +6,7 @@ it.each([
   ['return 0', 0],
   ['return 3', 3],
   ['throw new Error()', 1],
-])('a script that ends with “%s” exits with %i, even after electron-builder has hooked the exit', (ending, status) => {
+])('a script that ends with “%s” exits with %i, even after electron-builder has installed its exit hook', (ending, status) => {
   const script = `
     import { TmpDir } from 'builder-util';
     import { runScript } from './build/project.ts';

@@ -20,7 +20,7 @@ it('a package is listed with its licence and its notices', () => {
 });
 
 it.each([{}, { LICENSE: 'Dual licensed. See the website.' }])(
-  'a package that offers Apache-2.0 gets the full text: %o',
+  'a package available under Apache-2.0 is listed with the full licence text, given the files %o',
   (files) => {
     expect(licenceOf(install('example', 'Apache-2.0 OR MIT', files)).text).toContain('END OF TERMS AND CONDITIONS');
   },
@@ -33,7 +33,7 @@ it.each(['MIT', '(MIT OR Apache-2.0 OR ISC) AND Zlib', undefined])(
   },
 );
 
-it('packages are found in the page and in its workers', async () => {
+it('packages bundled into the page or its workers are all found', async () => {
   for (const name of ['in-page', '@scope/in-worker', 'unused']) install(name, 'MIT', { 'index.js': 'console.log(1);' });
   writeFiles(root, {
     'index.html': '<script type="module" src="./main.js"></script>',

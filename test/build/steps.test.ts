@@ -13,7 +13,7 @@ const configurations: Readonly<Record<string, string>> = {
   'test:release': 'test/packaging/vitest.config.ts',
 };
 
-it('the three runs together contain every test file', async () => {
+it('the quick, slow and thorough runs together cover every test file', async () => {
   const steps = (['quick', 'slow', 'thorough'] as const).flatMap((run) => planOf(run).steps);
   const contained = new Set<string>();
   for (const step of steps) for (const file of await filesOf(step)) contained.add(file);

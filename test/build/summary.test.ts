@@ -44,7 +44,7 @@ it('the summary lists what was skipped, the failed tests and the totals', async 
   ]);
 });
 
-it('the replay advice of a thorough run also turns on the cases that CI leaves out', () => {
+it('the command suggested for replaying a thorough run also enables the cases that CI skips', () => {
   const steps = [{ title: 'Unit tests', status: 1, seconds: 100 }];
   const summary = summaryOf({ steps, report: [], seconds: 100, leftOut: null, seed: '5000..' });
   expect(summary).toContain('RAFTPAD_SEED=5000.. RAFTPAD_THOROUGH=true');
