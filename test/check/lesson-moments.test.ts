@@ -123,7 +123,7 @@ const claims = {
   },
 } satisfies Partial<Record<`${CheckStage}: ${SceneName}`, Claims>>;
 
-// One has no no-op and reads through the log. The other has a no-op and uses ReadIndex.
+// The plain program has no no-op entry and reads through the log. The batching one has a no-op and uses ReadIndex.
 describe.each(['plain', 'batching'])('with the correct program "%s"', (program) => {
   const scenes = new Map<string, PlayedScene>();
 

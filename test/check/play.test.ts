@@ -39,7 +39,7 @@ class Student {
     return [...new RunNetwork(this.run).waiting].map(({ from, message }) => `${names[from]}>${names[message.to]}`);
   }
 
-  /** For example `leader 1`. */
+  /** Returns a server's role and term, such as `leader 1`. */
   stateOf(name: string): string {
     const { state } = [...this.run.starts, ...this.run.steps].filter(({ me }) => names[me] === name).at(-1)!;
     return `${state?.role} ${state?.currentTerm}`;

@@ -1,4 +1,4 @@
-/** Scenes reveal mistakes early, but never change the grade. */
+/** Scripted scenes run first to reveal mistakes early, but this never changes the grade. */
 import { devNull } from 'node:os';
 import { expect, it } from 'vitest';
 import { basicStages } from '../../src/api/checked-run/checked-run.ts';

@@ -1,4 +1,4 @@
-/** The plain model server as a real program. The arguments name a mistake and styles. */
+/** Runs the plain model server as a real process. The arguments select a planted mistake and implementation styles. */
 import { createInterface } from 'node:readline';
 import { ModelServer } from './model-server.ts';
 import { ModelStore } from './model-store.ts';

@@ -22,7 +22,7 @@ interface LeaderFacts {
 }
 
 export class ModelReads {
-  /** Each request of the leader carries this number. */
+  /** The current confirmation round, which the leader includes in every request. */
   round = 0;
   readonly #size: number;
   readonly #switches: ReadonlySet<Style | Mistake>;
@@ -49,7 +49,7 @@ export class ModelReads {
     this.#waiting.push({ request, valueAtArrival, round, confirmers, heartbeats: 0, awaitsNoOp: false });
   }
 
-  /** Returns the reads that get their response after this event. */
+  /** Removes and returns the reads that can be answered after this event. */
   takeReady(event: ProgramEvent, facts: LeaderFacts): WaitingRead[] {
     if (!facts.isLeader) {
       if (this.#has('counts rounds in each term')) this.round = 0;

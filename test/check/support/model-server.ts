@@ -1,4 +1,7 @@
-/** Figures 2 and 13 in the protocol of `raftpad check`, with switches for legal styles and for one planted mistake. */
+/**
+ * Implements figures 2 and 13 of the Raft paper over the `raftpad check` protocol, with switches for valid
+ * implementation styles and for one planted mistake.
+ */
 import type { CheckedEntry, CheckedState } from '../../../src/api/checked-run/checked-run.ts';
 import type {
   AppendArgs,

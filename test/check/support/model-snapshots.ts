@@ -1,4 +1,4 @@
-/** The snapshot of a `ModelServer`. Its methods take a log from index 1, and return the new one. */
+/** Snapshot handling for a `ModelServer`. Its methods take a log that starts at index 1, and return the updated log. */
 import type { CheckedEntry } from '../../../src/api/checked-run/checked-run.ts';
 import type { InstallArgs, SavedState } from '../../../src/check/protocol/protocol.ts';
 import type { Mistake, Style } from './variations.ts';

@@ -1,4 +1,7 @@
-/** The store of section 8 around a `ModelServer`, with switches for legal styles and for one planted mistake. */
+/**
+ * The key-value store from section 8 of the Raft paper, built on a `ModelServer`. It has switches for valid
+ * implementation styles and for one planted mistake.
+ */
 import type { CheckedRequest, CheckedResponse } from '../../../src/api/checked-run/checked-run.ts';
 import type { ProgramEvent } from '../../../src/check/protocol/protocol.ts';
 import { ModelReads } from './model-reads.ts';

@@ -1,7 +1,7 @@
 import type { CheckStage } from '../../../src/api/checked-run/checked-run.ts';
 import type { CheckedRule } from '../../../src/api/checked-run/rules.ts';
 
-/** Legal ways to write Raft. `ModelServer` can combine them. */
+/** Valid variations in how Raft can be implemented. `ModelServer` can combine them. */
 export type Style =
   | 'no-op'
   | 'single entries'
