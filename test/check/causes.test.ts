@@ -21,7 +21,7 @@ describe('a program with two mistakes', () => {
     expect(breachesOf(failure!.run).map(({ rule }) => rule)).toEqual(['candidates-2']);
   });
 
-  it('has both marked, the cause first, if both contribute to the damage', async () => {
+  it('gets a report that marks both, root cause first, if both contribute to the failure', async () => {
     const launch = () => modelProgram(['does not reset the timer to campaign', 'votes twice']);
     const verdict = await checkProgram(launch, elections);
     const report = reportOf(verdict);
@@ -32,7 +32,7 @@ describe('a program with two mistakes', () => {
   });
 });
 
-describe('state in the wrong place', () => {
+describe('state kept in a global variable', () => {
   /** Reports the highest term of all servers under one key, as a global variable would. */
   function keepingTerms(
     keyOf: (event: ProgramEvent) => number,
@@ -72,7 +72,7 @@ describe('state in the wrong place', () => {
     expect(failure?.run.breach?.rule).toBe('request-vote-2');
   });
 
-  it('is reported if it outlives a run', async () => {
+  it('is reported if it leaks from one run into the next', async () => {
     const { failure } = await checkProgram(
       () =>
         keepingTerms(
@@ -85,7 +85,7 @@ describe('state in the wrong place', () => {
   });
 });
 
-describe('a snapshot with the fields of figure 13', () => {
+describe('an InstallSnapshot request with the chunking fields of figure 13', () => {
   const sending = (stage: 'snapshots' | 'clients', change: (data: string) => object) => {
     const spoil = (answer: object) => {
       const { send } = answer as { send: { args: Partial<InstallArgs> }[] };
@@ -163,7 +163,7 @@ it('a stale read is shown with the two calls that contradict each other', async 
   ]);
 });
 
-it("a follower that commits beyond the end of a short request fails a scene, and the report's table stays narrow", async () => {
+it("a follower that commits past the last entry in the request fails a scene, and the report's table stays narrow", async () => {
   const verdict = await checkMistake('commits to the end of its log, in small requests', {
     stages: ['replication'],
     runs: 0,
@@ -172,7 +172,7 @@ it("a follower that commits beyond the end of a short request fails a scene, and
   expect(reportOf(verdict)).toMatch(/! +\w+ +AppendEntries \[1\*10\] after 0 .* applies 1 to 11 .*\[1\*11\]/);
 });
 
-it('an announced stage runs only if the plan allows it', async () => {
+it('a stage that the program announces support for runs only if the plan allows it', async () => {
   const launch = () => modelProgram([], (answer) => ({ ...answer, stages: ['snapshots', 'members'] }));
   const stagesWith = async (addsAnnouncedStages: boolean) =>
     (await checkProgram(launch, { ...elections, runs: 1, addsAnnouncedStages })).stages.map(({ stage }) => stage);

@@ -30,7 +30,7 @@ it('every sentence fragment in the checker appears in a translation pattern', ()
   expect(unknown.sort()).toEqual(['The run has no server', 'only delays']);
 });
 
-it('no pattern shadows another or drops a value', () => {
+it('no translation pattern shadows another or drops a placeholder', () => {
   for (const [english, chinese] of Object.entries(sentencesZhCN)) {
     let slots = 0;
     const translated = findingInChinese(english.replace(/[#*]/g, () => `v${(slots += 1)}`));

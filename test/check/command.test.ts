@@ -55,7 +55,7 @@ it.each([
   [[], 'elections,replication,persistence'],
   [['--up-to', 'clients'], 'elections,replication,persistence,snapshots,clients'],
   [['--stage', 'snapshots'], 'snapshots'],
-])('--each %j has the columns %s, whatever a program announces', async (options, stages) => {
+])('--each with the options %j prints the columns %s, whichever stages a program announces', async (options, stages) => {
   const state = { role: 'follower', currentTerm: 0, log: [], commitIndex: 0 };
   const announces = `readline.createInterface(process.stdin).on('line', (line) =>
     console.log(JSON.stringify({ id: JSON.parse(line).id, stages: ['snapshots'], state: ${JSON.stringify(state)} })))`;
@@ -70,7 +70,7 @@ it('--each shows the error and the last stderr line of a program that fails to s
   expect(stdout).toMatch(/status 1.* Last on stderr: SyntaxError: .* … Node\.js v/);
 });
 
-it('reproducibly reports a mistake with its rule, damage and debug output, and saves the run', async () => {
+it('reproducibly reports a mistake with the broken rule, its consequence and the debug output, and saves the run', async () => {
   const first = await check('--seed', '7', '--', node, model, 'votes twice');
   expect(first.status).toBe(1);
   expect(first.stdout).toMatch(/electionTimeout +candidate .*\n +\| \\x1b\[31m\d campaigns\n/);
@@ -117,7 +117,7 @@ describe('in Windows shells', () => {
   /** Exits immediately, so that the report shows its arguments. */
   const printsArguments = [node, '-e', 'console.error(process.argv.slice(1).join(" "))'];
 
-  it('the command needs no -- before it, and keeps its own options', async () => {
+  it("the program's command line needs no leading --, and keeps its own options", async () => {
     const { stdout } = await check('--seed', '7', ...printsArguments, '--', '--runs', 'many');
     expect(stdout).toContain('| --runs many');
   });
@@ -140,7 +140,7 @@ describe('in Windows shells', () => {
     );
   });
 
-  it('a pattern without a match checks nothing', async () => {
+  it('nothing is checked if a glob has no matches', async () => {
     expect(await check('--each', '.', 'clas/*', node)).toMatchObject({ status: 66, stdout: '' });
   });
 
@@ -152,7 +152,7 @@ describe('in Windows shells', () => {
   });
 });
 
-describe('a starter', () => {
+describe('a starter program', () => {
   async function expectFirstFailure(language: string, ...program: string[]): Promise<void> {
     expect((await check('--start', language)).status).toBe(0);
     const { failure } = JSON.parse((await check('--json', '--patience', '50', '--', ...program)).stdout);
@@ -170,7 +170,7 @@ describe('a starter', () => {
     });
   });
 
-  it('never replaces a file', async () => {
+  it('never overwrites an existing file', async () => {
     writeFileSync(join(folder, 'raft.py'), 'my work');
     expect(await check('--start', 'python')).toMatchObject({
       status: 73,

@@ -10,7 +10,7 @@ import { stageOf, type Mistake } from './support/variations.ts';
 const elections = { seed: 1, stages: ['elections'], runs: 3 } as const;
 
 describe('a failed run', () => {
-  it('reproducibly shows the damage of figure 8 within 25 steps, and fits in a link', async () => {
+  it('reproducibly shows the lost entry of figure 8 within 25 steps, and fits in a link', async () => {
     const verdict = await checkMistake('commits old entries', { stages: ['replication'] });
     const { run, differsAtStep } = verdict.failure!;
     expect(run).toMatchObject({ breach: { rule: 'leaders-4-term' }, damage: { kind: 'leader-completeness' } });
@@ -32,7 +32,7 @@ describe('a failed run', () => {
     expect(failure?.run.calm?.afterStep ?? failure?.run.steps.length).toBeLessThanOrEqual(25);
   });
 
-  it('says so if a new process answers differently', async () => {
+  it('is reported as nondeterministic if a fresh process responds differently', async () => {
     const programs = [modelProgram(['votes twice']), modelProgram([])];
     const verdict = await checkProgram(() => programs.shift()!, { ...elections, runs: null });
     expect(verdict.failure?.differsAtStep).toBe(verdict.failure?.run.breach?.step);
@@ -90,7 +90,7 @@ describe('an invalid answer gets a specific error message', () => {
       'reply.voteGranted must be true or false, but it is missing',
     ],
     ['RequestVote', { error: 'Traceback\n  line 3\nKeyError: 2\n' }, 'Your program failed: KeyError: 2'],
-  ])('at $0: $2', async (at, fields, sentence) => {
+  ])('in response to $0: $2', async (at, fields, sentence) => {
     const launch = () => modelProgram([], (answer, { event }) => (event === at ? { ...answer, ...fields } : answer));
     const { failure } = await checkProgram(launch, elections);
     expect(failure?.run.damage).toMatchObject({ kind: 'program', text: expect.stringContaining(sentence) });

@@ -146,7 +146,7 @@ describe.each(['plain', 'batching'])('with the correct program "%s"', (program) 
     expect(names(({ isListed }) => isListed)).toEqual(Object.keys(claims));
   });
 
-  it.each(Object.entries(claims))('the cluster matches the text of %s', (name, check) => {
+  it.each(Object.entries(claims))('the cluster\'s state matches the lesson text for "%s"', (name, check) => {
     const { run, steps } = scenes.get(name)!;
     check(momentOf(run!, steps!.question), momentOf(run!, steps!.answer));
     expect(steps!.answer - steps!.question).toBeLessThanOrEqual(20);

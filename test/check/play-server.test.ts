@@ -49,18 +49,18 @@ it('serves its page on loopback, and forbids framing', async () => {
 
 it.each<[string, number, ...Parameters<typeof statusOf>]>([
   ['the page without the secret', 404, '/'],
-  ['a request with another secret', 404, `/${'0'.repeat(32)}/play`, json, resume],
-  ['a file that is no part of the page', 404, '..%2Fpackage.json'],
-  ['another site', 403, 'play', { ...json, Origin: 'https://site.example' }, resume],
-  ['another port of this computer', 403, 'play', { ...json, Origin: 'http://127.0.0.1:1' }, resume],
-  ['another name for this computer', 403, '', { Host: 'site.example:80' }],
-  ['a link', 405, 'play'],
-  ['a link to the scenes', 405, 'scenes'],
-  ['the scenes of no stage', 400, 'scenes', json, '{"stage":"members"}'],
-  ['a form', 415, 'play', { 'Content-Type': 'text/plain' }, resume],
-  ['a large request', 413, 'play', { ...json, 'Content-Length': runLimits.bytes + 1 }, ''],
-  ['a text that is no JSON', 400, 'play', json, '{'],
-  ['a damaged run', 400, 'play', json, JSON.stringify({ type: 'replay', run: { ...exampleRun, servers: 2 } })],
+  ['a request with the wrong secret', 404, `/${'0'.repeat(32)}/play`, json, resume],
+  ['a path outside the page’s folder', 404, '..%2Fpackage.json'],
+  ['a cross-site request', 403, 'play', { ...json, Origin: 'https://site.example' }, resume],
+  ['a request from another local port', 403, 'play', { ...json, Origin: 'http://127.0.0.1:1' }, resume],
+  ['an unexpected Host header', 403, '', { Host: 'site.example:80' }],
+  ['a GET request to the play endpoint', 405, 'play'],
+  ['a GET request to the scenes endpoint', 405, 'scenes'],
+  ['a request for an unknown stage’s scenes', 400, 'scenes', json, '{"stage":"members"}'],
+  ['a non-JSON content type', 415, 'play', { 'Content-Type': 'text/plain' }, resume],
+  ['an oversized request', 413, 'play', { ...json, 'Content-Length': runLimits.bytes + 1 }, ''],
+  ['a body that is not valid JSON', 400, 'play', json, '{'],
+  ['an invalid run', 400, 'play', json, JSON.stringify({ type: 'replay', run: { ...exampleRun, servers: 2 } })],
 ])('refuses %s', async (_, status, ...request) => {
   expect([await statusOf(...request), received]).toEqual([status, []]);
 });

@@ -192,7 +192,7 @@ describe('rewinding', () => {
   });
 });
 
-describe('a failed run of the checker', () => {
+describe('replaying a failed checker run', () => {
   it.each<Mistake>(['votes twice', 'sends no heartbeats', 'does not restore after a crash', 'carries out each retry'])(
     'with the mistake “%s” fails again, can be resumed from any step, and passes once fixed',
     async (mistake) => {

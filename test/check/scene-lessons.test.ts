@@ -13,7 +13,7 @@ import { modelProgram } from './support/model-program.ts';
 const play = (program: RaftProgram, stage: CheckStage) =>
   new SceneLessons(() => program, { command: 'raft', stage: null, seed: 1 }).play(stage, new AbortController().signal);
 
-it('lessons continue after a failed scene, and each has a valid run that includes the store', async () => {
+it('lessons continue after a failed scene, and each records a valid run that includes the key-value store', async () => {
   const { scenes } = await play(
     modelProgram(['no-op', 'reads without the log', 'trusts one follower with a read']),
     'clients',
@@ -37,7 +37,7 @@ it('a program that has exited is sent no more events', async () => {
   expect([stages, ...scenes.map(({ run }) => run && run.damage?.text)]).toEqual([null, 'Ended.', null, null]);
 });
 
-it('a lesson has no question if the program fails before it', async () => {
+it('a lesson asks no question if the program fails before reaching it', async () => {
   const { scenes } = await play(modelProgram(['counts a vote twice']), 'elections');
   expect(scenes.filter(({ steps }) => steps === null).map(({ name }) => name)).toEqual(['late and repeated votes']);
 });

@@ -13,7 +13,7 @@ const plan = { seed: 1, stages: basicStages, runs: 2 };
 it.each([
   [true, ['replication', 'Broken rule', 'run', 'run', 'elections', 'replication']],
   [false, ['A scene', 'run', 'run', 'elections', 'replication', 'Broken rule']],
-])('a later stage shows its mistake before any random run (for a person: %s)', async (isForPerson, order) => {
+])('a mistake in a later stage is found before any random run starts (interactive: %s)', async (isForPerson, order) => {
   const lines: string[] = [];
   const terminal = {
     isJson: false,
@@ -41,7 +41,7 @@ it('a stage that fails only in random runs still determines the grade', async ()
   ]);
 });
 
-it('a program that exits in a later stage passes the earlier one', async () => {
+it('a program that exits during a later stage still passes the earlier stage', async () => {
   const launch = () => {
     let hasEnded = false;
     return modelProgram([], (answer, { event }) => {

@@ -18,7 +18,7 @@ describe.each(seeds(1))('with seed %i', (seed) => {
     expect(stages.map(({ result }) => result)).toEqual(Array(5).fill('passed'));
   });
 
-  it('a random mix of legal styles passes', async () => {
+  it('a random mix of valid implementation styles passes', async () => {
     const styles = drawStyles(seededRandom(seed));
     const { failure } = await checkStyles(styles, { seed, runs });
     expect([failure?.run.breach, failure?.run.damage], styles.join(', ')).toEqual([undefined, undefined]);
@@ -36,7 +36,7 @@ const withoutScene: readonly Mistake[] = [
   'commits only what all have',
 ];
 
-describe('the scenes alone, whatever the seed,', () => {
+describe('the scripted scenes, without any random runs,', () => {
   const found = (Object.keys(mistakes) as Mistake[]).filter((mistake) => !withoutScene.includes(mistake));
   it.each(found)('identify the rule broken by a program that %s', async (mistake) => {
     const program = modelProgram([mistake, ...stylesOf(mistake)]);
