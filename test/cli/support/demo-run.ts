@@ -45,7 +45,7 @@ export class DemoRun {
     return this.printed(reply);
   }
 
-  /** Expects that `stop` ends the demo with this status, and that no process or folder is left. */
+  /** Expects `stop` to make the demo exit with this status, leaving no processes or folders behind. */
   async expectCleanExit(status: number, stop: () => unknown): Promise<void> {
     const processes = descendantsOf(this.child.pid!);
     expect(processes).not.toEqual([]);
