@@ -15,13 +15,13 @@ function kindsWith(changes: Partial<ClusterStatus>): string[] {
   return problemsOf(status).map(({ kind }) => kind);
 }
 
-it('a full disk is a problem, here or on a majority, but an almost full one is not', () => {
+it('a full disk on this member or on a majority is reported as a problem, but an almost full disk is not', () => {
   expect(kindsWith({ disk: { state: 'low', freeBytes: 1 } })).toEqual([]);
   expect(kindsWith({ disk: { state: 'full', freeBytes: 0 } })).toEqual(['disk-full']);
   expect(kindsWith({ writable: false })).toEqual(['other-disks-full']);
 });
 
-it('a missing leader and diverged notes are problems', () => {
+it('a missing leader and diverged notes are reported as problems', () => {
   expect(kindsWith({ leader: null, writable: false })).toEqual(['no-majority']);
   expect(kindsWith({ agreement: { state: 'reloading', comparedIndex: 0 } })).toEqual(['notes-differ']);
 });

@@ -53,7 +53,7 @@ it.each([
   ['status', 'unavailable'],
   ['notes.read', 'tryAgain'],
   ['notes.append', 'unconfirmed'],
-])('a member that exits while answering %s results in the reason %s', async (method, reason) => {
+])('if the member exits while responding to %s, the CLI fails with the reason %s', async (method, reason) => {
   const folder = await laptops.folder();
   const server = createServer((socket) =>
     createInterface({ input: socket }).once('line', () => socket.end('{"jsonrpc":"2.')),

@@ -35,11 +35,11 @@ describe('a headless member', () => {
       await Shell.of(ana).output('recover', '--yes');
       await writeNote(ana, 'Later', 'after the loss');
     });
-    await step('an unused invite makes the service exit with advice', async () => {
+    await step('starting the service with an unused invite exits with advice on rejoining', async () => {
       const { link } = await ana.call('createInvite', patiently);
       expect(await ended(asService(link))).toMatchObject(failure(64, 'raftpad rejoin --merge'));
     });
-    await step('the used link changes nothing', async () => {
+    await step('starting the service with its original, already used invite changes nothing', async () => {
       const service = asService(usedLink);
       const watch = new ProcessWatch('The service', service);
       let log = '';
@@ -100,7 +100,7 @@ describe('a headless member', () => {
     expect(atOnce.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
   });
 
-  it('continues nightly backups after the file was truncated or restored, and keeps that file', async () => {
+  it('continues nightly backups after the backup file was truncated or restored, and preserves that file', async () => {
     const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
     const [shell, disk] = [Shell.of(shelf), await laptops.folder()];
     const [file, later] = [path.join(disk, 'nightly.raftpad'), path.join(disk, 'later.raftpad')];
@@ -122,7 +122,7 @@ describe('a headless member', () => {
     await expect(shelf.call('backup.save', { path: later, setAside: true })).rejects.toThrow('another group');
   });
 
-  it('asks on a terminal before it leaves its group for a backup', { tags: 'linux' }, async () => {
+  it('asks for confirmation in a terminal before leaving its group to restore a backup', { tags: 'linux' }, async () => {
     const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
     const shell = Shell.of(shelf);
     await writeNote(shelf, 'Saved', 'in time');

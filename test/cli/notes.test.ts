@@ -19,7 +19,7 @@ afterAll(() => laptops.close());
 
 const failure = (status: number, words: string) => ({ status, stderr: expect.stringContaining(words) });
 
-describe('notes from a shell', () => {
+describe("the CLI's note commands", () => {
   it('new, append and cat take a title or an ID, and text from arguments or standard input', async () => {
     const id = (await shell.feed('Für 雨\r\nno line break', 'new', 'Shopping')).stdout.trim();
     await shell.output('append', 'shopping', '- [ ] Milk', '#food');
@@ -44,7 +44,7 @@ describe('notes from a shell', () => {
     expect(JSON.parse(await shell.output('call', 'notes.list', ...file('json'))).notes).toHaveLength(1);
   });
 
-  it('works or gives advice after PowerShell has removed -- or quotes', async () => {
+  it('a command either works or gives advice when PowerShell has stripped -- or quotes', async () => {
     await writeNote(shelf, 'Small', 'tents');
     await writeNote(shelf, 'Large', 'tents draft');
     expect(await shell.output('search', 'tents', '-draft')).toMatch(/^\S+\tSmall\t.*\n$/);
@@ -63,7 +63,7 @@ describe('notes from a shell', () => {
     expect(await shell.output('cat', note)).toBe('one\ntwo\n');
   });
 
-  it('distinguishes failures, and lists the candidates for an ambiguous title', async () => {
+  it('different failures have different exit statuses, and an ambiguous title lists its candidates', async () => {
     const twins = [await writeNote(shelf, 'Twin'), await writeNote(shelf, 'Twin')];
     const ambiguous = await shell.run('append', 'Twin', 'text', '--json');
     expect(JSON.parse(ambiguous.stdout)).toMatchObject({ error: { status: 67, candidates: [{}, {}] } });
@@ -75,7 +75,7 @@ describe('notes from a shell', () => {
     expect(await shell.run('list', '--data-dir', await laptops.folder())).toMatchObject(failure(69, 'No member'));
   });
 
-  it('sends no control sequence to a terminal, and the exact text to a pipe', { tags: 'linux' }, async () => {
+  it('control sequences are escaped in a terminal, but written unchanged to a pipe', { tags: 'linux' }, async () => {
     const text = 'alarm \x1b]0;title\x07 \x9b2J\n';
     const note = await writeNote(shelf, 'Escape \x1b[31m', text);
     expect((await shell.onTerminal('', 'cat', note)).stdout).toBe('alarm \\x1b]0;title\\x07 \\x9b2J\r\n');
@@ -107,7 +107,7 @@ describe('notes from a shell', () => {
   });
 });
 
-it('finds the app and the headless member, and does not guess between them', { tags: 'linux' }, async () => {
+it('the CLI finds either the app or a headless member, and refuses to guess if both are running', { tags: 'linux' }, async () => {
   const home = await laptops.folder();
   const own = new Shell({ HOME: home, XDG_CONFIG_HOME: '', XDG_DATA_HOME: '' });
   const start = async (folder: string, clusterName: string): Promise<void> => {

@@ -33,7 +33,7 @@ describe('with a member that has its own temporary folder', { tags: 'linux' }, (
     ]);
   });
 
-  it('export leaves it to the member to create a folder, and notices one that only the member sees', async () => {
+  it('export lets the member create the folder, and reports it if the CLI cannot see the result', async () => {
     expect(await shell.run('export', path.join(temporary, 'new'))).toMatchObject(unseen);
     expect(await readdir(temporary)).not.toContain('new');
   });

@@ -90,7 +90,7 @@ describe('raftpad share', () => {
     [['--extend', 'nothing', '--write'], 64, 'applies only to a new link'],
     [['--all', '--write', '--suggest'], 64, 'not both'],
     [['--end', 'nothing'], 66, 'No link has the ID'],
-  ])('shares nothing for %j', async (args, status, words) => {
+  ])('fails without creating a link, given the arguments %j', async (args, status, words) => {
     expect(await shell.run('share', ...args)).toMatchObject({ status, stderr: expect.stringContaining(words) });
     expect((await shelf.call('visits.list', {})).visits).toEqual([]);
   });

@@ -66,7 +66,7 @@ describe('raftpad export', () => {
     expect(Object.keys(await markdownIn(written.trim())).sort()).toEqual(['Budget.md', 'Private.md']);
   });
 
-  it.each(['markdown', 'docx'])('names the notes with open questions after an export as %s', async (format) => {
+  it.each(['markdown', 'docx'])('lists the notes that still need review after exporting as %s', async (format) => {
     const { stderr } = await shell.run('export', await laptops.folder(), '--format', format);
     expect(stderr).toMatch(/still need review.*\n {2}Private: 1 × conflict, 1 × suggestion\n$/);
   });

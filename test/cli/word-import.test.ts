@@ -39,7 +39,7 @@ describe('raftpad import of a Word file', () => {
     expect(await shelf.call('notes.import', { path: file })).toMatchObject({ imported: [], skipped: 1, images: 1 });
   });
 
-  it('adds a review once, with a suggested image, and says that the text differs', async () => {
+  it("imports a review only once, including a suggested image, and warns that the note's text differs", async () => {
     const note = await writeNote(shelf, 'Meeting', 'We meet at nine.\n\nAdded later.');
     const picture = image.replace('Map', '');
     const file = await saveWordFile(at('Review.docx'), await reviewed(`We meet at ⟪nine⟫⟦${picture}⟧.`, { pictures }));
@@ -57,7 +57,7 @@ describe('raftpad import of a Word file', () => {
     ]);
   });
 
-  it('does not bring back a rejected change', async () => {
+  it('does not reimport a tracked change that was rejected', async () => {
     const note = await writeNote(shelf, 'Fees', 'It costs nine euros.');
     const file = await saveWordFile(at('Fees.docx'), await reviewed('It costs ⟪nine⟫⟦ten⟧ euros.'));
     await shelf.call('reviews.import', { note, path: file });
@@ -103,7 +103,7 @@ describe('raftpad import of a Word file', () => {
     });
   });
 
-  it('leaves a Word file in an imported folder alone', async () => {
+  it('skips a Word file inside an imported folder', async () => {
     const vault = await laptops.folder();
     await saveWordFile(path.join(vault, 'Inner.docx'), await reviewed('Tents'));
     expect(await shelf.call('notes.import', { path: vault })).toMatchObject({
