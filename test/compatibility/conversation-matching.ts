@@ -1,4 +1,4 @@
-/** Compares a recorded answer with today's, which may have more fields. */
+/** Compares a recorded response with the current version's, which may have more fields. */
 import path from 'node:path';
 import type { Json } from './conversation-steps.ts';
 
@@ -7,7 +7,10 @@ const generated = /^(id|clusterId|epoch|code|invite|link|copy|note|visit|change|
 /** These fields depend on time, elections, the machine, the release or the size of a format. They must keep their type. */
 const varying =
   /Ms$|[iI]ndex$|[bB]ytes$|(^|\.)(term|role|cluster\.leader|appVersion|featureLevel\.(current|supported)|what\.level|keptIn|completeUpTo|closedThreadsHash|reached|file|detail|port)$/;
-/** These parts vary as a whole. They must keep their fields, but a value may be null, and a list may be empty. */
+/**
+ * The entire contents of these fields can vary. They must keep their structure, but a value may be null, and a list may
+ * be empty.
+ */
 const loose = /^(network|metrics|trace)\.|\.(addresses|urls|disk|matchIndex|awaySinceMs|steps|missing\.sinceMs)$/;
 /** These lists have no fixed order, or may contain further items. */
 const unordered = /\.(members|people|missing|former|texts|entries)$|^notes\.notes$/;
@@ -31,7 +34,7 @@ export class Matching {
     this.#folders.set(recorded, live);
   }
 
-  /** Replaces the IDs, addresses, indexes and paths of the recording. */
+  /** Replaces the recording's IDs, addresses, indexes and paths with their equivalents in this replay. */
   translate(recorded: Json, field = ''): Json {
     if (isList(recorded)) return recorded.map((item) => this.translate(item, field));
     if (isObject(recorded)) {

@@ -40,7 +40,7 @@ export class Recorder {
     return this.#methods.includes(method);
   }
 
-  /** Returns the methods and events of the release that no step contains. */
+  /** Returns the release's methods and events that no recorded step covers. */
   uncovered(): string[] {
     const methods = this.steps.flatMap((step) => ('method' in step ? [step.method] : []));
     const topics = this.steps.flatMap((step) => ('topic' in step ? [step.topic] : []));

@@ -173,7 +173,7 @@ async function shareTag(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'visits.end', { visit });
 }
 
-/** A real merge warning is covered by the group's stored files. */
+/** Creates no real merge warning, because the group's stored files already cover that. */
 async function useDoubtsAndUnsentWords(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'doubts.list', { note: plan, mine: true, limit: 5 });
   if (talk.has('doubts.versions')) await talk.call('Ana', 'doubts.versions', { note: plan });
@@ -273,7 +273,7 @@ async function useFiles(talk: Recorder, files: string, backup: string): Promise<
   await talk.fails('Ana', 'backup.restoreCopied', { clusterName }, 'refused');
 }
 
-/** Bo asks three times: he cancels, is refused, and is approved. */
+/** Bo asks to join three times: first he cancels, then he is refused, and finally he is approved. */
 async function admit(talk: Recorder, ana: { member: string; address: string }): Promise<{ member: string }> {
   const { member, address } = await talk.start('Bo');
   const ask = async (): Promise<string> => {

@@ -12,7 +12,7 @@ import { importsOf, mark, samples, type RecordedImport } from './support/import-
 const laptops = new Laptops();
 afterAll(() => laptops.close());
 
-/** The titles of the files that a release left out, by release and sample. */
+/** The titles of the files that a release did not import, keyed by release and sample. */
 const leftOut: Readonly<Record<string, string[]>> = {
   '0.2 notion': ['Large', 'Tasks'],
   '0.2 logseq': ['Outline'],
@@ -41,7 +41,7 @@ describe.each(releaseNames.filter((release) => release !== '0.1'))('After an imp
   });
 });
 
-/** Returns the titles of the new notes. */
+/** Imports `path` on top of the notes from a recorded import, and returns the titles of the new notes. */
 async function importAfter({ notes, folderTags }: RecordedImport, path: string): Promise<readonly string[]> {
   const cluster = clusterOfOne(new NotesState());
   for (const { note, title, text } of notes) {

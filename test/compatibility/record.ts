@@ -66,7 +66,7 @@ async function recordFiles(checkout: string, folder: string): Promise<void> {
   }
 }
 
-/** Omits anything specific to this machine, and the log's preallocated zeros. */
+/** Copies a data directory, omitting anything specific to this machine and the log's preallocated zeros. */
 async function copyDataDirectory(checkout: string, from: string, to: string): Promise<void> {
   await cp(from, to, { recursive: true, filter: (path) => !/^(lock|control\.)/.test(basename(path)) });
   for (const segment of globSync('**/*.log', { cwd: to })) {

@@ -1,4 +1,4 @@
-/** The folders of the releases. `record.ts` creates them. */
+/** Contains one folder of fixtures per release, created by `record.ts`. */
 import { readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ export async function copyOf(laptops: Laptops, release: string, name: DirectoryN
   return folder;
 }
 
-/** Starts today's member with a copy of a data directory. */
+/** Starts the current version's member on a copy of a release's data directory. */
 export async function startFrom(laptops: Laptops, release: string, name: DirectoryName): Promise<MemberProcess> {
   return await laptops.startIn(await copyOf(laptops, release, name), { name: 'A name for new members' });
 }

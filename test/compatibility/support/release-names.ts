@@ -1,4 +1,4 @@
-/** The name and the commit of each release. The first four all call themselves 0.1.0. */
+/** Each release's name and commit. The first four all report their version as 0.1.0. */
 const commits: ReadonlyMap<string, string> = new Map([
   ['0.1', '3ccad12'],
   ['0.2', 'f61add3'],

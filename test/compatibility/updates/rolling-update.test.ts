@@ -41,7 +41,7 @@ describeReleases(updatableReleases, 'A rolling update from %s', (release) => {
       expect(await survivesWipe(group.on('Chen'))).toBe(level > 1);
       await group.expectSameDigests();
 
-      // The release reads the snapshot and the entries of an updated leader.
+      // The old release can read a snapshot and entries sent by an updated leader.
       await group.letLead('Chen');
       await writing.restart('Bo', 'released', async () => void (await survivesWipe(group.on('Chen'))));
       expect((await clusterOn(group.on('Bo'))).leader).toBe(idOf(group.on('Chen')));

@@ -6,7 +6,7 @@ import { buildRelease } from '../support/build-release.ts';
 
 export type Version = 'released' | 'present';
 
-/** The first build of a release installs its packages. */
+/** Generous, because the first build of a release has to install its packages. */
 export const buildTimeoutMs = 900_000;
 
 export async function memberOfRelease(release: string): Promise<string> {
@@ -75,7 +75,10 @@ export class UpdatingGroup<Name extends string> {
     await expect.poll(level).toEqual([current, heldBackBy]);
   }
 
-  /** Causes two more comparisons, because the last report of the first one may arrive after the majority. */
+  /**
+   * Triggers two more digest comparisons, because the last member's digest for the first one may arrive after the
+   * majority's.
+   */
   async expectSameDigests(): Promise<void> {
     for (let round = 0; round < 2; round += 1) {
       const { lastIndex } = await clusterOn(await leaderOf(this.running));

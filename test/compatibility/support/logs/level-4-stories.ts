@@ -1,4 +1,4 @@
-/** Logs that exercise the feature level 4 rules that the random days miss. */
+/** Logs that exercise the feature level 4 rules not covered by `randomDays`. */
 import { ChangeSet, type ChangeSpec } from '@codemirror/state';
 import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence, type EditName } from '../../../../src/notes/stamps/lines.ts';
@@ -170,7 +170,7 @@ function formerNames(log: LogAuthor): void {
   }
 }
 
-/** Returns Bo's draft with one step. */
+/** Returns a draft in which Bo has made one edit. */
 function draftWith(log: LogAuthor, change: ChangeSpec, edit: Partial<EditName> = {}): StampedNote {
   const committed = log.committed(note);
   const changes = ChangeSet.of(change, committed.text.length);

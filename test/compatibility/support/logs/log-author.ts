@@ -15,7 +15,7 @@ export const members = ['ana', 'bo', 'chen', 'dee'];
 
 export const noteId = (number: number): string => String(number).padStart(32, '0');
 
-/** Writes a log for a story, with the code of this checkout. */
+/** Builds the log for a test scenario, using the code in this checkout. */
 export class LogAuthor {
   readonly steps: LogStep[] = [];
   /** The index of the last entry. */
@@ -48,7 +48,7 @@ export class LogAuthor {
     }
   }
 
-  /** Records the fingerprints that a replay must have here. */
+  /** Records the fingerprints that a replay must reproduce at this point. */
   check(): void {
     this.steps.push({ type: 'check', expected: this.#replay.takeFingerprints() });
   }

@@ -15,7 +15,7 @@ const pausesMs = [0, 100, 100, 100, 2_000, 60_000, 300_000, 300_001, 4_000_000];
 export function randomDays(log: LogAuthor, seed: number): void {
   const days = new RandomDays(log, new Random(seed));
   for (let turn = 1; turn <= 3_000; turn += 1) {
-    // The first notes come from level 1.
+    // The first notes are created at feature level 1.
     if (turn === 150) log.raiseLevel();
     if (turn % 900 === 0) log.beginEpoch();
     days.takeTurn(Math.floor(turn / 250));

@@ -14,7 +14,7 @@ import { snapshotOf } from '../../../notes/support/snapshots.ts';
 export type LogStep =
   | { readonly type: 'members'; readonly members: readonly string[]; readonly observers?: readonly string[] }
   | { readonly type: 'epoch'; readonly index: number; readonly member: string; readonly term: number }
-  /** `bytes`: one character for each byte, which compresses better than Base64. */
+  /** `bytes` is a Latin-1 string with one character per byte, which compresses better than Base64. */
   | { readonly type: 'command'; readonly index: number; readonly member: string; readonly bytes: string }
   | { readonly type: 'check'; readonly expected: Fingerprints };
 
@@ -56,7 +56,7 @@ export class Replay {
     return { results, digest: this.state.digest(), snapshot };
   }
 
-  /** Continues from a snapshot. */
+  /** Simulates a restart by taking a snapshot and restoring from it. */
   restart(): void {
     this.state = restoreState([snapshotOf(this.state)]);
     this.state.configured(this.#members, this.#observers);

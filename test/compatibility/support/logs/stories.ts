@@ -1,4 +1,7 @@
-/** The logs recorded for each release. Apart from the random days, each story tests both sides of some limits. */
+/**
+ * The logs recorded for each release. Apart from `randomDays`, each one tests values just below and just above some
+ * limits.
+ */
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { Random } from '../../../notes/support/random.ts';
 import { level4Stories } from './level-4-stories.ts';
@@ -54,7 +57,10 @@ function similarLines(log: LogAuthor): void {
   }
 }
 
-/** Changes every line of a block, around the number of comparisons above which lines are paired only in place. */
+/**
+ * Changes every line of a block. The block sizes straddle the comparison limit, above which lines are paired only by
+ * position.
+ */
 function replacedBlocks(log: LogAuthor): void {
   const sizes = [
     [19, 21],
@@ -91,7 +97,7 @@ function blankLines(log: LogAuthor): void {
   log.check();
 }
 
-/** A version vector forgets writers beyond 256 in a step, and beyond 512 in a merge. */
+/** A version vector is pruned to 256 writers in an edit, and to 512 in a merge. */
 function manyWriters(log: LogAuthor): void {
   const withWriters = (draft: StampedNote, prefix: string, count: number): StampedNote =>
     times(count, (i) => `${prefix}${i}`).reduce(
@@ -160,7 +166,7 @@ function mergesInParts(log: LogAuthor): void {
   log.run('dee', part);
   log.check();
 
-  // Each session of a draft becomes a version, unless an edit comes between the parts.
+  // Each editing session in a draft becomes a history version, unless another edit commits between the draft's parts.
   for (const sessions of [2, 23, 24, 25, 26]) {
     const id = noteId(sessions);
     log.create(id, 'List');
