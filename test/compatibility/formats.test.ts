@@ -42,7 +42,7 @@ function payloadsOf(entries: Awaited<ReturnType<typeof salvageLog>>['entries']):
   return entries.flatMap((entry) => (entry.kind === 'command' && entry.payload.length > 0 ? [entry.payload] : []));
 }
 
-describe.each(directories)('The data directory $name of $release', ({ release, name }) => {
+describe.each(directories)('The $name data directory from release $release', ({ release, name }) => {
   // This laptop emptied its bin, which from 0.7 onwards removes the start of the log.
   const isPurged = name === 'alone' && releaseNames.slice(releaseNames.indexOf('0.7')).includes(release);
 

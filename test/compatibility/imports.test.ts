@@ -21,7 +21,7 @@ const leftOut: Readonly<Record<string, string[]>> = {
 describe.each(releaseNames.filter((release) => release !== '0.1'))('After an import with %s', (release) => {
   const recorded = importsOf(release);
 
-  it.each(recorded)('repeating the import creates no duplicates: $sample, folder tags $folderTags', async (earlier) => {
+  it.each(recorded)('importing $sample again creates no duplicates (folder tags: $folderTags)', async (earlier) => {
     const path = await samples[earlier.sample]!(await laptops.folder());
     expect(await importAfter(earlier, path)).toEqual(leftOut[`${release} ${earlier.sample}`] ?? []);
   });

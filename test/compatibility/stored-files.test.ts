@@ -50,7 +50,7 @@ describe.each(releaseNames)('Files from release %s', (release) => {
     expect(await notesOf(member)).toMatchObject(notes.map(({ title, text }) => ({ title, text })));
   });
 
-  it('the settings apply', async () => {
+  it('the saved settings are applied', async () => {
     const path = join(await laptops.folder(), 'settings.json');
     await cp(fixturePath(release, 'settings.json'), path);
     expect(new SettingsStore(path, () => []).current).toMatchObject(expected.settings);
@@ -122,7 +122,7 @@ describe('A group of three', () => {
     await expect.poll(() => ana.call('doubts.list', { note })).toMatchObject({ total: 0 });
   });
 
-  it('from 0.1 recovers on one laptop, and the others keep exactly the text that it lacks', async () => {
+  it('from 0.1 can be recovered on one laptop, and the others keep exactly the text that this laptop lacks', async () => {
     const group = await startGroup('0.1');
     const [ana, bo, chen] = group;
     // The migrated logs differ, so electing a leader would leave the members with different notes.

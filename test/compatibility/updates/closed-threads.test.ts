@@ -14,7 +14,7 @@ afterAll(() => laptops.close());
 describeReleases(['0.6'], 'Closing threads in a group with a laptop running %s', (release) => {
   beforeAll(async () => void (group = new UpdatingGroup(laptops, await memberOfRelease(release))), buildTimeoutMs);
 
-  it('works as before, and the suggestions of that release are recorded once all laptops have updated', async () => {
+  it('suggestions work as before, and those made on that release are recorded once all laptops have updated', async () => {
     await group.create(['Ana', 'Bo']);
     const note = await writeNote(group.on('Bo'), 'Plan', 'Tea at nine');
     const suggest = async (from: number, to: number, insert: string) =>

@@ -15,7 +15,7 @@ afterAll(() => laptops.close());
 describeReleases(['0.4'], 'Merge warnings in a group with a laptop running %s', (release) => {
   beforeAll(async () => void (group = new UpdatingGroup(laptops, await memberOfRelease(release))), buildTimeoutMs);
 
-  it('a mixed group keeps both changes and the notice, and the old release is locked out once the level rises', async () => {
+  it('a mixed-version group keeps both changes and the merge notice, and the old release is locked out once the feature level rises', async () => {
     await group.create(['Ana', 'Bo', 'Chen']);
     await group.on('Ana').call('setVotes', { votes: 'keep' });
     const note = await writeNote(group.on('Ana'), 'Rules', 'The gate may be opened.');

@@ -13,7 +13,7 @@ let bundle: string;
 
 afterEach(() => laptops.close());
 
-describeReleases(updatableReleases, 'Going back to %s', (release) => {
+describeReleases(updatableReleases, 'Downgrading to %s', (release) => {
   const isOutdated = levelOf(release) < supportedFeatureLevel;
   beforeAll(async () => void (bundle = await memberOfRelease(release)), buildTimeoutMs);
 
@@ -37,7 +37,7 @@ describeReleases(updatableReleases, 'Going back to %s', (release) => {
     });
   }
 
-  it('the release opens a group that is still at its level', async () => {
+  it('the release opens a group that is still at a feature level it supports', async () => {
     const group = new UpdatingGroup<'Ana' | 'Bo'>(laptops, bundle);
     await group.create(['Ana', 'Bo']);
     await group.stop('Ana');

@@ -67,7 +67,7 @@ describeReleases([previousRelease], 'Drafts in a group with laptops running %s',
       await expectEverywhere('We meet at ten. We are back on Monday. Bring wood.', 'Rope');
     });
 
-    await step('Ana brings another draft to laptops running the other version', async () => {
+    await step('Ana syncs another draft with laptops running the other version', async () => {
       await group.stop('Bo', 'Chen');
       await writeAlone('Ana', first, { Rope: 'Rope, 20 m' });
       await Promise.all([group.start('Ana', first), group.start('Bo', second), group.start('Chen', second)]);

@@ -54,7 +54,7 @@ describeReleases(['0.7'], 'A group that split on %s', (release) => {
     { rejoins: 'Chen', Ana: 'released', Chen: 'present' },
     { rejoins: 'Ana', Ana: 'present', Chen: 'present' },
     { rejoins: 'Ana', Ana: 'present', Chen: 'released' },
-  ] as const)('merges two edits of one line after purges: $rejoins rejoins (Ana $Ana, Chen $Chen)', async (story) => {
+  ] as const)('two edits to one line are merged when $rejoins rejoins after purges (versions: Ana $Ana, Chen $Chen)', async (story) => {
     const group = new UpdatingGroup<'Ana' | 'Bo' | 'Chen'>(laptops, bundle);
     await group.create(['Ana', 'Bo', 'Chen']);
     const note = await writeNote(group.on('Ana'), 'Plan', 'We leave on Monday.');

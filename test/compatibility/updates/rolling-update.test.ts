@@ -27,7 +27,7 @@ describeReleases(updatableReleases, 'A rolling update from %s', (release) => {
   beforeAll(async () => void (bundle = await memberOfRelease(release)), buildTimeoutMs);
 
   it(
-    'keeps its level until the last laptop is updated, and ends up with every word exactly once',
+    'keeps its feature level until the last laptop is updated, and ends up with every word exactly once',
     { timeout: 600_000 },
     async () => {
       const group = new UpdatingGroup<Name>(laptops, bundle);
@@ -72,7 +72,7 @@ describeReleases(updatableReleases, 'A rolling update from %s', (release) => {
   );
 
   it.each(isOutdated ? [1_000, 2] : [])(
-    'raises its level without restarting a newcomer, with a snapshot after %i entries',
+    'raises its feature level without restarting a new member, when snapshotting every %i entries',
     async (snapshotEntries) => {
       const eve = await laptops.start({ name: 'Eve', bundle, snapshotEntries, trailingEntries: 0 });
       await eve.call('create', { clusterName: 'Another team' });

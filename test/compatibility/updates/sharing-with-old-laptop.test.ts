@@ -16,7 +16,7 @@ afterAll(() => laptops.close());
 describeReleases(['0.4'], 'Shared tags in a group with a laptop running %s', (release) => {
   beforeAll(async () => void (group = new UpdatingGroup(laptops, await memberOfRelease(release))), buildTimeoutMs);
 
-  it('typing #workshop on an older laptop shares nothing, and a finished tag does', async () => {
+  it('typing #workshop on an older laptop does not share the note as #work, but a completed tag does', async () => {
     await group.create(['Ana', 'Bo']);
     await group.on('Ana').call('setVotes', { votes: 'keep' });
     await share(group.on('Ana'), { type: 'tag', tag: 'work' }, 'read');
@@ -40,7 +40,7 @@ describeReleases(['0.4'], 'Shared tags in a group with a laptop running %s', (re
       }
     }
 
-    await step('Bo pauses inside one tag for as long as a later one takes to be shared', async () => {
+    await step('a half-typed tag remains unshared, even once a tag added later has been shared', async () => {
       await type(salaries, '#work');
       await expect.poll(async () => (await link()).waiting).toEqual([salaries]);
       // A script on an older laptop has no cursor, and its tag waits like a typed one.
@@ -60,7 +60,7 @@ describeReleases(['0.4'], 'Shared tags in a group with a laptop running %s', (re
       expect(await link()).toMatchObject({ notes });
     });
 
-    await step('Ana knows the tag that Bo shares', async () => {
+    await step('Ana can see which tag Bo is sharing', async () => {
       await share(bo, { type: 'tag', tag: 'client' });
       const elsewhere = async () => (await ana.call('visits.list', {})).elsewhere;
       await expect.poll(elsewhere).toMatchObject([{ host: { name: 'Bo' }, scope: { tag: 'client' }, access: null }]);
