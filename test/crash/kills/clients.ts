@@ -141,7 +141,7 @@ let valuesMade = 0;
 /** Random, so that large snapshots remain large when they are compressed, and take time to write and send. */
 const largeValueBytes = 6_000;
 const largeRegisters = 25;
-/** Errors of a member that is killed, has just started, or has no majority. */
+/** Errors to expect from a member that has been killed, has just started, or has no majority. */
 const expectedErrors: ReadonlySet<string> = new Set([
   'closed',
   'timeout',

@@ -150,7 +150,10 @@ class KillRun {
     for (const each of victims) this.#restartLater(each);
   }
 
-  /** The longest delay between the activity and the kill. Long activities are hit at any point, short ones at once. */
+  /**
+   * The maximum delay between an activity starting and the kill. Long activities are interrupted at any point, and
+   * short ones immediately.
+   */
   #longestDelayMs(victim: KillTarget, activity: Activity | null): number {
     const chance = this.#random();
     if (activity === 'start') return victim.startTookMs;

@@ -1,4 +1,4 @@
-/** Situations that a kill can hit. A long run that never hits one of them has not tested it, and fails. */
+/** Situations in which a member can be killed. A long run fails unless it covers all of them. */
 export const situations = [
   'the leader',
   'a follower',
@@ -23,7 +23,7 @@ export class KillStatistics {
   snapshotsReceived = 0;
   checks = 0;
   acknowledged = { committed: 0, persisted: 0, registers: 0 };
-  /** Calls without an answer, or with an error that a kill explains. */
+  /** The number of calls that got no response, or an error that is expected after a kill. */
   failedCalls = 0;
   readonly #counts = new Map<Situation, number>();
 

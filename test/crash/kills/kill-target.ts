@@ -110,7 +110,7 @@ export class KillTarget {
     });
   }
 
-  /** Kills the member, and records the situation that the kill hit. */
+  /** Kills the member, and records what it was doing at the time. */
   async kill(): Promise<void> {
     const { child } = this.#member;
     const [status, phase] = [this.status, this.#phase];

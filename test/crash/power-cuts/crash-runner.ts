@@ -40,7 +40,7 @@ export class CrashRunner {
   }
 
   /**
-   * Runs an action of a laptop. Returns null if the laptop crashes before the action is done. Throws if the action
+   * Runs an action on a laptop. Returns null if the laptop crashes before the action completes. Throws if the action
    * fails.
    */
   async run<T>(laptop: SimulatedLaptop, what: string, action: () => Promise<T>): Promise<T | null> {

@@ -9,7 +9,7 @@ import { sampleSize } from '../../support/thorough.ts';
 /** Statistics that show whether a run covered what it should. */
 interface RunFacts {
   readonly crashes: number;
-  /** Disk operations of the victim. */
+  /** The number of disk operations that the victim performed. */
   readonly operations: number;
   readonly snapshotsTaken: number;
   readonly firstSegment: number;
