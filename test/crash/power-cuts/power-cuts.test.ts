@@ -116,7 +116,7 @@ describe.each(['power cut', 'kill'] as const)('a %s during a disk operation', (k
     ['a member that leaves and joins again', three, 'Bo'],
     ['a member that needs a snapshot', three, 'Chen'],
   ] as const)(
-    'loses no acknowledged write, and the member continues: %s',
+    'loses no acknowledged write, and %s keeps working after it restarts',
     async (_member, names, victim) => {
       const ats = await operationsToCrashAt(kind, names, victim);
       for (const at of ats) {
