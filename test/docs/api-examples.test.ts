@@ -151,7 +151,7 @@ async function writeNotes(examples: ExampleRunner, ana: MemberProcess): Promise<
   const { index } = versions[0]!;
   await examples.run(ana, 'history.read', { note, index });
   await examples.run(ana, 'history.authors', { note });
-  // A large deletion ends the version, so that there is something to restore.
+  // A large deletion starts a new history version, so that there is something to restore.
   await ana.call('notes.edit', { note, splices: [{ from: 0, to: 12, insert: '' }], committed: true });
   await examples.run(ana, 'history.restore', { note, index });
   await examples.run(ana, 'notes.append', { note });
@@ -264,7 +264,7 @@ async function startFromCopy(examples: ExampleRunner): Promise<void> {
   await examples.run(await restartAsCopy(laptops, original!), 'backup.restoreCopied');
 }
 
-/** Bo asks three times: he cancels, is refused, and is approved. */
+/** Bo asks to join three times: first he cancels, then he is refused, and finally he is approved. */
 async function askToJoin(examples: ExampleRunner, ana: MemberProcess, bo: MemberProcess): Promise<void> {
   const hasRequests = (count: number) => (status: MemberStatus) => status.joinRequests.length === count;
   await examples.run(bo, 'requestJoin', { address: addressOf(ana) });

@@ -3,10 +3,7 @@
 /** A placeholder for a value that the page does not show. */
 const anyValue = '(any)';
 
-/**
- * Reads JSON with two additions, which both stand for any value: a field without a value (`{"text"}`), and the name of a type
- * (`[NoteLine]`).
- */
+/** Parses JSON extended with two wildcards: a field without a value (`{"text"}`), and a type name (`[NoteLine]`). */
 export function parseShown(text: string): unknown {
   const tokens = text.match(/"(?:[^"\\]|\\.)*"|[\w.-]+|\S/g) ?? [];
   const openBrackets: string[] = [];
