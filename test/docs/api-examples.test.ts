@@ -29,12 +29,12 @@ import { reviewed, saveWordFile } from '../word/support/reviewed.ts';
 const laptops = new Laptops();
 afterEach(() => laptops.close());
 
-it('the page has an example of each method and each event', () => {
+it('docs/api.md has an example of every method and event', () => {
   expect(new Set(callExamples().map(({ method }) => method))).toEqual(new Set(Object.keys(methods)));
   expect(new Set(namesInList('Events'))).toEqual(new Set(eventTopics));
 });
 
-it('the types and error codes that the page names exist', () => {
+it('every type and error code mentioned in docs/api.md exists', () => {
   const files = globSync('src/api/**/*.ts', { cwd: projectDirectory });
   const contract = files.map((file) => readFileSync(join(projectDirectory, file), 'utf8')).join('\n');
   const declared = [...contract.matchAll(/^export (?:interface|type) (\w+)/gm)].map(([, name]) => name);
@@ -43,7 +43,7 @@ it('the types and error codes that the page names exist', () => {
   expect(errorCodes).toEqual(expect.arrayContaining(namesInList('Errors')));
 });
 
-it('the page lists the metrics that a member serves', async () => {
+it('docs/api.md lists the metrics that a member serves', async () => {
   const [ana] = await laptops.clusterOf([{ name: 'Ana', metricsPort: 0 }]);
   const answer = await fetch(/http:\S+\/metrics/.exec(ana!.output)![0]);
   const served = [...(await answer.text()).matchAll(/^# TYPE (\w+)/gm)].map(([, name = '']) => name);

@@ -16,7 +16,7 @@ describe.each([
   ['tables', examplesInTables],
   ['blocks', examplesInBlocks],
 ])("the merges in the page's %s give the documented results", (_, examples) => {
-  it.each(examples)('$ana and $bo', ({ before, ana, bo, results, mark }) => {
+  it.each(examples)('merging $ana with $bo', ({ before, ana, bo, results, mark }) => {
     const start = committed(`${before}\n`);
     // Ana is either with the majority or also offline.
     for (const writer of [log, 'Ana']) {
