@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** Writes a bundle that writes a word into its folder. */
+/** Creates a bundle that, when run, writes `word` to a file in its folder. */
 function bundleWith(word: string, place = folder): string {
   const file = path.join(place, 'bundle.cjs');
   writeFileSync(file, `require('node:fs').writeFileSync(__dirname + '/word', '${word}');`);
