@@ -58,7 +58,7 @@ test('a damaged cache is replaced', () => {
   expect([usesCache(file), usesCache(file), wordOf(file)]).toEqual([false, true, 'tent']);
 });
 
-test('a cache that V8 rejects is replaced by one with all functions', () => {
+test('a cache that V8 rejects is replaced by one with every function compiled', () => {
   const file = path.join(folder, 'bundle.cjs');
   const functions = Array.from({ length: 100 }, (_, n) => `exports.f${n} = (a) => ${'a.b(a) + '.repeat(20)}${n};`);
   writeFileSync(file, functions.join('\n'));

@@ -89,8 +89,8 @@ const running = (groups: Groups<ScriptedProcess>): GroupFolder[] => [...groups.r
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-describe("the app's groups", () => {
-  it('start the visible group first, then the others', () => {
+describe("the app's group manager", () => {
+  it('starts the visible group first, then the others', () => {
     const profile = temporaryFolder();
     appWith(profile, 'Team', 'Class');
     const groups = startApp(profile);
@@ -103,7 +103,7 @@ describe("the app's groups", () => {
     expect(groups.shownMember.siblings.members).toEqual(['member in Team']);
   });
 
-  it('all start if the list is corrupt, even if the visible one hangs', () => {
+  it('starts every group if groups.json is corrupt, even if the visible group hangs', () => {
     const profile = temporaryFolder();
     appWith(profile, 'Team', 'Class');
     writeFileSync(path.join(profile, 'groups.json'), '{');
@@ -113,7 +113,7 @@ describe("the app's groups", () => {
     expect(groups.list.free).toBe('member-3');
   });
 
-  it('ignore a folder without a group until another program puts a log there', () => {
+  it('ignores a folder without a group until another program puts a log there', () => {
     const profile = temporaryFolder();
     const first = startApp(profile);
     first.shownMember.reports(null);
@@ -129,7 +129,7 @@ describe("the app's groups", () => {
     expect(runningAfterStart()).toEqual(['member', 'member-private']);
   });
 
-  it('stop a background member that was removed, and reuse its folder only after it exits', async () => {
+  it('stops a background member that was removed, and reuses its folder only after it exits', async () => {
     const groups = appWith(temporaryFolder(), 'Team', 'Class');
     const removed = groups.running.get('member')!;
     removed.reports(null, ['Team'], { needsPerson: true });
@@ -148,7 +148,7 @@ describe("the app's groups", () => {
     expect(groups.list.lines[0]).toMatchObject({ name: 'Team', needsPerson: false });
   });
 
-  it('flag a background group that has a join request, stuck text or a failure', () => {
+  it('flags a background group that has a join request, stuck edits or a failure', () => {
     const groups = appWith(temporaryFolder(), 'Asked', 'Stuck', 'Failed', 'Calm', 'Shown');
     groups.running.get('member')!.reports('Asked', [], { joinRequests: [{ member: 'bo', name: 'Bo' }] });
     groups.running.get('member-2')!.reports('Stuck', [], { waitingAtIndex: 7 });
@@ -157,7 +157,7 @@ describe("the app's groups", () => {
     expect(groups.list.lines.map(({ needsPerson }) => needsPerson)).toEqual([true, true, true, false, false]);
   });
 
-  it('count their new lines, but flag only background groups', () => {
+  it('counts the new lines in every group, but flags only background groups', () => {
     const groups = appWith(temporaryFolder(), 'Hidden', 'Shown');
     groups.running.get('member')!.reports('Hidden', [], { newLines: 2 });
     groups.shownMember.reports('Shown', [], { newLines: 1 });
@@ -167,7 +167,7 @@ describe("the app's groups", () => {
     ]);
   });
 
-  it('are limited to eight, and sleep and shut down together', () => {
+  it('allows at most eight groups, and suspends and shuts them down together', () => {
     const groups = appWith(temporaryFolder(), ...sharedFolders);
     expect(groups.list.free).toBeNull();
     groups.sleep();
@@ -182,7 +182,7 @@ it.each([
   ['/ip4/10.0.0.5/tcp/5000', '10.0.0.5'],
   ['[::1]:5000', '[::1]'],
   ['::1', '::1'],
-])("an additional group inherits the host of %s, but none of the app's ports", (address, host) => {
+])("an additional group inherits the host from --listen %s, but none of the app's ports", (address, host) => {
   const given = ['--no-mdns', '--listen', address, '--metrics-port', '9100'];
   expect(networkArguments('member', given)).toEqual(given);
   expect(networkArguments('member-3', given)).toEqual(['--first-port', '47103', '--no-mdns', '--listen', host]);

@@ -12,7 +12,7 @@ function opened(argv: readonly string[] = []): { app: EventEmitter; links: Invit
   return { app, links, notices: () => count };
 }
 
-describe('an invite link from the system', () => {
+describe('an invite link opened through the OS', () => {
   it('passed at launch can be fetched only once', () => {
     const { links, notices } = opened(['.', '--no-mdns', link]);
     expect(notices()).toBe(1);

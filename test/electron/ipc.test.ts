@@ -61,7 +61,7 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
   return { calls, handlers };
 }
 
-describe("the window's calls to main", () => {
+describe("the window's calls to the main process", () => {
   it('reach their handler if method and parameters are valid', async () => {
     const { calls, handlers } = recorder();
     await expect(answerCall(handlers, 'getSettings', undefined)).resolves.toEqual(settings);

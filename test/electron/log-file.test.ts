@@ -22,7 +22,7 @@ it.each([
   ['No note “secret”', 'No note …'],
   ['Cannot open raftpad://join/secret', 'Cannot open …'],
   ["The window's page did not load", "The window's page did not load"],
-])('the log omits quotations and invite links: %s', async (text, logged) => {
+])('the log redacts quoted text and invite links from %s', async (text, logged) => {
   const log = new LogFile(temporaryFolder());
   log.write('shell', 'error', text);
   expect((await log.lines()).map((line) => line.replace(/^\S+ error shell: /, ''))).toEqual([logged]);

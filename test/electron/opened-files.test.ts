@@ -40,8 +40,8 @@ describe('a file opened with the app', () => {
   });
 
   it.each([
-    ['is of another type', '/tmp/camp.txt'],
-    ['is an option', '--log=camp.raftpad'],
+    ['has an unsupported file type', '/tmp/camp.txt'],
+    ['is a command-line option', '--log=camp.raftpad'],
     ['has a name that is too long', `/${'a'.repeat(5_000)}.raftpad`],
     ['is an invite link', 'raftpad://join/camp'],
   ])('is ignored if it %s', (_, argument) => {

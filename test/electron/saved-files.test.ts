@@ -6,8 +6,8 @@ import { replaceFile } from '../../src/storage/files/replace-file.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 describe.each([
-  ['A report', (file: string) => Promise.resolve().then(() => writeJsonFile(file, 1))],
-  ['A page or a recording', (file: string) => replaceFile(file, Buffer.from('1\n'))],
+  ['A saved report', (file: string) => Promise.resolve().then(() => writeJsonFile(file, 1))],
+  ['A saved page or recording', (file: string) => replaceFile(file, Buffer.from('1\n'))],
 ])('%s', (_what, save) => {
   it('can have the longest name that file systems allow', async () => {
     const file = path.join(temporaryFolder(), 'a'.repeat(255));
