@@ -4,7 +4,7 @@ import { replaceUuid } from '../../build/installers/mach-o.ts';
 const [arm64, x64] = [0x0100000c, 0x01000007];
 const uuidAt = 56;
 
-/** A header, a load command of 16 bytes, the command with the UUID, and some code. */
+/** Builds a minimal Mach-O file: a header, a 16-byte load command, the UUID command and some code. */
 function executable(processor: number, uuidFilling: number, secondCommand = 0x1b): Buffer {
   const words = [0xfeedfacf, processor, 0, 2, 2, 40, 0, 0, ...[0x2a, 16, 0, 0], ...[secondCommand, 24]];
   return Buffer.concat([
