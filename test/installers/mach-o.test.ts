@@ -27,7 +27,7 @@ it("the Mac app's UUID depends on the app and architecture, but not on the Elect
   expect(newUuid(executable(arm64, 1), 'other')).not.toBe(own);
 });
 
-it('no other byte of the executable changes', () => {
+it('replacing the UUID changes no other byte of the executable', () => {
   const file = executable(arm64, 1);
   replaceUuid(file, 'raftpad');
   expect(file.fill(1, uuidAt, uuidAt + 16)).toEqual(executable(arm64, 1));
