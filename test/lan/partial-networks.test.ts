@@ -11,7 +11,7 @@ afterEach(() => lan.close());
 
 type Five = [Laptop, Laptop, Laptop, Laptop, Laptop];
 
-/** Returns five voters that keep their votes. The leader is the first. */
+/** Starts five voters that are never demoted, and returns them with the leader first. */
 async function fiveVoters(): Promise<Five> {
   lan = await Lan.open();
   const laptops = await lan.clusterWith({ votes: 'keep' }, 'Ana', 'Bo', 'Chen', 'Dora', 'Eva');
@@ -111,7 +111,7 @@ test('in a chain, a laptop three hops from the leader shares its text, and may n
   await appendText(second.member, note, 'Tuesday\n');
   const shownText = async (): Promise<string> => (await fifth.member.call('notes.read', { note, local: true })).text;
   await expect.poll(shownText).toBe('Far away\nMonday\nTuesday\n');
-  // At first, the reason is that three of five could elect a leader.
+  // At first, recovery is refused for a different reason: three of the five could elect a leader.
   const refusal = (): Promise<unknown> => fifth.member.call('recover', { clusterName: "Ana's" }).catch(String);
   await expect.poll(refusal).toContain('reaches the leader');
 });

@@ -63,7 +63,7 @@ export class Clients {
     return client.takeLongestGapMs();
   }
 
-  /** The time of the last commit of any client, by `performance.now()`. */
+  /** When any client last committed, as a `performance.now()` timestamp. */
   get committedAtMs(): number {
     return Math.max(...this.#clients.map((client) => client.committedAtMs));
   }

@@ -13,8 +13,8 @@ import type { Machine } from './virtual-network.ts';
 import { ProcessWatch } from '../../support/process-watch.ts';
 
 /**
- * `PowerShell`: a person types into PowerShell, and also starts the member there.
- * `service`: root types into `sh`, and the member runs like the unit in docs/command.md.
+ * How the CLI is used. With `PowerShell`, a user types commands into PowerShell, and also starts the member there. With
+ * `service`, root types into `sh`, and the member runs like the systemd unit in docs/command.md.
  */
 export type Setting = 'PowerShell' | 'service';
 
@@ -81,7 +81,7 @@ export class Computer {
     return stdout.trimEnd();
   }
 
-  /** Resolves when the member has printed these words. */
+  /** Starts a member with this command line, and resolves once it has printed `words`. */
   async startMember(line: string, words: string): Promise<void> {
     this.typed.push(line);
     const child = this.#start(this.#setting === 'service' ? asService(line) : this.#inShell(line));

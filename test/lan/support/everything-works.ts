@@ -17,8 +17,8 @@ interface Invite {
 }
 
 /**
- * Expects that text, cursors, files and deletions pass between all `laptops`, and that the newcomer joins with an invite, gets a
- * snapshot and reaches everybody. Nobody helps the laptops to find each other.
+ * Expects text, cursors, files and deletions to propagate between all `laptops`, and the newcomer to join by invite,
+ * receive a snapshot and reach everyone. The laptops must find each other unaided.
  */
 export async function expectEverythingWorks(laptops: readonly Laptop[], invite: Invite): Promise<void> {
   await expectAllConnected(laptops);
@@ -79,7 +79,7 @@ async function expectFilesPass(laptops: readonly Laptop[], note: string): Promis
   for (const { member } of laptops) for (const image of images) await untilImage(member, image);
 }
 
-/** Each laptop deletes a note that all have. */
+/** Each laptop deletes a note that all of them have received. */
 async function expectDeletionsPass(laptops: readonly Laptop[]): Promise<void> {
   const notes = await Promise.all(laptops.map(({ member, name }) => writeNote(member, `List of ${name}`, 'done')));
   const listedAt = async ({ member }: Laptop): Promise<number> =>

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { VirtualNetwork } from './virtual-network.ts';
 
-/** Marks the processes that this file starts, directly or not: they inherit the variable. */
+/** Identifies all processes descended from this test, which inherit it through an environment variable. */
 const mark = `isolation-test-${process.pid}`;
 process.env['RAFTPAD_LAN_TEST'] = mark;
 
@@ -52,7 +52,7 @@ test('a test can change only interfaces that were created for the machine', asyn
 
 const names = (devices: string): string[] => [...devices.matchAll(/^\s*(\S+):/gm)].map(([, name = '']) => name);
 
-/** The network namespaces of all processes with the mark. */
+/** Returns the network namespaces of all processes descended from this test. */
 async function networkNamespaces(): Promise<Set<string>> {
   const found = new Set<string>();
   for (const entry of await readdir('/proc')) {

@@ -5,7 +5,7 @@ import type { MemberOptions, MemberProcess } from '../../member/support/harness.
 import { StarvationMeter, type Starvation } from './cpu-starvation.ts';
 import { VirtualNetwork, type Machine } from './virtual-network.ts';
 
-/** Long, because a busy machine is slow. Tests that claim a time limit measure the time themselves. */
+/** Generous, to allow for a busy machine. Tests that assert a time limit do their own timing. */
 const patienceMs = 60_000;
 
 /** How long several members take to start at once on two idle cores. */
@@ -196,7 +196,7 @@ export async function discovers(laptop: Laptop, what: string, holds: (nearby: Ne
   });
 }
 
-/** The laptop whose member leads, according to these laptops. */
+/** Returns the laptop that these laptops consider the leader. */
 export async function leaderAmong(laptops: readonly Laptop[]): Promise<Laptop> {
   const leader = await leaderOf(membersOf(laptops));
   return laptops.find(({ member }) => member === leader)!;

@@ -4,7 +4,7 @@ import type { Machine } from './virtual-network.ts';
 
 const mtu = 1_280;
 const pollMs = 5;
-/** The position of the destination in an IPv4 packet. */
+/** The offset of the destination address in an IPv4 packet. */
 const destinationAt = 16;
 
 /** Node has no `ioctl`, so Perl turns the inherited file into an interface: TUNSETIFF, with IFF_TUN and IFF_NO_PI. */
@@ -17,8 +17,8 @@ interface Tunnel {
 }
 
 /**
- * A VPN like Tailscale: each machine has the interface `wg0` with one address, without multicast. This process carries the packets
- * and delays them, because many kernels lack netem. Always `close` it.
+ * Simulates a mesh VPN such as Tailscale: each machine gets a `wg0` interface with one address and no multicast. This
+ * process forwards and delays the packets itself, because many kernels lack netem. Always `close` it.
  */
 export class MeshVpn {
   readonly #roundTripMs: number;
@@ -30,7 +30,7 @@ export class MeshVpn {
     this.#roundTripMs = roundTripMs;
   }
 
-  /** Gives a machine its interface, and turns it on. */
+  /** Creates a machine's VPN interface, and brings it up. */
   async add(machine: Machine): Promise<void> {
     const file = openSync('/dev/net/tun', constants.O_RDWR | constants.O_NONBLOCK);
     const name = `vpn${process.pid}`;

@@ -7,7 +7,7 @@ export const shapes = {
   whole: () => true,
   /** Every laptop reaches only the first one. */
   star: (first) => first === 0,
-  /** Only the first two laptops do not reach each other. */
+  /** All laptops are connected, except for the link between the first two. */
   'one link cut': (first, second) => first !== 0 || second !== 1,
   /** Each laptop reaches the one before it and the one after it. */
   chain: (first, second) => second === first + 1,

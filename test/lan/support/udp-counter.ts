@@ -30,8 +30,8 @@ interface Listing {
 }
 
 /**
- * Counts the UDP packets that enter the switches of a network, in the kernel. Members use UDP only for mDNS. A rule for
- * the port of mDNS would miss fragments, because only the first one contains the port.
+ * Uses nftables to count all UDP packets that enter a network's switches. Members use UDP only for mDNS. Matching on
+ * the mDNS port would miss IP fragments, because only the first one contains the port.
  */
 export class UdpCounter {
   readonly #network: VirtualNetwork;

@@ -48,8 +48,8 @@ export class VirtualNetwork {
   }
 
   /**
-   * Gives each machine the hardware addresses of all others. By default, Linux learns at most 1,024 addresses for all
-   * namespaces together, which is too few for more than 32 machines.
+   * Gives each machine static ARP entries for all the others. By default, Linux learns at most 1,024 entries across all
+   * namespaces, which is too few for more than 32 machines.
    */
   async fixNeighbours(): Promise<void> {
     for (const machine of this.#machines) await machine.fixNeighbours(this.#machines);
@@ -59,14 +59,14 @@ export class VirtualNetwork {
     await Promise.all([this.switches, ...this.#machines].map((each) => each.close()));
   }
 
-  /** For `Machine`: the number of a switch, which is created if necessary. */
+  /** Returns a switch's number, creating the switch if necessary. Used by `Machine`. */
   bridge(name: string): Promise<number> {
     const bridge = this.#bridges.get(name) ?? this.#createBridge(this.#bridges.size);
     this.#bridges.set(name, bridge);
     return bridge;
   }
 
-  /** For `Machine`: runs `ip` in the namespace of the switches. */
+  /** Runs `ip` in the switches' namespace. Used by `Machine`. */
   ip(...lines: readonly string[]): Promise<void> {
     return this.switches.ip(lines);
   }
@@ -106,7 +106,7 @@ export class Machine {
     return this.#namespace.within;
   }
 
-  /** Names the network namespace of this machine for `ip`. */
+  /** The process ID that identifies this machine's network namespace in `ip` commands. */
   get pid(): number {
     return this.#namespace.pid;
   }
@@ -198,7 +198,7 @@ export class Machine {
     await this.#network.ip(`link set ${this.#device('eth0').cable} type bridge_slave isolated on`);
   }
 
-  /** Drops a random share of the packets that arrive. */
+  /** Randomly drops this percentage of incoming packets. */
   async dropPercent(percent: number): Promise<void> {
     await this.#drop(`in numgen random mod 100 < ${percent}`);
   }
@@ -224,7 +224,7 @@ export class Machine {
     await this.reconnect();
   }
 
-  /** For `VirtualNetwork.fixNeighbours`. */
+  /** Adds static ARP entries for the other machines. See `VirtualNetwork.fixNeighbours`. */
   async fixNeighbours(machines: readonly Machine[]): Promise<void> {
     const devices = machines.filter((other) => other !== this).map((other) => other.#device('eth0'));
     await this.#namespace.ip(

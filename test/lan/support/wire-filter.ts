@@ -8,12 +8,12 @@ import { setTimeout as delay } from 'node:timers/promises';
 
 export interface LinkFaults {
   readonly delayMs: number;
-  /** Each delay is random within `delayMs ± jitterMs`. Packets keep their order, as on a Wi-Fi. */
+  /** Each delay is random within `delayMs ± jitterMs`. Packets are never reordered, as on Wi-Fi. */
   readonly jitterMs: number;
   readonly lossPercent: number;
 }
 
-/** Throws if a program for a `WireFilter` is missing. */
+/** Throws if a program that `WireFilter` needs is not installed. */
 export function requireWireFilter(): void {
   if (['vde_switch', 'wirefilter'].every((program) => spawnSync(program, ['--help']).error === undefined)) return;
   throw new Error('Delays need the programs vde_switch and wirefilter: apt-get install vde-switch vde-wirefilter');

@@ -21,7 +21,7 @@ export type Fault = (typeof faults)[number];
 
 /** How long members may take to reconnect after an address or interface change. */
 const reconnectMs = 5_000;
-/** Leaves time for edits that only the disconnected laptop has. */
+/** How long a laptop is disconnected before it stops, so that it accumulates edits that no other laptop has. */
 const disconnectedMs = 500;
 
 /** A fault that makes laptops unavailable until `end`. Several laptops can share a partition. */

@@ -33,7 +33,7 @@ export interface AttackFigures {
   readonly rounds: number;
   readonly frames: number;
   readonly committed: number;
-  /** From the removal of the hostile member until each honest laptop had committed a command. */
+  /** The longest time from removing the hostile member until every honest laptop had committed a command. */
   readonly longestWithoutLeaderMs: number;
   /**
    * The same, but for a client's line. After an election, the line may be in a draft, which is only merged once typing
@@ -45,7 +45,7 @@ export interface AttackFigures {
 }
 
 const framesPerSecond = 100;
-/** The share of frames that come with an attack on drafts. */
+/** The fraction of frames that are accompanied by a hostile draft message. */
 const draftShare = 0.5;
 /** How long the honest members retry the removal. After that, the hostile member goes silent, as if unplugged. */
 const removalMs = 15_000;
@@ -98,7 +98,7 @@ export async function attackHonestMembers(
       longestWithoutLineMs = Math.max(longestWithoutLineMs, withoutLineMs);
       await whileHealthy(honest, delay(afterRemovalMs));
       await attack.end();
-      // Every member may add lines.
+      // Forged lines are not violations, because any member is allowed to add text.
       const violations = (await clients.stop(honestLaptops)).filter(
         (each) => each.type !== 'unknown-line' || !each.line.startsWith(forgedMark),
       );
@@ -135,7 +135,7 @@ async function writeWithoutMajority(
   }
 }
 
-/** Throws unless each member can commit a line to the note, and then shows the lines of all. */
+/** Throws unless each member can commit a line to the note, and then sees everyone else's. */
 async function expectWritable(honest: readonly MemberProcess[], note: string): Promise<void> {
   const lines = honest.map(({ options }) => `${options.name} afterwards\n`);
   for (const [at, member] of honest.entries())

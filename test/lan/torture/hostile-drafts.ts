@@ -12,24 +12,33 @@ import type { MemberId } from '../../../src/raft/types.ts';
 import type { HostileValues } from './hostile-values.ts';
 
 export interface AttackedNotes {
-  /** Gets every attack. Every member may change any text, so this note only has to work again after the attack. */
+  /**
+   * The note that receives every kind of attack. Any member may change any text, so it only has to be usable again
+   * afterwards.
+   */
   readonly target: string;
-  /** The note of the clients. Gets only clocks that claim impossible steps of the log, and must lose nothing. */
+  /**
+   * The note that the clients write to. It only receives version vectors that claim impossible log steps, and must lose
+   * nothing.
+   */
   readonly written: string;
 }
 
 /** The prefix of every line that the hostile member writes. */
 export const forgedMark = 'forged ';
-/** Smaller than the ID of any real member, so that others take it for the sequencer. */
+/** Sorts before any real member's ID, so that the others choose it as the sequencer. */
 const smallestId = '1111111111';
 const impossibleSteps = [2 ** 31, 2 ** 32, 2 ** 40, 2 ** 48 - 1];
 
-/** Generates the drafts of a hostile member: damaged ones, false clocks, and messages at the wrong time. */
+/**
+ * Generates a hostile member's draft messages: corrupt drafts, forged version vectors, and messages sent at the wrong
+ * time.
+ */
 export class HostileDrafts {
   readonly #values: HostileValues;
   readonly #self: MemberId;
   readonly #notes: AttackedNotes;
-  /** The newest clock of the target that an honest member has sent. It names their writers. */
+  /** The latest version vector that an honest member sent for the target note. It reveals the honest writers' IDs. */
   #heard: VersionVector = new Map();
   #step = 0;
 
@@ -39,7 +48,7 @@ export class HostileDrafts {
     this.#notes = notes;
   }
 
-  /** Learns the clock of the target from a frame of an honest member. */
+  /** Extracts the target note's version vector from an honest member's frame. */
   heard(frame: PeerFrame): void {
     if (frame.type !== 'draft-part' || !frame.isLast) return;
     try {
@@ -49,11 +58,14 @@ export class HostileDrafts {
       const version = message.type === 'version' ? new DraftLink().unpack(message.note, message)?.note : null;
       this.#heard = version?.clock ?? this.#heard;
     } catch {
-      // The last part of a long message.
+      // The last part of a multi-part message cannot be decoded on its own.
     }
   }
 
-  /** Returns frames for `victim` that carry one attack, sometimes after a new role. An unreadable frame ends the stream. */
+  /**
+   * Returns the frames for one attack on `victim`, sometimes preceded by a role change. An undecodable frame closes the
+   * stream.
+   */
   next(victim: MemberId, mayBeUnreadable: boolean): PeerFrame[] {
     const values = this.#values;
     const role = values.one<DraftMessage>([
@@ -71,7 +83,7 @@ export class HostileDrafts {
     return sent.map((data) => ({ type: 'draft-part', data, isLast: true }));
   }
 
-  /** Returns a command that brings a false draft to the log. */
+  /** Returns a command that commits a forged draft. */
   command(): Command {
     const values = this.#values;
     const options = { onlyIfCovers: values.random() < 0.5, atMs: values.number(Date.now()) };
@@ -133,7 +145,7 @@ export class HostileDrafts {
     );
   }
 
-  /** Returns a future step of the log, of an honest writer or of this member. */
+  /** Returns a stamp for a step that has not happened yet, attributed to the log, an honest writer or this member. */
   #falseStamp(): Stamp {
     const values = this.#values;
     const writer = values.one([...this.#heard.keys(), logWriter(0), logWriter(1), 'mallory']);

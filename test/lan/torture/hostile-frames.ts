@@ -21,7 +21,7 @@ type MessageType = MessageBody['type'];
 type Excluded = 'append-request' | 'snapshot-offer' | 'timeout-now' | 'transfer-request';
 type Fields<Type extends MessageType> = Omit<Extract<MessageBody, { type: Type }>, 'type' | 'term'>;
 
-/** The state of the cluster, which makes random values plausible. */
+/** The cluster's current state, used to keep the random values plausible. */
 export interface ClusterState {
   readonly term: number;
   readonly lastIndex: number;

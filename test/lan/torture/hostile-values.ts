@@ -13,7 +13,7 @@ export class HostileValues {
     return this.random() < 0.2 ? damaged.subarray(0, this.below(damaged.length)) : damaged;
   }
 
-  /** Returns a number near `around`, or sometimes a limit of a number format. */
+  /** Returns a number near `around`, or sometimes a boundary value such as 2^32. */
   number(around: number): number {
     const near = Math.max(0, around + this.below(7) - 3);
     const limits = [0, 1, 2 ** 31, 2 ** 32, 2 ** 48 - 1, 2 ** 48, 2 ** 53 - 1, around + 999_999, around + 1_000_001];

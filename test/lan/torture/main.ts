@@ -14,18 +14,21 @@ const names = ['Ana', 'Bo', 'Chen', 'Dora', 'Eva'];
 const observerNames = ['Finn', 'Gus'];
 const roundMs = 40_000;
 const hostileRoundMs = 25_000;
-/** An edit that is under way when a connection breaks may be repeated. */
+/** The fraction of lines that may be duplicated, because an edit in flight when a connection drops can be applied twice. */
 const repeatedShareLimit = 0.005;
 const pauseLimitMs = 3_000;
 /** For rounds of graceful faults only. */
 const gracefulPauseLimitMs = 2_000;
-/** The clients add their lines at one place and never pause, so a merge waits for 4 s. */
+/** The clients keep inserting lines at the same position without pausing, so a merge is deferred for 4 s. */
 const linePauseLimitMs = 4_000 + pauseLimitMs;
-/** A cut link costs up to 5 s. A new shape may also need a restored link, which is redialled every 5 to 10 s. */
+/**
+ * Recovering from a cut link takes up to 5 s. A new topology may also depend on a restored link, which is redialled
+ * every 5 to 10 s.
+ */
 const partialWaitLimitMs = 15_000;
 /** An election and a commit take about ten steps, and each can wait 1.8 s for a core. */
 const throttledPauseLimitMs = 25_000;
-/** A hostile member also changes lines. Then a merge waits for 20 s. */
+/** A hostile member also modifies existing lines, in which case a merge is deferred for 20 s. */
 const hostileLinePauseLimitMs = 20_000 + pauseLimitMs;
 
 const { seeds, values } = readCommandLine(String(Date.now() % 1_000_000), {

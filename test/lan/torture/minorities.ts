@@ -12,10 +12,10 @@ interface Word {
 
 export interface MinorityFigures {
   readonly splits: number;
-  /** Acknowledged words that have a line of their own, and those of them that are in the final text more than once. */
+  /** How many acknowledged words were written on their own line, and how many of those are duplicated in the final text. */
   readonly lines: number;
   readonly repeatedLines: number;
-  /** The longest time from the last word until the laptops of each room had the same notes. */
+  /** The longest time from the last write until the laptops in each partition had converged. */
   readonly longestAgreementMs: number;
 }
 
@@ -26,8 +26,8 @@ const longestPauseMs = 120;
 const writingMs = [1_000, 7_000] as const;
 
 /**
- * Moves the laptops between rooms in which none has a majority, while each of them writes. Words go into lines of their own, into
- * one line that all change, and into new notes.
+ * Repeatedly splits the laptops into minority partitions ("rooms") while all of them write. Words are added as new
+ * lines, to a single shared line, and to new notes.
  */
 export class Minorities {
   readonly #lan: Lan;
@@ -44,7 +44,10 @@ export class Minorities {
     this.#random = random;
   }
 
-  /** @throws if an acknowledged word is lost, or if the laptops of a room or, in the end, all laptops do not agree */
+  /**
+   * @throws if an acknowledged word is lost, or if the laptops fail to converge, either within a partition or at the
+   * end
+   */
   async run(endMs: number): Promise<MinorityFigures> {
     for (const note of [this.#lineNote, this.#wordNote])
       await this.#laptops[0]!.member.call('notes.create', { note, title: 'Minorities' });
@@ -58,7 +61,7 @@ export class Minorities {
         await this.#wait();
         if (this.#random() < 0.4) await this.#crashOne();
       });
-      // The next split often begins before a room agrees.
+      // Often repartition without waiting for the laptops to converge.
       if (this.#random() < 0.3) continue;
       const startedMs = performance.now();
       await Promise.all(rooms.map((room) => this.#agree(room, `in split ${splits}`)));
@@ -121,8 +124,8 @@ export class Minorities {
   }
 
   /**
-   * Waits until the laptops have the same notes, with all words of these laptops, and returns the texts. If they are all laptops,
-   * everything must also be committed.
+   * Waits until the laptops in `room` have identical notes that contain every word they wrote, and returns the texts.
+   * If the room contains all the laptops, everything must also be committed.
    */
   async #agree(room: readonly Laptop[], when: string): Promise<Texts> {
     const isWhole = room.length === this.#laptops.length;
@@ -142,7 +145,7 @@ export class Minorities {
     }
   }
 
-  /** Reads the notes of this round, with drafts. */
+  /** Reads this round's notes, including uncommitted drafts. */
   async #read({ member }: Laptop): Promise<{ readonly texts: Texts; readonly isWaiting: boolean }> {
     const ours = new Set([this.#lineNote, this.#wordNote, ...this.#words.map(({ note }) => note)]);
     const notes = (await member.call('notes.list', {})).notes.filter(({ note }) => ours.has(note));

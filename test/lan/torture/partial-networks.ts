@@ -4,7 +4,7 @@ import { allCommit, arrange, shapes } from '../support/shapes.ts';
 
 export interface PartialFigures {
   readonly shapes: number;
-  /** The longest time from a change of the shape until each laptop had a write committed. Chains do not count. */
+  /** The longest time from a topology change until every laptop had committed a write. Excludes chain topologies. */
   readonly longestWaitMs: number;
 }
 
@@ -48,7 +48,7 @@ export async function changeShapes(
   return figures;
 }
 
-/** A star, and about half of the other links. */
+/** Returns a star topology plus a random half of the remaining links. */
 function randomLinks(size: number, random: () => number): (first: number, second: number) => boolean {
   const isLinked = Array.from({ length: size * size }, () => random() < 0.5);
   return (first, second) => shapes.star(first) || isLinked[first * size + second] === true;

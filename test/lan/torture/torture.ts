@@ -38,7 +38,7 @@ export interface TortureOptions {
   readonly roundMs: number;
   /** Rounds cycle through these kinds. After each cycle, the cluster switches to the other voting policy. */
   readonly kinds: readonly RoundKind[];
-  /** Further members that never vote. They write and suffer faults like the others. */
+  /** Additional members that never vote. They write and suffer faults like the others. */
   readonly observers: readonly Laptop[];
 }
 
@@ -131,7 +131,7 @@ export async function torture(
       log(
         `round ${rounds}, ${slow.length} ${kind}, ${votes}: ${clients.committed} lines committed, longest pause ${pauseMs} ms`,
       );
-      // The next round expects the usual timeouts.
+      // Let the adaptive election timeouts return to normal before the next round.
       await delay(patienceFadesMs);
       continue;
     }
