@@ -33,7 +33,7 @@ test('every example in command.md works in PowerShell', { ...story, tags: 'power
   await open('PowerShell');
   await typeCommandPage();
 
-  await step('the PowerShell advice preserves every character', async () => {
+  await step('the documented PowerShell workarounds preserve every character', async () => {
     const setting = /^.*OutputEncoding =.*$/m.exec(await readFile('docs/command.md', 'utf8'))![0];
     await shelf.output(`${setting}; '买牛 Größe' | raftpad new Sizes`);
     await shelf.output(`raftpad append Sizes '--' '--all' '@Ana' '#food' 'a,b'`);
@@ -79,14 +79,14 @@ async function typeCommandPage(): Promise<void> {
   await shelf.startMember(`raftpad member --name Shelf --join '${link}'`, 'joined the group');
   await everyoneVotes([ana.member], 2);
 
-  await step('the calls without a member', callWithoutMember);
-  await step('notes', () => writeAndRead(ana));
-  await step('files', importAndExport);
-  await step('links for browsers', share);
-  await step('a removal', () => removeAndJoin(ana));
-  await step('a recovery elsewhere', () => rejoin(ana, link));
-  await step('a recovery here', () => recover(ana));
-  await step('a new computer', startAnew);
+  await step('commands that need no member', callWithoutMember);
+  await step('writing and reading notes', () => writeAndRead(ana));
+  await step('importing and exporting files', importAndExport);
+  await step('sharing browser links', share);
+  await step('removing a laptop and joining again', () => removeAndJoin(ana));
+  await step('rejoining after another laptop recovers the group', () => rejoin(ana, link));
+  await step('recovering the group on this computer', () => recover(ana));
+  await step('starting over on a new computer', startAnew);
   expect(untypedCalls('command.md', shelf.typed)).toEqual([]);
 }
 

@@ -77,7 +77,7 @@ test('nine laptops form a cluster in which all of them vote', async () => {
   expect(await notesOf(ana.member)).toEqual([['From the ninth', 'hello']]);
 });
 
-test('a member with two interfaces connects two networks: members on both share their notes', async () => {
+test('a member with two interfaces bridges two networks, so that members on both share their notes', async () => {
   lan = await Lan.open();
   const [ana, bo, chen] = await Promise.all([
     lan.addTo(['office', 'cellar'], 'Ana'),

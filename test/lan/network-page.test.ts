@@ -88,7 +88,7 @@ test('the report distinguishes blocked incoming multicast, blocked outgoing mult
   await reportWith(ana, 'blocks no-network');
 });
 
-test('a laptop that is alone on its network reports that, and names the VPN', async () => {
+test('a laptop that finds no peers says so in its network report, and mentions its VPN', async () => {
   lan = await Lan.open();
   const ana = await lan.add('Ana');
   await ana.machine.run('ip', 'link', 'add', 'tun0', 'type', 'veth', 'peer', 'name', 'tun0-end');

@@ -25,21 +25,21 @@ test('a 0.4 laptop works alongside announced addresses and relayed connections, 
     lan.add('Bo', undefined, options),
   ]);
 
-  await step('its invites admit the announced member and another laptop, and everything works', async () => {
+  await step('invites admit a member with an announced address and another laptop, and everything works', async () => {
     await old.member.call('create', { clusterName: 'Office', votes: 'keep' });
     await shelf.member.call('joinByInvite', { link: (await old.member.call('createInvite', {})).link });
     await ana.member.call('joinByInvite', { link: (await shelf.member.call('createInvite', {})).link });
     await expectEverythingWorks([shelf, old, ana], { inviter: old, newcomer: bo });
   });
 
-  await step('it leads laptops that can reach nobody else, but does not relay for them', async () => {
+  await step('the old laptop leads laptops that can reach nobody else, but does not relay for them', async () => {
     await letLead(old);
     await arrange([old, shelf, ana, bo], shapes.star);
     await Promise.all([loses(ana, bo), loses(bo, shelf), loses(shelf, ana)]);
     await expectTextPasses([old, shelf, ana, bo], await writeNote(ana.member, 'Around Old'));
   });
 
-  await step('it keeps writing while Shelf relays for the others, who cannot reach it through Shelf', async () => {
+  await step('the old laptop keeps writing while Shelf relays for the others, who cannot reach it through Shelf', async () => {
     await arrange([shelf, old, ana, bo], shapes.star);
     await Promise.all([reaches(ana, bo, shelf), loses(ana, old), loses(bo, old), reaches(old, shelf, null)]);
     await letLead(shelf);

@@ -69,12 +69,12 @@ test('on Wi-Fi with client isolation, everything works through a wired member, a
   await expectTextPasses([ana, bo, chen], await writeNote(ana.member, 'Without Shelf'));
 });
 
-test('five members commit with one link cut and in a star, and return to direct connections', async () => {
+test('five members keep committing with one link cut and in a star topology, then return to direct connections', async () => {
   const laptops = await fiveVoters();
   const [leader, home, hub, ...others] = laptops;
   const old = await writeNote(leader.member, 'Old plan', 'outdated');
 
-  await step('a laptop loses the leader, and stays part of the group', async () => {
+  await step('a laptop loses its link to the leader, but remains part of the group', async () => {
     await expectStableLeader(leader, () => expectCommitsSoon(laptops, 'one link cut'));
     await leader.member.call('notes.delete', { note: old });
     await expect.poll(() => notesHere(home.member)).toEqual([]);
@@ -96,7 +96,7 @@ test('five members commit with one link cut and in a star, and return to direct 
   });
 });
 
-test('in a chain, a laptop three hops from the leader shares its text, and may not start a recovery', async () => {
+test('in a chain topology, a laptop three hops from the leader shares its edits, and may not start a recovery', async () => {
   const [leader, second, third, fourth, fifth] = await fiveVoters();
   const note = await writeNote(leader.member, 'Minutes', 'Monday\n');
   await expect.poll(() => notesHere(fifth.member)).toEqual([['Minutes', 'Monday\n']]);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { beginsWith, callsIn } from './documented-calls.ts';
 
-test('finds the calls in code, sentences and tables, without the lines around them', () => {
+test('extracts raftpad commands from code blocks, prose and tables, without the surrounding text', () => {
   const page = [
     'Run `raftpad invite`, and look into `/var/lib/raftpad`.',
     '```sh',
