@@ -22,7 +22,10 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([stopAllApps(), laptops.close()]));
 
-/** The last conversation of each kind is not cut, and must succeed. */
+/**
+ * Repeats `talk`, closing or resetting the connection at each packet in turn. The last run of each kind is not
+ * interrupted, and must succeed.
+ */
 async function cutAtEachPacket(target: NetConnectOpts, talk: (port: number) => Promise<unknown>): Promise<void> {
   const random = seededRandom(oneSeed());
   for (const how of ['close', 'reset'] as const) {

@@ -15,7 +15,10 @@ afterEach(async () => {
 const timeoutMs = 180_000;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-/** Returns a command for `within` that runs `mount`, with the folder as `$0`. The mount ends with the process. */
+/**
+ * Returns a `within` prefix that first runs the `mount` script, with the folder as `$0`. The mount disappears when the
+ * process exits.
+ */
 const withMount = (folder: string, mount: string): string[] => [
   ...['unshare', '--mount', '--propagation', 'private', 'sh', '-c', `${mount} && exec "$@"`, folder],
 ];

@@ -12,7 +12,7 @@ import { idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/
 import { HostileMember } from '../support/hostile-member.ts';
 import { notesHere, writeNote } from '../support/notes.ts';
 
-/** No entry of a hostile member may stop the others, make their notes differ, or prevent a restart. */
+/** Nothing that a hostile member appends may stop the others, make their notes diverge, or prevent a restart. */
 describe('log entries from a hostile member', () => {
   const laptops = new Laptops();
   let [ana, bo]: MemberProcess[] = [];

@@ -33,7 +33,7 @@ const roomAheadBytes = 64;
 interface Damage {
   readonly file: string;
   readonly what: string;
-  /** True if a crash during the last write can leave the same file. */
+  /** Whether a crash during the last write could have left the file in the same state. */
   readonly isLikeACrash: boolean;
   readonly bytes: Buffer;
 }
@@ -60,7 +60,7 @@ describe.each(['at-the-start', 'behind-the-snapshot'] as const)('A member whose 
     expect(sound.kept.titles).toHaveLength(59);
   });
 
-  /** Two files with the same contents are both damaged. */
+  /** The files to corrupt. Only the log and snapshots differ between the two layouts, so the rest are tested just once. */
   function damageable(): [string, Buffer][] {
     const all = [...files];
     return begins === 'at-the-start' ? all : all.filter(([file]) => /^(log|snapshots)/.test(file));
@@ -99,7 +99,7 @@ describe.each(['at-the-start', 'behind-the-snapshot'] as const)('A member whose 
     return outcome.type;
   }
 
-  /** Checks the edits that exist only on this laptop: all of them exist, or the member reports a loss. */
+  /** Checks that the pending edits, which only this laptop has, are either intact or reported as lost. */
   function checkOutbox(
     found: Extract<Outcome, { type: 'started' }>['outbox'],
     damages: readonly Damage[],
@@ -121,7 +121,7 @@ describe.each(['at-the-start', 'behind-the-snapshot'] as const)('A member whose 
         outcomes.set(`${file}: ${type}`, (outcomes.get(`${file}: ${type}`) ?? 0) + 1);
       }
     }
-    // Damage that matters is detected.
+    // Confirm that the run included corruption that was detected and needed a repair.
     expect([...outcomes.keys()].filter((key) => key.endsWith('repairable')).length).toBeGreaterThan(1);
     if (begins === 'behind-the-snapshot') return;
     expect(outcomes.has('identity.key: refused')).toBe(true);
@@ -160,7 +160,10 @@ const refusals = [
   'DataDirectoryInUseError',
 ];
 
-/** The first and last bytes and some between. RAFTPAD_DAMAGE=full tests every byte. */
+/**
+ * Returns the offsets to corrupt: the first and last bytes, and a sample in between. RAFTPAD_DAMAGE=full returns them
+ * all.
+ */
 function positions(bytes: Buffer, random: () => number): number[] {
   const used = Math.min(bytes.length, usedBytes(bytes) + roomAheadBytes);
   if (isFull) return Array.from({ length: used }, (_, at) => at);

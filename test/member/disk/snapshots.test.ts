@@ -46,7 +46,7 @@ describe('A member that takes snapshots', () => {
     // The sequence numbers of new commands continue after those in the snapshot.
     await write(member!, 100, 100);
     expect((await registers(member!)).filter((value, n) => value === before[n])).toEqual([]);
-    // The oldest one is deleted after a new one is complete.
+    // The oldest snapshot is only deleted once a new one is complete.
     await expect.poll(() => readdirSync(join(member!.dataDirectory, 'snapshots')).length).toBeLessThanOrEqual(2);
   });
 

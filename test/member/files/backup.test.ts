@@ -26,7 +26,7 @@ function historyOf(state: NotesState): unknown {
     .sort();
 }
 
-/** For steps that take long on a slow machine. */
+/** Generous, because some steps take a long time on a slow machine. */
 const timeoutMs = 30_000;
 const big = Array.from({ length: 30_000 }, (_, n) => `Line ${n} 帐篷 😀`).join('\n');
 

@@ -35,7 +35,10 @@ const titlesOf = (member: Member): string[] =>
     .map(({ title }) => title)
     .sort();
 
-/** `sound` has the notes Saved and Later, and the backup only the first. `damaged` has a snapshot that it can read, and no log. */
+/**
+ * Creates two data directories. `sound` has the notes Saved and Later, and its backup has only Saved. `damaged` has a
+ * readable snapshot but no log.
+ */
 beforeAll(async () => {
   root = await mkdtemp(join(memoryFolder, 'raftpad-last-step-'));
   backup = join(root, 'camp.raftpad');

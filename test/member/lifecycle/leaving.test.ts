@@ -112,7 +112,7 @@ async function leave(member: OpenedMember): Promise<void> {
   };
   const policies = { snapshots: defaultSnapshotPolicy, digests: defaultDigestPolicy, awayMs: 60_000 };
   const leaving = new Leaving(parts, new CurrentCluster(parts, policies), repairOf(member));
-  const appliedIndex = member.record.file.repair?.letIn === true ? 1 : undefined; // of the new log
+  const appliedIndex = member.record.file.repair?.letIn === true ? 1 : undefined; // in the new log
   await leaving.archive('Field team', null, appliedIndex);
 }
 

@@ -46,7 +46,7 @@ test('a frequently postponed deadline uses few system timers, and the latest val
     await pass(1);
   }
   expect(firedAtMs).toEqual([]);
-  // Twice for each system timer: when it fires, and when the next one is set.
+  // The clock is read twice per system timer: when it fires, and when the next one is set.
   expect(clockReads).toBeLessThanOrEqual(21);
   await pass(200);
   expect(firedAtMs).toEqual([1_099]);

@@ -15,7 +15,7 @@ type Reason = Extract<TransferOutcome, { type: 'refused' }>['reason'];
 const bo = asMemberId('bo');
 const refused = (reason: Reason): TransferOutcome => ({ type: 'refused', reason });
 
-/** The core answers with the given outcomes, and repeats the last one. */
+/** Creates a transfer whose fake Raft core returns these outcomes in order, then keeps repeating the last one. */
 function transferWith(...outcomes: TransferOutcome[]): { run: (timeoutMs?: number) => Promise<MemberId> } {
   let at = 0;
   const transfer = (): Promise<TransferOutcome> =>
@@ -188,7 +188,7 @@ describe('with complete members', () => {
   });
 });
 
-/** Another member led before the removal, so no member waited for an election timeout. */
+/** Expects that leadership was transferred before the removal, so that nobody had to wait for an election timeout. */
 async function expectRemovalBySuccessor(member: MemberProcess, termBefore: number): Promise<void> {
   // The `log` method returns only the last 200 entries, and the writers may add more than that after the removal.
   await member.end('SIGKILL');

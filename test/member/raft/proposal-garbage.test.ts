@@ -26,6 +26,6 @@ it("completed commands do not accumulate in the heap's old generation", async ()
   const options = ['--initial-old-space-size=500', '--expose-gc', '--input-type=module'];
   const { stdout } = await promisify(execFile)(process.execPath, [...options, '--eval', script]);
   const bytesPerCommand = Number.parseFloat(stdout);
-  // About 10 bytes. A `Map` of waiters leaves 200.
+  // Currently about 10 bytes per command. Keeping the waiters in a `Map` would make it 200.
   expect(bytesPerCommand).toBeLessThan(60);
 });

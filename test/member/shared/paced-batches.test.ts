@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { inPacedBatches } from '../../../src/member/shared/paced-batches.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 
-/** Each item is the time that it takes to start. */
+/** Runs a job whose items take `costsMs` each to start, and returns the sizes of its batches. */
 async function batchSizes(costsMs: readonly number[]): Promise<number[]> {
   let nowMs = 0;
   const sizes: number[] = [];

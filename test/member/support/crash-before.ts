@@ -1,10 +1,13 @@
 import { vi } from 'vitest';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
 
-/** The changes at which the process can crash: only changes of names, or also writes. */
+/** Which file operations count as crash points: only those that change directory entries, or writes as well. */
 type Counted = 'names' | 'writes';
 
-/** Runs the task and crashes before the given change. Returns false if the task needed fewer changes. */
+/**
+ * Runs the task, and simulates a crash just before file operation number `dieBefore`. Returns false if the task
+ * finishes first.
+ */
 export async function crashBefore(dieBefore: number, run: () => Promise<void>, counted: Counted): Promise<boolean> {
   let changes = 0;
   const count = (): void => {

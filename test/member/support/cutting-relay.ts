@@ -2,9 +2,9 @@ import { EventEmitter, once } from 'node:events';
 import { connect, createServer, type AddressInfo, type NetConnectOpts, type Socket } from 'node:net';
 
 export interface RelayCut {
-  /** The number of the packet, counted over both directions of all connections. */
+  /** Which packet to cut at, counting both directions of all connections. */
   readonly at: number;
-  /** The share of that packet that still arrives. */
+  /** The fraction of that packet that is still delivered. */
   readonly share: number;
   readonly how: 'close' | 'reset';
 }

@@ -10,13 +10,13 @@ export interface TestDocumentsOptions extends Pick<DocumentsOptions, 'editor' | 
   propose(command: Command): void;
   withdraw?(command: Command): void;
   notice(notice: Notice): void;
-  /** Makes a change durable. Default: at once. */
+  /** Makes a change durable. By default, this happens immediately. */
   write?(change: () => void): Promise<void>;
   /** Returns the change that persists the current commit index. */
   commitIndexChange?(): () => void;
-  /** Resolves when the laptop has applied its proposals and all committed entries. Default: at once. */
+  /** Resolves when the laptop has applied its proposals and all committed entries. By default, resolves immediately. */
   catchUp?(): Promise<void>;
-  /** Resolves when this run's first command is in the log. Default: at once. */
+  /** Resolves when this run's first command is in the log. By default, resolves immediately. */
   readonly introduction?: Promise<void>;
   keepRejected?(): Promise<void>;
   readonly memberEvents?: MemberEvents;
@@ -55,7 +55,7 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
       withdraw: (command) => options.withdraw?.(command),
       read: () => options.catchUp?.() ?? Promise.resolve(),
       syncApplied: () => {
-        // Like the mark, this reaches the disk before the records of the same write.
+        // Like the real applied position, the commit index is durable before the outbox records in the same write.
         void write(options.commitIndexChange?.() ?? ignore);
         return Promise.resolve(null);
       },
@@ -68,7 +68,7 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
       introduceStart: () => options.introduction ?? Promise.resolve(),
     },
     newcomers: { isAcceptedByAll: () => true },
-    // No caller waits for a majority.
+    // Report the majority as lost, so that callers never wait for a commit.
     recovery: { lostMajority: () => ({ sinceMs: 0, missing: [] }), wasLeftOut: () => false },
     trusted: { membershipOf: () => ({ type: 'member' }) },
     noteList: { changed: ignore, binChanged: ignore },

@@ -48,7 +48,10 @@ export async function fill(
   }
 }
 
-/** Commands of a newer version of Raftpad, after which the cluster uses a feature level that this version lacks. */
+/**
+ * Returns the commands with which a newer Raftpad would raise the cluster to a feature level that this version does not
+ * support.
+ */
 export const withNewerApp = (self: string): readonly Command[] => [
   { type: 'introduce-member', member: self, name: 'Ana', addresses: [], featureLevel: supportedFeatureLevel + 1 },
   { type: 'raise-feature-level', level: supportedFeatureLevel + 1 },

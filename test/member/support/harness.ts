@@ -23,7 +23,7 @@ import { ProcessWatch } from '../../support/process-watch.ts';
 
 /** The member bundle from this checkout, unless the environment overrides it. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');
-/** `runMembersOnUsersNode` sets the variable. */
+/** The Node executable that members run on. `runMembersOnUsersNode` overrides it through the environment. */
 export const memberNode = process.env['RAFTPAD_NODE'] ?? process.execPath;
 
 /** Windows has no signal for a graceful shutdown, so closing a member's stdin emulates SIGTERM there. */
@@ -56,7 +56,7 @@ export class ControlClient {
   private constructor(socket: Socket) {
     this.#socket = socket;
     const lines = createInterface({ input: socket }).on('line', (line) => this.#line(line));
-    lines.on('error', () => undefined); // `readline` repeats the errors of the socket, which closes afterwards
+    lines.on('error', () => undefined); // `readline` re-emits socket errors, which are followed by `close`
     socket.on('error', () => undefined);
     socket.on('close', () => {
       for (const { method, reject } of this.#pending.values())
@@ -119,7 +119,7 @@ export class ControlClient {
 export interface MemberOptions {
   readonly name: string;
   readonly mdns?: boolean;
-  /** The bundle of another release. */
+  /** The path of another release's member bundle, to run instead of this one. */
   readonly bundle?: string;
   /**
    * Port 0 reserves a new port on each startup. If null, listens on all interfaces and the first free port, as the app
@@ -130,12 +130,15 @@ export interface MemberOptions {
   readonly announce?: string;
   /** A wrapper command that launches the member, for example in another network namespace. */
   readonly within?: readonly string[];
-  /** The interval between snapshots, and the number of log entries before a snapshot. */
+  /** How many entries to apply between snapshots, and how many to keep in the log after compaction. */
   readonly snapshotEntries?: number;
   readonly trailingEntries?: number;
   /** The size of a log file. */
   readonly segmentBytes?: number;
-  /** The command in `within` mounts a file system in the data directory, which is only visible through the process. */
+  /**
+   * Whether `within` mounts a private file system on the data directory, which can then only be reached through
+   * `/proc`.
+   */
   readonly ownMount?: boolean;
   /** The notes are compared after this many commands. */
   readonly digestCommands?: number;
@@ -143,7 +146,7 @@ export interface MemberOptions {
   readonly awaySeconds?: number;
   /** The voting policy that this member sets if its cluster has none. */
   readonly votes?: 'keep' | 'shrink';
-  /** The command in `within` forwards this TCP port to the control socket, which this system cannot open. */
+  /** A TCP port that `within` forwards to the control socket, for when this OS cannot open the socket directly. */
   readonly controlPort?: number;
   /** The port for Prometheus metrics, or 0 for any free port. */
   readonly metricsPort?: number;
@@ -223,7 +226,7 @@ export class MemberProcess {
     return this;
   }
 
-  /** The path of the data directory, for another process. */
+  /** The path through which other processes can reach the data directory. */
   get seenFromOutside(): string {
     return this.options.ownMount === true ? `/proc/${this.child.pid}/root${this.dataDirectory}` : this.dataDirectory;
   }

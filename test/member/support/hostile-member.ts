@@ -18,7 +18,7 @@ import { addressOf, idOf, type MemberProcess } from './harness.ts';
 
 type WithoutHeader<M> = M extends Message ? Omit<M, 'epoch' | 'event' | 'term'> : never;
 
-/** After 30 greetings, a member answers three per second. */
+/** Stays within the rate limit: after a burst of 30 hellos, a member answers only three per second. */
 export const helloIntervalMs = 400;
 const keepAliveMs = 900;
 const waitMs = 20_000;
@@ -70,7 +70,7 @@ export class HostileMember {
     }
   }
 
-  /** Sends one frame, or raw bytes. Returns false without a stream. */
+  /** Sends one frame, or raw bytes. Returns false if no stream is open. */
   say(to: MemberProcess, frame: PeerFrame | Uint8Array): boolean {
     const bytes = frame instanceof Uint8Array ? frame : encodePeerFrame(frame);
     return this.#streams.get(idOf(to) as MemberId)?.send(bytes) ?? false;

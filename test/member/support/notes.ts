@@ -1,6 +1,6 @@
 import type { MemberProcess } from './harness.ts';
 
-/** A call gives up after ten seconds by default, and a machine that stalls can need longer for an election. */
+/** A longer timeout for API calls. The default is ten seconds, and an election on a stalled machine can take longer. */
 export const patiently = { timeoutMs: 45_000 } as const;
 
 /** Creates a note and inserts the texts one after the other, each at the start. */

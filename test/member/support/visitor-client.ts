@@ -26,17 +26,17 @@ export function connectOver(transport: Transport, link: string, keys: LinkKeys):
   const { host, origin } = new URL(link);
   if (transport === 'plain requests')
     return new RequestSocket(host, keys, (url, options) => fetch(url, { ...options, headers: { origin } }));
-  // Like a browser, which delivers each message in a turn of its own.
+  // Deliver each message in a separate event loop turn, as a browser does.
   return new WebSocket(channelUrl(host, keys), { origin, allowSynchronousEvents: false });
 }
 
 export interface VisitorOptions {
-  /** Default: a WebSocket. */
+  /** Defaults to a WebSocket. */
   readonly transport?: Transport;
   readonly name?: string;
-  /** Default: a new device. */
+  /** The device ID. Defaults to a new random one. */
   readonly device?: string;
-  /** Default: a new one to the address in the link. */
+  /** Defaults to a new connection to the address in the link. */
   readonly socket?: VisitSocket;
 }
 
@@ -48,7 +48,7 @@ export class VisitorClient {
   readonly messages: VisitorBatch[number][] = [];
   readonly visit: EnteredVisit;
   readonly device: string;
-  /** Set this to false for a long run. */
+  /** Whether to record `messages`. Turn this off in long runs to save memory. */
   keepsMessages = true;
   readonly #pending = new Map<unknown, { resolve(result: unknown): void; reject(error: Error): void }>();
   readonly #listeners = new Set<(topic: EventTopic, params: unknown) => void>();
@@ -120,11 +120,14 @@ export class VisitorClient {
 
 const clientId = 'editor';
 
-/** Types without waiting, and sends one batch at a time. Does not open its note again after a failure. */
+/**
+ * A visitor's editor that applies changes immediately, and sends them one batch at a time. It does not reopen its note
+ * after a failure.
+ */
 export class VisitorEditor {
   /** The position after the last local change. */
   cursor = 0;
-  /** The reasons for refused parts, in order. */
+  /** The reason for each edit that was partly rejected, in order. */
   readonly refusals: string[] = [];
   readonly #client: VisitorClient;
   readonly #note: string;

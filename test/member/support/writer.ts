@@ -1,7 +1,7 @@
 import type { CallError, ControlClient } from './harness.ts';
 import { patiently } from './notes.ts';
 
-/** Writes one word after the other into a note. Each word waits until a majority has the previous one. */
+/** Keeps writing words to a note, waiting for each to commit before writing the next. */
 export class Writer {
   /** The acknowledged words, in order. */
   readonly acknowledged: string[] = [];

@@ -29,7 +29,7 @@ let note: string;
 let link: SharedLink;
 
 beforeAll(async () => {
-  // A copy of the member with small pages beside it.
+  // Copy the member bundle into a folder with small stub pages.
   const folder = await laptops.folder();
   const bundle = join(folder, 'member.cjs');
   await copyFile(join(import.meta.dirname, '../../../out/member.cjs'), bundle);

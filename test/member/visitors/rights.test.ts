@@ -89,7 +89,7 @@ describe.each(transports)('over %s', (transport) => {
         }
         expect(answering).toEqual(new Set(listed));
 
-        // The members cause each kind of event.
+        // Have the members trigger every kind of event.
         const { link: invite } = await ana.call('createInvite', {});
         const windows = [await lookAt(ana, hidden), await lookAt(bo, hidden)];
         const other = await enter(otherLink.url, { name: 'Zebra' });
@@ -189,7 +189,7 @@ describe.each(transports)('over %s', (transport) => {
       await share(bo, { type: 'tag', tag: 'of-bo' });
       const mia = await visit({ type: 'note', note });
       const editor = await mia.open(note);
-      // The frame with the cursor has the tags too.
+      // The frame that carries Bo's cursor also lists his shared tags.
       const window = await lookAt(bo, note);
       await expect.poll(() => mia.events('presence').at(-1)?.people).toHaveLength(1);
       await editor.change({ from: 1, insert: ' #of-bo' });

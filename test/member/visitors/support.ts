@@ -16,7 +16,7 @@ export async function share(
   return { ...line, url: line.urls[0]! };
 }
 
-/** Creates a link, and enters it. */
+/** Creates a link, and connects to it as a visitor. */
 export async function visit(host: MemberProcess, scope: SharedScope, options?: VisitorOptions): Promise<VisitorClient> {
   return VisitorClient.enter((await share(host, scope)).url, options);
 }
@@ -39,7 +39,7 @@ export function insertion(
   return { note, epoch, version, updates: [{ clientId: 'editor', changes, continues: false }] };
 }
 
-/** Returns the name of the image. */
+/** Uploads an image in chunks, and returns its attachment name. */
 export async function addInPieces(visitor: Pick<VisitorClient, 'call'>, image: Buffer): Promise<string> {
   const { pieceBytes } = attachmentLimits;
   for (let offset = 0; ; offset += pieceBytes) {

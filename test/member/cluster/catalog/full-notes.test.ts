@@ -15,7 +15,7 @@ import { ownAddress, visit } from '../../visitors/support.ts';
 import { isThorough } from '../../../support/thorough.ts';
 
 const heapMegabytes = 256;
-/** Each reader skips a paragraph that lacks its marks. These words make all of them read the first one. */
+/** Each scanner skips paragraphs that lack its syntax. This prefix forces all of them to parse the first paragraph. */
 const opening = '#shared @Ana [[Plan]] needle ';
 const room = limits.noteLength - 100;
 

@@ -18,7 +18,7 @@ async function textsOf(member: MemberProcess): Promise<string[]> {
   return Promise.all(versions.map(async ({ index }) => (await member.call('history.read', { note, index })).text));
 }
 
-/** Starts a member with one version, from a laptop whose clock is years ahead. */
+/** Starts a member whose note has one history version, written by a laptop whose clock is years ahead. */
 async function startWithVersion(): Promise<MemberProcess> {
   const ana = await laptops.start({ name: 'Ana', snapshotEntries: 4, trailingEntries: 0 });
   await ana.call('create', { clusterName: 'Field team' });

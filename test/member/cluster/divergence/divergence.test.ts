@@ -157,7 +157,7 @@ function restart(member: MemberProcess, options: Partial<MemberOptions> = {}): P
   return laptops.startIn(member.dataDirectory, { ...member.options, listen, ...options });
 }
 
-/** Renames the note in the newest snapshot of a stopped member. The checksums are valid. */
+/** Renames the note in a stopped member's newest snapshot, keeping the checksums valid. */
 async function falsifySnapshot(member: MemberProcess, note: string): Promise<void> {
   const { store } = await openSnapshotStore(join(member.dataDirectory, 'snapshots'));
   const newest = store.newest!;
@@ -170,8 +170,8 @@ async function falsifySnapshot(member: MemberProcess, note: string): Promise<voi
 }
 
 /**
- * Stops a member once its snapshot is newer than all marks, so that only the next mark can detect divergence in that
- * snapshot.
+ * Stops a member once its snapshot is newer than every digest comparison, so that only the next comparison can detect
+ * divergence in that snapshot.
  */
 async function stopAfterSnapshot(member: MemberProcess): Promise<void> {
   await member.end('SIGTERM');
@@ -224,7 +224,7 @@ describe('with real members', () => {
       const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen']);
       const [ana] = members as [MemberProcess, MemberProcess, MemberProcess];
       await members[1]!.end('SIGTERM');
-      // Bo takes no more snapshots, so the next mark comes after its last one.
+      // Bo takes no more snapshots, so the next digest comparison comes after its latest snapshot.
       const bo = await restart(members[1]!, { snapshotEntries: 100_000 });
       await writeRegisters(ana, 12);
       await compared(bo, bo.status.cluster?.snapshotIndex);
@@ -283,7 +283,7 @@ describe('with real members', () => {
       'it follows, or its fault is found',
       ({ cluster }) => cluster?.role === 'follower' || cluster?.agreement.state === 'reloading',
     );
-    await back.call('handOver', { to: idOf(leader) }).catch(() => undefined); // the fault may be found earlier
+    await back.call('handOver', { to: idOf(leader) }).catch(() => undefined); // the divergence may already be known
     await writeRegisters(others[0]!, 30);
     await noticeOf(others[0]!, 'notes-differ');
     await noticeOf(back, 'own-notes-reloaded');

@@ -7,7 +7,7 @@ import { systemClock } from '../../../../src/system/clock.ts';
 
 const { draftPartBytes, draftWindowBytes, draftMessageBytes } = networkLimits;
 
-/** Two channels whose frames wait until `deliver`. */
+/** Creates two connected channels whose frames are queued until `deliver` is called. */
 function pair() {
   const stream = { isFull: false, there: [] as PartFrame[], back: [] as PartFrame[] };
   const sender = new PartChannel(systemClock, (frame) => !stream.isFull && stream.there.push(frame) > 0);

@@ -23,7 +23,7 @@ function newState(): NotesState {
   return state;
 }
 
-/** The log of a cluster, and the commands that are on the way to it. */
+/** A cluster's log, and the proposals that have not been appended yet. */
 class Log {
   readonly entries: Logged[];
   readonly proposals: Logged[] = [];
@@ -140,7 +140,7 @@ class Laptop {
   }
 }
 
-/** Several people write, delete and restore notes, and empty the bin. */
+/** Simulates several people writing, deleting and restoring notes, and emptying the bin. */
 async function run(seed: number): Promise<void> {
   const random = new Random(seed);
   const log = new Log(1 + (seed % 3));

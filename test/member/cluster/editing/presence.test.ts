@@ -15,7 +15,7 @@ import { ControlClient, idOf, Laptops, type MemberProcess } from '../../support/
 const bo = asMemberId('bo');
 
 describe("other people's cursors", () => {
-  /** The presence of one member. Its text is `machine.text`. */
+  /** Sets up presence tracking for one member, whose note text is `machine.text`. */
   function begin(peers = [bo]) {
     vi.useFakeTimers();
     const machine = machineWithNote();
@@ -146,7 +146,7 @@ describe('two members', () => {
   let members: MemberProcess[];
   let shared: string;
 
-  /** A connection that follows all people, as the app's window does. */
+  /** A client that subscribes to everyone's presence, as the app's window does. */
   class Window {
     readonly client: ControlClient;
     document!: DocumentState;

@@ -34,7 +34,7 @@ beforeEach(async () => {
   await store.close();
 });
 
-/** Starts the laptop on each of the days. Returns true if the file exists afterwards. */
+/** Runs the cleanup on each of the given days, and returns whether the image still exists. */
 async function survives(...days: readonly number[]): Promise<boolean> {
   for (const day of days) {
     const attachments = new AttachmentStore('/attachments', disk);

@@ -40,7 +40,7 @@ async function put(path: string, files: FileLayer): Promise<void> {
   await file.close();
 }
 
-/** Creates a laptop without a cluster and with two copies. */
+/** Creates a laptop that is not in a cluster and has two archived copies. */
 async function furnish(place: Place, further: Partial<MemberFile> = {}): Promise<MemberRecord> {
   const { files, path, leftPath } = place;
   const parts = ['log', 'outbox', 'snapshots'];

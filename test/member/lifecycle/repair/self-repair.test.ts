@@ -32,7 +32,7 @@ const approval: JoinAnswer = {
   members: others,
 };
 
-/** Members that answer as the test decides. */
+/** Creates a fake network whose members reply with whatever `answer` returns. */
 function room(answer: (member: string, count: number) => JoinAnswer | null) {
   const asked: string[] = [];
   return {

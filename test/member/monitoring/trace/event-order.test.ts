@@ -3,7 +3,7 @@ import type { TracedEvent, TraceLine } from '../../../../src/api/cluster/trace.t
 import { EventOrder } from '../../../../src/member/monitoring/trace/event-order.ts';
 
 const nowMs = 1_000_000;
-/** Long enough for everything to be due. */
+/** A time at which every buffered event is ready to be released. */
 const laterMs = nowMs + 2_000;
 
 const line = (member: string, atMs: number, event: TracedEvent): TraceLine => ({ member, atMs, event });

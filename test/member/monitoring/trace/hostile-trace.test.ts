@@ -83,7 +83,8 @@ describe('tracing with a hostile peer', () => {
   }
 
   it('a member that floods many streams with requests and reads nothing does not slow down the others', async () => {
-    // A busy machine can lose its leader by itself, but a real effect occurs each time.
+    // Retry, because a busy machine can lose its leader anyway. An election caused by the flood would happen every
+    // time.
     await expect.poll(leaderOutlastsFlood).toBe(true);
   });
 

@@ -17,7 +17,7 @@ const idOf = (number: number) => asMemberId(`12D3KooW${String(number).replace('0
 const [self, leader] = [idOf(1), idOf(2)];
 const range = (from: number, to: number): number[] => Array.from({ length: to - from + 1 }, (_, n) => from + n);
 
-/** The recorder of a follower, and the steps that its core would make. */
+/** Creates a follower's trace recorder, with helpers that simulate the steps of its Raft core. */
 function follower(members: number) {
   const raft = new Raft({ self, random: () => 0.5, timing: lanTiming, restored: createCluster(self), now: 0 });
   const voters = range(1, members).map(idOf);
@@ -54,7 +54,7 @@ const round = (from: number, to: number): string[] => [
   ...['stored', 'sent', 'committed'].map((type) => `${type} ${to}`),
 ];
 
-/** Returns the events of the commands 3 to 23, and of what happens then. */
+/** Replicates commands 3 to 23, calls `then`, and returns the traced events. */
 function eventsOfTyping(members: number, then: (member: ReturnType<typeof follower>) => void): string[] {
   const member = follower(members);
   const feed = member.recorder.watch();

@@ -42,7 +42,7 @@ beforeAll(async () => {
   others = await Promise.all(Array.from({ length: 45 }, newId));
 });
 
-/** The parts of a member that admit laptops, on a log that commits in the next turn and has no limit of its own. */
+/** Creates a member's admission components, on a fake log that commits on the next tick and enforces no member limit. */
 function hostAt(featureLevel: number) {
   const notes = new NotesState();
   const trusted = new TrustedPeers(host, null);

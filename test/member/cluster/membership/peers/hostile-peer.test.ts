@@ -26,7 +26,8 @@ describe('hostile peers', { tags: 'linux' }, () => {
     members = await laptops.cluster('Ana', 'Bo', 'Chen');
     leader = await leaderOf(members);
     clusterId = leader.status.cluster?.id ?? '';
-    // New members write their names into the log. These notes come later, so the log does not grow by itself any more.
+    // New members write their names to the log. Once these notes have committed, so have the names, and the log stops
+    // growing.
     await Promise.all(members.map((member) => member.call('notes.create', { title: 'Field trip' })));
   });
   afterAll(() => laptops.close());
@@ -225,7 +226,8 @@ describe('hostile peers', { tags: 'linux' }, () => {
         for (const stream of streams) if (stream !== null) for (const frame of frames) mallory.sendFrame(stream, frame);
         if (round % 20 === 0) await delay(10);
       }
-      // A greeting is answered with the removal, and the rest is rejected. The first greeting can fail, because the old connection closes.
+      // A hello gets the removal notice in reply, and everything else is rejected. The first hello can fail while the
+      // old connection is closing.
       for (const member of members) {
         const { membership } = await vi.waitFor(() => mallory.hello(addressOf(member)), {
           timeout: 45_000,

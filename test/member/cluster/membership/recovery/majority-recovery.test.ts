@@ -142,7 +142,7 @@ it('a laptop that rejoins a recovered cluster offers all text that only it has, 
 
   await ana.until('only Chen is missing', ({ cluster: now }) => now?.recovery?.former.length === 1);
 
-  // Chen rejoins later, through Ana or Bo. Of its texts, only one is not in the cluster yet.
+  // Chen rejoins later, through Ana or Bo. Only one piece of his text is still missing from the cluster.
   const chen = await realLaptops.restart(three[2]);
   const seen = await chen.until(
     'it hears of the recovery',

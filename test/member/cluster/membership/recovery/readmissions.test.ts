@@ -39,7 +39,7 @@ let members: Set<MemberId>;
 let former: Set<MemberId>;
 let steps: string[];
 let nowMs: number;
-/** The errors of membership changes, by type. */
+/** The error with which each type of membership change should fail. */
 let errors: Map<ConfigurationChange['type'], Error>;
 let readmissions: Readmissions;
 beforeEach(() => {
