@@ -58,7 +58,7 @@ it('--create starts a group once, and invite prints a link for it', async () => 
   await ana.until('it is in the group', ({ cluster }) => cluster?.name === 'Home');
 });
 
-it('explains a mistake, and creates no files', async () => {
+it('invalid arguments produce an explanation, and create no files', async () => {
   const folder = await laptops.folder();
   await Promise.all([
     expect(run(folder, '--join', 'raftpad://join/AQ')).rejects.toMatchObject(failure(64, 'Copy the whole link')),

@@ -45,7 +45,7 @@ it('a member survives a disconnect at any packet of the handshake', async () => 
   });
 });
 
-it.each(transports)('a member survives a disconnect at any packet of a visit over %s', async (transport) => {
+it.each(transports)("a member survives a disconnect at any packet of a visitor's session over %s", async (transport) => {
   const link = new URL((await share(ana, { type: 'all' })).url);
   await cutAtEachPacket(placeOf(link), (relay) =>
     VisitorClient.enter(`http://127.0.0.1:${relay}/${link.hash}`, { transport }),

@@ -42,9 +42,9 @@ it('a bug during a graceful shutdown fails the test', { tags: 'posix' }, async (
 });
 
 it.each([
-  ['never asks', ''],
-  ['would wait for ever', 'exitOnCrash(); setInterval(() => {}, 1000);'],
-])('a crash fails a program that %s', (_, start) => {
+  ['never checks for crashes', ''],
+  ['would otherwise wait for ever', 'exitOnCrash(); setInterval(() => {}, 1000);'],
+])('a child process crashing fails a script that %s', (_, start) => {
   const program = `import { spawn } from 'node:child_process';
     import { exitOnCrash, ProcessWatch } from '${new URL('../support/process-watch.ts', import.meta.url).href}';
     ${start}

@@ -104,7 +104,7 @@ describe('membership changes in the log view', () => {
     ]);
   });
 
-  it('a line says why the leader took a vote away', () => {
+  it('a line explains why the leader demoted a voter', () => {
     const rests = { type: 'demote', member: bo, because: 'resting' } as const;
     const isSilent = { type: 'demote', member: chen, because: 'silent' } as const;
     const started = [changesOf('create', ana), changesOf('add-learner', bo, chen), changesOf('promote', bo, chen)];

@@ -83,7 +83,7 @@ describe('startup', () => {
     [/visits\.json$/, 'EBUSY', 'Another program'],
     [/found\/\w+\.json$/, 'EACCES', 'owner'],
     [/state\/\w+\.json$/, 'EIO', 'Check the disk'],
-  ])('stops with advice if reading %s fails with %s, and succeeds later', async (file, code, advice) => {
+  ])('fails with advice if reading %s fails with %s, and succeeds once the file is readable', async (file, code, advice) => {
     await member.stop();
     for (const name of ['sharing.json', 'visits.json']) await writeFile(join(root, 'data', name), '{}');
     const found = await FoundTextStore.open(join(root, 'data', 'found'));

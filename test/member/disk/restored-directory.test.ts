@@ -48,24 +48,24 @@ function copy(): string {
   return path;
 }
 
-describe('An older copy of a data directory', () => {
+describe('A stale copy of a data directory', () => {
   const ways: readonly [string, (from: string) => void][] = [
     [
-      'in place of the directory',
+      'by replacing the directory',
       (from) => {
         rmSync(directory, { recursive: true });
         renameSync(from, directory);
       },
     ],
     [
-      'into the directory',
+      'into the existing directory',
       (from) => {
         for (const name of readdirSync(directory)) rmSync(join(directory, name), { recursive: true });
         cpSync(from, directory, { recursive: true, preserveTimestamps: true });
       },
     ],
     [
-      'into the same files',
+      'by overwriting the files in place',
       (from) => {
         for (const name of readdirSync(from)) writeFileSync(join(directory, name), readFileSync(join(from, name)));
       },
@@ -129,7 +129,7 @@ describe('A data directory that was not restored', () => {
     expect((await start()).file.restored).toBeUndefined();
   });
 
-  it('is not reported as restored because another cluster has a new log', async () => {
+  it('is not reported as restored merely because switching clusters started a new log', async () => {
     await start();
     const opened = await openMember(directory, 'Ana', { stateDirectory, machine: thisMachine });
     await write(opened, command(1, 1, 'in the first cluster'));

@@ -53,7 +53,7 @@ describe('A member with an older copy of its data directory', () => {
       expect(await member.call('notes.read', { note, linearizable: true })).toMatchObject({ title: /disks/ });
   });
 
-  it('is told so by the other members if the state directory is stale too', async () => {
+  it('learns that it was restored from the other members if its state directory is stale too', async () => {
     const [, , chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Cluster;
     await chen.end('SIGKILL');
     const copy = await copyOf(chen);

@@ -47,7 +47,7 @@ const read = (entries: LogEntry[], reached = 0): Promise<ReadableNotes> =>
     systemStorage,
   );
 
-describe('The readable notes of a damaged log', () => {
+describe('Notes salvaged from a corrupt log', () => {
   it('are complete if no entry is missing', async () => {
     const entries = [at(1, create(camp, 'Camp')), at(2, insert(camp, 0, 1, 'tents'))];
     const { notes, index, completeUpTo, reached, missing } = await read(entries);
@@ -55,7 +55,7 @@ describe('The readable notes of a damaged log', () => {
     expect({ index, completeUpTo, reached, missing }).toEqual({ index: 2, completeUpTo: 2, reached: 2, missing: [] });
   });
 
-  it('contain a command once if the log contains it twice', async () => {
+  it('reflect a duplicated command only once', async () => {
     const set = at(1, { type: 'set-register', name: 'x', value: Uint8Array.of(1) });
     const entries = [set, at(2, { type: 'set-register', name: 'x', value: Uint8Array.of(2) }, 2)];
     const { notes } = await read([...entries, { ...set, index: asLogIndex(3) }]);
@@ -84,7 +84,7 @@ describe('The readable notes of a damaged log', () => {
     expect(missing.join()).toMatch(/entries 3 to 12 .* 2 later changes/);
   });
 
-  it('exclude edits after a second gap, even of notes from after the first one', async () => {
+  it('exclude edits after a second gap, even to notes created after the first gap', async () => {
     const entries = [at(2, create(late, 'Late')), at(4, insert(late, 0, 1, 'pegs'))];
     const { notes, completeUpTo } = await read(entries);
     expect(notes.note(late)).toMatchObject({ title: 'Late', text: '' });

@@ -66,7 +66,7 @@ describe('A member that takes snapshots', () => {
   });
 
   it(
-    'receives one after falling behind the compacted log, and keeps its pending edits',
+    'is sent a snapshot after falling behind the compacted log, and keeps its pending edits',
     { tags: 'linux' },
     async () => {
       const options = ['Ana', 'Bo', 'Chen'].map((name) => ({ name, ...policy }));

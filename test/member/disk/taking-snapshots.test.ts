@@ -107,7 +107,7 @@ it('a second snapshot is not taken before it is due', async () => {
   expect(taker.begun).toEqual([10]);
 });
 
-it('a core that ignores a snapshot does not cause a second one of the same entries', async () => {
+it('the same entries are not snapshotted again if the Raft core ignores a snapshot', async () => {
   const taker = new Taker({ coreTakesInput: false });
   await taker.apply(10);
   await taker.written();

@@ -150,7 +150,7 @@ describe('A backup', () => {
     },
   );
 
-  it('can be saved without a majority, with the notes that this laptop knows', async () => {
+  it("can be saved without a majority, using this laptop's copy of the notes", async () => {
     const [ana, bo] = await laptops.cluster('Ana', 'Bo');
     const note = await writeNote(ana!, 'Camp', 'tents');
     await bo!.end('SIGKILL');
@@ -194,8 +194,8 @@ describe('A backup', () => {
   });
 });
 
-describe('A file that is not a valid backup', () => {
-  it('is rejected, and nothing is changed', async () => {
+describe('Restoring or importing a backup', () => {
+  it('fails without changing anything if the file is invalid', async () => {
     const [ana] = await laptops.cluster('Ana');
     await writeNote(ana!, 'Camp', 'tents');
     const folder = await laptops.folder();
@@ -222,7 +222,7 @@ describe('A file that is not a valid backup', () => {
     expect(await notesOf(ana!)).toEqual([['Camp', 'tents']]);
   });
 
-  it('cannot be restored by a member of a cluster, nor imported without a cluster', async () => {
+  it('fails if the laptop is already in a cluster (restore) or not yet in one (import)', async () => {
     const [ana] = await laptops.cluster('Ana');
     const path = join(await laptops.folder(), 'camp.raftpad');
     await ana!.call('backup.save', { path });
@@ -233,7 +233,7 @@ describe('A file that is not a valid backup', () => {
   });
 });
 
-describe('The notes of a backup', () => {
+describe('The notes in a backup', () => {
   it('are imported into a cluster of three once, skipping those that already exist', async () => {
     const [ana] = await laptops.cluster('Ana');
     for (const [title, text] of [
@@ -276,7 +276,7 @@ describe('The notes of a backup', () => {
     expect(await readdir(join(chen.dataDirectory))).not.toContain('left');
   });
 
-  it('are rejected immediately without a majority', async () => {
+  it('fail to import immediately if there is no majority', async () => {
     const [ana, bo] = await laptops.cluster('Ana', 'Bo');
     await writeNote(ana!, 'Camp', 'tents');
     const path = join(await laptops.folder(), 'camp.raftpad');

@@ -73,7 +73,7 @@ it('a tested address connects two members and is remembered, even after the addr
   await meets(await move(bo), shelf);
 });
 
-it('a member tells its neighbours of an address that is in no log', async () => {
+it('a member tells its neighbours about an address that has not reached the log', async () => {
   const [shelf, bo, chen] = (await laptops.cluster('Shelf', 'Bo', 'Chen')) as [
     MemberProcess,
     MemberProcess,

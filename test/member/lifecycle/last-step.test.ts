@@ -107,7 +107,7 @@ const operations: Record<string, Operation> = {
     harmless: 8,
   },
   leaving: { from: 'sound', run: (member) => member.lifecycle.leaving.leave(departure), harmless: 1 },
-  'starting anew': { from: 'damaged', run: (member) => member.backups.startAnew('Anew'), harmless: 8 },
+  'starting a new cluster from corrupt files': { from: 'damaged', run: (member) => member.backups.startAnew('Anew'), harmless: 8 },
 };
 
 /** True if the titles are in the notes of the member or in one of its archived copies. */
@@ -162,7 +162,7 @@ describe.each(['ENOSPC', 'EIO'] as const)('after %s at any step', (code) => {
   );
 });
 
-it("a departure that failed to move its files does not archive the next cluster's files", async () => {
+it("if leaving a cluster fails to move its files, the next cluster's files are not archived in their place", async () => {
   await cp(join(root, 'sound'), join(root, 'twice'), { recursive: true });
   let member = await start('twice');
   const rename = nodeFiles.rename.bind(nodeFiles);
@@ -181,7 +181,7 @@ it("a departure that failed to move its files does not archive the next cluster'
   await member.stop();
 });
 
-it('the readable part of damaged notes does not replace their complete backup', async () => {
+it('a partial backup of corrupt notes never overwrites a complete one', async () => {
   await cp(join(root, 'damaged'), join(root, 'partial'), { recursive: true });
   const member = await start('partial');
   await expect(member.backups.save(backupOfDamaged, undefined, false)).rejects.toThrow('is complete');

@@ -10,7 +10,7 @@ afterEach(() => laptops.close());
 
 const merged = { Interviews: 'A week of answers.', Plan: 'We meet on Friday in the large garden.' };
 
-it('shows the notes on a new laptop, merges the unsent work after an approval, and names the old laptop', async () => {
+it('a data directory copied to a new laptop shows its notes, merges unsent edits once approved, and identifies the old laptop', async () => {
   const { ana, old, moved } = await moveAfterJourney();
   const { copies } = await moved.call('copies.list', {});
   expect(copies).toMatchObject([{ copied: true, clusterId: ana.status.cluster?.id }]);
@@ -24,7 +24,7 @@ it('shows the notes on a new laptop, merges the unsent work after an approval, a
   expect(await moved.call('status', {})).not.toHaveProperty('previousLaptop');
 });
 
-it('duplicates nothing that the old laptop has already sent', async () => {
+it('moving to a new laptop duplicates nothing that the old one has already sent', async () => {
   const { ana, old, moved } = await moveAfterJourney();
   await laptops.restart(old);
   await expect.poll(() => textsOn(ana)).toEqual(merged);
@@ -36,14 +36,14 @@ it('duplicates nothing that the old laptop has already sent', async () => {
   expect(await moved.call('status', {})).not.toHaveProperty('previousLaptop');
 });
 
-it('keeps the unsent work as recovered text if the old laptop was removed first', async () => {
+it('moving to a new laptop keeps unsent edits as recovered text if the old one was removed first', async () => {
   const { ana, old, moved } = await moveAfterJourney();
   await ana.call('remove', { members: [idOf(old)] });
   await joinAt(ana, moved);
   await moved.until('it has both texts', ({ foundTexts }) => foundTexts === 2);
 });
 
-it('merges the unsent work into a group that had to recover without the old laptop', async () => {
+it('moving to a new laptop merges unsent edits into a group that had to recover without the old one', async () => {
   const { ana, chen, moved } = await moveAfterJourney();
   await chen.end('SIGKILL');
   await ana.until('the majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
@@ -52,7 +52,7 @@ it('merges the unsent work into a group that had to recover without the old lapt
   await expect.poll(() => textsOn(ana)).toEqual(merged);
 });
 
-it("also lists the original's archived copies, even if the first startup did not record them", async () => {
+it("a new laptop lists the old one's archived copies, even if its first startup did not record them", async () => {
   const [ana] = await laptops.cluster('Ana');
   await ana!.call('leave', {});
   await ana!.call('create', { clusterName: 'Second' });

@@ -5,7 +5,7 @@ import { Laptops } from '../support/harness.ts';
 const laptops = new Laptops();
 afterEach(() => laptops.close());
 
-it('unsent text survives a crash, never reaches the next group, and goes with the archived copy', async () => {
+it('unsent text survives a crash, never leaks into the next group, and is deleted with the archived copy', async () => {
   const notes = [{ note: 'a'.repeat(32), knownTitle: 'Trip', typedTitle: 'Trip to the', comments: [] }];
   const [first] = await laptops.cluster('Ana');
   const clusterId = first!.status.cluster!.id;

@@ -8,7 +8,7 @@ import { writeNote } from '../support/notes.ts';
 const laptops = new Laptops();
 afterEach(() => laptops.close());
 
-it('viewed text survives a crash and the bin, but neither emptying the bin nor leaving the group', async () => {
+it("a note's last viewed text survives a crash and moving to the bin, but not emptying the bin or leaving the group", async () => {
   let ana = (await laptops.cluster('Ana'))[0]!;
   const bank = { note: await writeNote(ana, 'Bank', 'a'), text: 'PIN 4711' };
   const trip = { note: await writeNote(ana, 'Trip', 'b'), text: 'Tents' };
@@ -28,7 +28,7 @@ it('viewed text survives a crash and the bin, but neither emptying the bin nor l
   await expect.poll(stored).not.toContain('Tents');
 });
 
-it('only the last fifty texts that fit are kept', () => {
+it('at most the fifty most recently viewed texts are kept, within a total size limit', () => {
   const texts = Array.from({ length: 51 }, (_, note) => ({ note: String(note), text: 'text' }));
   expect(withViewedTexts(texts, [texts[0]!])).toEqual([...texts.slice(2), texts[0]]);
   const long = { note: 'long', text: 'x'.repeat(999_995) };

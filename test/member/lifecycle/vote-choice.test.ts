@@ -8,7 +8,7 @@ afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const ruleOn = async (member: MemberProcess): Promise<unknown> => (await member.now()).cluster?.votes;
 
-it('under the `keep` policy, the first three of five to quit can commit when they return, even from snapshots', async () => {
+it('under the `keep` voting policy, the first three of five members to quit form a majority when they restart, even from snapshots', async () => {
   const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
   const all = await Promise.all(names.map((name, at) => laptops.start({ name, snapshotEntries: at === 0 ? 3 : 999 })));
   const [ana, ...others] = all as [MemberProcess, ...MemberProcess[]];

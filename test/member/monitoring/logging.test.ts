@@ -9,7 +9,7 @@ afterEach(async () => {
   await laptops.close();
 });
 
-it('logs membership changes, purges, elections and draft routing to standard error, without note text', async () => {
+it('a member logs membership changes, purges, elections and draft routing to standard error, without note text', async () => {
   vi.stubEnv('RAFTPAD_LOG', 'debug');
   const members = await laptops.clusterOf(['Ana', 'Bo', 'Chen'].map((name) => ({ name, votes: 'keep' })));
   const [ana, bo, chen] = [members[0]!, members[1]!, members[2]!];
@@ -40,7 +40,7 @@ it.each([
   { level: 'warn', logsElections: false },
   { level: '', logsElections: true },
   { level: 'loud', logsElections: true },
-])('with RAFTPAD_LOG=$level, logging elections is $logsElections', async ({ level, logsElections }) => {
+])('with RAFTPAD_LOG=$level, elections are logged: $logsElections', async ({ level, logsElections }) => {
   vi.stubEnv('RAFTPAD_LOG', level);
   const [ana] = await laptops.cluster('Ana');
   await ana!.end('SIGTERM');
@@ -57,7 +57,7 @@ termios.tcflow(terminal, termios.TCOOFF)
 os.dup2(terminal, 2)
 os.execv(sys.argv[1], sys.argv[1:])`;
 
-it('keeps committing while its terminal is paused', { tags: ['posix', 'python'] }, async () => {
+it('a member keeps committing while its terminal is paused', { tags: ['posix', 'python'] }, async () => {
   const [ana] = await laptops.clusterOf([{ name: 'Ana', within: ['python3', '-c', onPausedTerminal] }]);
   const note = await writeNote(ana!, 'Plan');
   expect(await ana!.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Plan' });

@@ -20,7 +20,7 @@ it.each([
   expect(edit(changes)).toBeLessThanOrEqual(raftLimits.payloadBytes);
 });
 
-it('the largest edit fits into a log entry with the highest number of positions', () => {
+it('the largest edit fits into a log entry even with the maximum number of ranges', () => {
   const perPart = Math.floor(notesLimits.editLength / (notesLimits.editParts / 2));
   const changes = Array.from({ length: notesLimits.editParts / 2 }, (): ChangeJson => [
     900_000,

@@ -69,7 +69,7 @@ test('a cancelled deadline does not fire, and a new one can be set', async () =>
   expect(firedAtMs).toEqual([60]);
 });
 
-test('the timer fires at the end of the turn, so other events of that turn can cancel it', async () => {
+test('the timer fires at the end of the event loop turn, so that other events in that turn can cancel it', async () => {
   timer.set(10.25);
   vi.advanceTimersByTime(10); // the deadline has passed, but the turn is not over
   expect(firedAtMs).toEqual([]);

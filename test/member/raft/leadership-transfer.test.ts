@@ -36,7 +36,7 @@ describe('LeadershipTransfer', () => {
   });
 
   it.each(['not-leader', 'transfer-in-progress', 'leadership-lost'] as const)(
-    'a transfer is retried after “%s”',
+    'a transfer rejected with “%s” is retried',
     async (reason) => {
       const transferred = transferWith(refused(reason), refused(reason), { type: 'transferred', leader: bo }).run();
       await vi.advanceTimersByTimeAsync(100);
@@ -48,7 +48,7 @@ describe('LeadershipTransfer', () => {
     ['not-leader', 'no-majority'],
     ['transfer-in-progress', 'busy'],
     ['leadership-lost', 'timeout'],
-  ] as const)('a transfer that gets “%s” until its timeout fails with “%s”', async (reason, code) => {
+  ] as const)('a transfer repeatedly rejected with “%s” times out with “%s”', async (reason, code) => {
     const failed = expect(transferWith(refused(reason)).run(300)).rejects.toMatchObject({ code });
     await vi.advanceTimersByTimeAsync(300);
     await failed;
@@ -71,7 +71,7 @@ describe('LeadershipTransfer', () => {
     ['target-unreachable', 'successor-unreachable'],
     ['target-behind', 'successor-behind'],
     ['superseded', 'busy'],
-  ] as const)('a transfer that is refused because of “%s” fails at once with “%s”', async (reason, code) => {
+  ] as const)('a transfer rejected with “%s” fails immediately with “%s”', async (reason, code) => {
     const error: unknown = await transferWith(refused(reason))
       .run()
       .catch((thrown: unknown) => thrown);
@@ -82,7 +82,7 @@ describe('LeadershipTransfer', () => {
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
 
-describe('with complete members', () => {
+describe('in a running cluster', () => {
   const laptops = new VirtualLaptops();
   const realLaptops = new Laptops();
   afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
@@ -139,7 +139,7 @@ describe('with complete members', () => {
     expect(await codeOf(second, second, 1_000)).toMatch(/^(no-majority|timeout)$/);
   });
 
-  it('a single member has no successor', async () => {
+  it('a transfer in a single-member cluster fails with `no-successor`', async () => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
     await expect(ana.call('handOver', {})).rejects.toMatchObject({ code: 'no-successor' });
     expect(await ana.call('handOver', { to: idOf(ana) })).toEqual({ leader: idOf(ana) });

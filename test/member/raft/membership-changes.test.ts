@@ -93,7 +93,7 @@ describe('MembershipChanges', () => {
     'transfer-in-progress',
     'not-leader',
     'leadership-lost',
-  ] as const)('a change is retried after “%s”', async (reason) => {
+  ] as const)('a change rejected with “%s” is retried', async (reason) => {
     const made = leader.make(add('a'));
     await turn();
     for (let times = 1; times <= 3; times++) {
@@ -124,7 +124,7 @@ describe('MembershipChanges', () => {
     ['change-in-progress', 'busy'],
     ['transfer-in-progress', 'busy'],
     ['leadership-lost', 'timeout'],
-  ] as const)('a change that gets “%s” until its timeout fails with “%s”', async (reason, code) => {
+  ] as const)('a change repeatedly rejected with “%s” times out with “%s”', async (reason, code) => {
     const made = expect(leader.make(add('a'), 120)).rejects.toMatchObject({ code });
     for (let elapsedMs = 0; elapsedMs < 120; elapsedMs += 10) {
       await vi.advanceTimersByTimeAsync(10);
@@ -136,7 +136,7 @@ describe('MembershipChanges', () => {
     expect(leader.requests).toHaveLength(requests);
   });
 
-  it('a change fails with `timeout` if leadership was lost meanwhile, because it may have been made', async () => {
+  it('a change fails with `timeout` if leadership was lost meanwhile, because it may still have taken effect', async () => {
     const made = expect(leader.make(add('a'), 120)).rejects.toMatchObject({ code: 'timeout' });
     await turn();
     await leader.last.answer(refused('leadership-lost'));
@@ -147,7 +147,7 @@ describe('MembershipChanges', () => {
     await made;
   });
 
-  it('a change fails with `timeout` if the leader has not answered yet, because it may have been made', async () => {
+  it('a change fails with `timeout` if the leader has not responded yet, because it may still have taken effect', async () => {
     const made = expect(leader.make(add('a'), 100)).rejects.toMatchObject({ code: 'timeout' });
     const waiting = leader.make(add('b'), 1_000);
     await turn();
@@ -184,7 +184,7 @@ describe('MembershipChanges', () => {
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
 
-describe('with complete members', () => {
+describe('in a running cluster', () => {
   const laptops = new VirtualLaptops();
   const realLaptops = new Laptops();
   afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));

@@ -62,7 +62,7 @@ it('progress extends a stall timeout, but not a fixed one', async () => {
   expect(outcomes).toEqual(['fixed timeout', 'patient timeout']);
 });
 
-it('each command has its own timeout, in any order', async () => {
+it('each command times out at its own deadline, regardless of submission order', async () => {
   run('long', 300);
   run('short', 100);
   run('middle', 200);

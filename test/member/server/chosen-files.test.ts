@@ -19,7 +19,7 @@ describe('A window', () => {
     }
   });
 
-  it('loses its oldest tickets after many new ones', () => {
+  it('has its oldest file tickets evicted once many new ones are issued', () => {
     const chosen = new ChosenFiles();
     for (let n = 0; n < 20; n += 1) {
       chosen.add({ type: 'chosen-file', ticket: ticketOf(n), path: `/media/${n}`, use: 'write' }, () => undefined);
@@ -30,7 +30,7 @@ describe('A window', () => {
 });
 
 describe('A script', () => {
-  it('uses absolute paths', () => {
+  it('must pass absolute paths', () => {
     expect(absolutePath('/media/camp.raftpad')).toBe('/media/camp.raftpad');
     for (const path of ['camp.raftpad', '../camp', '/media/\0']) expect(() => absolutePath(path)).toThrow(ApiError);
   });

@@ -55,7 +55,7 @@ const create = (id: number, title: string): string =>
   JSON.stringify({ jsonrpc: '2.0', id, method: 'notes.create', params: { title } });
 const nextAnswer = async (): Promise<unknown> => JSON.parse((await answers.next()).value as string) as unknown;
 
-it('reads lines that arrive in arbitrary chunks, even within a character, and ignores empty ones', async () => {
+it('the control socket reassembles lines from arbitrary chunks, even if a character is split, and ignores empty lines', async () => {
   const expected = ['eins', 'zwölf', '二十', '👋🏽'];
   const bytes = Buffer.from(`\n${expected.map((title, id) => `${create(id, title)}\n`).join(' \r\n\n')}`);
   for (const size of [1, 7, 64, bytes.length]) {
@@ -69,7 +69,7 @@ it('reads lines that arrive in arbitrary chunks, even within a character, and ig
   }
 });
 
-it('answers in one line, even if a text contains a line or paragraph separator', async () => {
+it('a response is a single line, even if its text contains a Unicode line or paragraph separator', async () => {
   const title = 'a\u2028b\u2029c';
   socket.write(`${create(1, title)}\n`);
   expect(await nextAnswer()).toHaveProperty('result');
@@ -77,7 +77,7 @@ it('answers in one line, even if a text contains a line or paragraph separator',
   expect(await nextAnswer()).toHaveProperty('result.notes', [{ title }]);
 });
 
-it('rejects a line that is not JSON, and answers the next one', async () => {
+it('a line that is not JSON is rejected, and the next request still gets a response', async () => {
   socket.write(`{"jsonrpc"\n${create(1, 'next')}\n`);
   expect(await nextAnswer()).toMatchObject({ id: null, error: { code: -32700 } });
   expect(await nextAnswer()).toMatchObject({ id: 1, result: { index: 1 } });
@@ -85,7 +85,7 @@ it('rejects a line that is not JSON, and answers the next one', async () => {
 
 // Windows named pipes cannot be half-closed.
 it.skipIf(process.platform === 'win32')(
-  'answers a client that has half-closed, including an unterminated last line, and then closes',
+  'a client that half-closes gets all its responses, even to an unterminated last line, before the socket closes',
   async () => {
     socket.end(`{"jsonrpc":"2.0","id":1,"method":"sleep"}\n${create(2, 'last')}`);
     const both = [await nextAnswer(), await nextAnswer()];
@@ -95,14 +95,14 @@ it.skipIf(process.platform === 'win32')(
   },
 );
 
-it('reports a name that is already in use as a non-fatal socket error', async () => {
+it('a socket path that is already in use causes a non-fatal error', async () => {
   // On Windows, the first server holds the name of the pipe. Elsewhere, a folder is in the way.
   const taken = process.platform === 'win32' ? folder : join(folder, 'taken');
   await mkdir(join(folder, 'taken', 'control.sock'), { recursive: true });
   await expect(serveControlSocket(taken, handlers, () => () => undefined)).rejects.toThrow(ControlSocketError);
 });
 
-it('closes the connection if a line is too long', async () => {
+it('the connection is closed if a line is too long', async () => {
   socket.write(`${create(1, 'first')}\n`);
   expect(await nextAnswer()).toMatchObject({ id: 1 });
   const closed = new Promise((resolve) => socket.on('error', () => undefined).once('close', resolve));
@@ -111,7 +111,7 @@ it('closes the connection if a line is too long', async () => {
   await closed;
 });
 
-it('evicts a connection that has sent nothing when a new one would exceed the limit', async () => {
+it('a connection that has sent nothing is evicted when a new one would exceed the limit', async () => {
   socket.write(`${create(1, 'before')}\n`);
   await nextAnswer();
   const connect = async (): Promise<Socket> => {

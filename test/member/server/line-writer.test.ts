@@ -33,7 +33,7 @@ test('short messages from the same event are coalesced into one write', async ()
   expect(messages()).toEqual([answer(1, { notes: ['a'] }), answer(2, null)]);
 });
 
-test('a long answer takes several turns, and no later message overtakes it', async () => {
+test('a long response is written over several event loop turns, and no later message overtakes it', async () => {
   const { writer, messages } = connection();
   writer.write(answer(1, {}));
   writer.write(longAnswer(2));

@@ -3,7 +3,7 @@ import { ChosenFiles } from '../../../src/member/server/chosen-files.ts';
 import { servePort } from '../../../src/member/server/message-port.ts';
 import type { Client } from '../../../src/member/server/rpc.ts';
 
-it('a window that does not confirm `trace` events counts as slow until it does', () => {
+it('a window counts as slow while it has unacknowledged `trace` events', () => {
   const clients: Client[] = [];
   let send: (event: { readonly data: unknown }) => void = () => undefined;
   const port = {

@@ -48,10 +48,10 @@ describe('The API', () => {
     ['null', null],
     ['a batch', [request('status')]],
     ['text', 'status'],
-    ['another version', { jsonrpc: '1.0', id: 1, method: 'status' }],
-    ['an id that is an object', { jsonrpc: '2.0', id: {}, method: 'status' }],
-    ['no method', { jsonrpc: '2.0', id: 1 }],
-  ])('rejects %s as a request', async (_what, message) => {
+    ['another JSON-RPC version', { jsonrpc: '1.0', id: 1, method: 'status' }],
+    ['a message whose id is an object', { jsonrpc: '2.0', id: {}, method: 'status' }],
+    ['a message without a method', { jsonrpc: '2.0', id: 1 }],
+  ])('rejects %s as invalid', async (_what, message) => {
     expect(await codeOf(message)).toBe('invalid-request');
   });
 

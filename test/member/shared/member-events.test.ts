@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 
-it('notices wait for the next window while none is open', () => {
+it('notices raised while no window is open are queued for the next one', () => {
   const events = new MemberEvents(systemClock);
   const window = {};
   events.addNoticeReader(window);

@@ -19,11 +19,11 @@ async function batchSizes(costsMs: readonly number[]): Promise<number[]> {
 
 const times = (count: number, costMs: number): number[] => new Array<number>(count).fill(costMs);
 
-it('batches of quick items grow by one, up to twelve', async () => {
+it('the batch size grows by one while items are fast, up to twelve', async () => {
   expect(await batchSizes(times(100, 0))).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 12, 10]);
 });
 
-it('batches shrink at once when the items get slow, down to one', async () => {
+it('the batch size drops immediately when items become slow, to a minimum of one', async () => {
   expect(await batchSizes([...times(10, 1), ...times(7, 5), ...times(4, 500)])).toEqual([1, 2, 3, 4, 5, 2, 2, 1, 1]);
 });
 

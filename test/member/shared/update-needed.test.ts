@@ -4,8 +4,8 @@ import { newerCluster, newerFile } from '../../../src/member/shared/update-neede
 import { SnapshotError } from '../../../src/notes/encoding/snapshot-error.ts';
 import { NewerFormatError } from '../../../src/storage/errors.ts';
 
-describe('An update is required', () => {
-  it('for a file with a newer format, but not for other errors', () => {
+describe('An "update required" error', () => {
+  it('is raised for a file with a newer format, but not for other errors', () => {
     const path = '/data/log/00000001.log';
     expect(newerFile(new NewerFormatError(path, 3, 2), '/data')?.newer).toMatchObject({ type: 'file', path });
     const snapshot = new SnapshotError('newer-format', 'It is newer.');
@@ -14,7 +14,7 @@ describe('An update is required', () => {
     expect(newerFile(new Error('full'), '/data')).toBeNull();
   });
 
-  it('in a form that the shell understands', () => {
+  it('matches the schema that the Electron shell expects', () => {
     for (const { newer } of [newerCluster(), newerFile(new NewerFormatError('/x', 3, 2), '/')!]) {
       expect(newerVersionSchema.parse(structuredClone(newer))).toEqual(newer);
     }

@@ -34,29 +34,29 @@ function edited(marked: string): { readonly text: string; readonly refused: Edit
 
 describe("a visitor's edit", () => {
   it.each([
-    ['another tag', 'a ‹#idea›', 'a #idea'],
-    ['a longer name', 'a ‹#workshop›', 'a #workshop'],
-    ['a guarded tag in code', 'a ‹`#work`›', 'a `#work`'],
-    ['a tag that moves', '«#work »a‹ #work›', 'a #work'],
-    ['a child of a tag that the note has', '#work‹/spain›', '#work/spain'],
-    ['a whole block of code above the tag', '‹```\ncode\n```\n›#work', '```\ncode\n```\n#work'],
-    ['a part of an address', `![](attachments/${hash}.pn«g»)`, `![](attachments/${hash}.pn)`],
-  ])('may write %s', (_, marked, text) => {
+    ['add an unprotected tag', 'a ‹#idea›', 'a #idea'],
+    ['add a tag that merely starts with a protected one', 'a ‹#workshop›', 'a #workshop'],
+    ['put a protected tag in a code span', 'a ‹`#work`›', 'a `#work`'],
+    ['move a protected tag', '«#work »a‹ #work›', 'a #work'],
+    ['extend an existing tag into a nested one', '#work‹/spain›', '#work/spain'],
+    ['add a complete code block above the tag', '‹```\ncode\n```\n›#work', '```\ncode\n```\n#work'],
+    ['delete part of an attachment’s URL', `![](attachments/${hash}.pn«g»)`, `![](attachments/${hash}.pn)`],
+  ])('may %s', (_, marked, text) => {
     expect(edited(marked)).toEqual({ text, refused: null });
   });
 
   it.each([
-    ['adds the tag', 'a‹ b #work c›', 'a b work c'],
-    ['adds a child in capitals', '‹#WORK/Spain and #template›', 'WORK/Spain and template'],
+    ['adds a protected tag', 'a‹ b #work c›', 'a b work c'],
+    ['adds a nested tag in capitals', '‹#WORK/Spain and #template›', 'WORK/Spain and template'],
     ['completes the tag', 'a #wor‹k›', 'a work'],
-    ['shortens another tag to it', '‹b ›#work«s»', 'b #works'],
+    ['shortens another tag to a protected one', '‹b ›#work«s»', 'b #works'],
     ['writes the tag around a comment', '‹#wo{==r==}k›', 'wo{==r==}k'],
     ['adds a property', '‹---\ntags: [template]\n---\n›a', '---\ntags: []\n---\na'],
     ['uncovers a tag in code', 'a‹b›\n\n«`»#work«`»', 'ab\n\n`#work'],
     ['deletes the tag', 'a «#work b»‹!›', 'a #work !'],
     ['replaces everything', '«a #work b»‹new›', '#work new'],
-    ['types behind the tag', 'a #work‹x›', 'a #work x'],
-    ['types before the tag', '‹x›#work', 'x #work'],
+    ['types directly after the tag', 'a #work‹x›', 'a #work x'],
+    ['types directly before the tag', '‹x›#work', 'x #work'],
     ['types into the tag', '#wo‹x›rk‹ b›', '#work b'],
     ['opens a fence above the tag', '‹a\n```\nb›\n#work', 'a\n``\nb\n#work'],
     [
@@ -64,21 +64,21 @@ describe("a visitor's edit", () => {
       '‹Some words\n```\nmore words\n›#work',
       'Some words\n`\nmore words\n#work',
     ],
-    ['makes a heading of the tag', '‹# ›#work‹ a›', ' #work a'],
+    ['turns the tag into a heading', '‹# ›#work‹ a›', ' #work a'],
     ['writes above the front matter', '‹b\n›---\ntags: work\n---\na', '---\ntags: work\n---\nb\n\na'],
     ['deletes the front matter', '«---\ntags: work\n---\na»‹b›', '---\ntags: work\n---\nb'],
-  ])('keeps its other text if it %s', (_, marked, text) => {
+  ])('is only partly applied if it %s', (_, marked, text) => {
     expect(edited(marked)).toEqual({ text, refused: 'tags-protected' });
   });
 
-  it("keeps its other text if it adds an attachment's URL", () => {
+  it("is only partly applied if it adds an attachment's URL", () => {
     const { text, refused } = edited(`‹See ![](attachments/${hash}.png) here›`);
     expect(refused).toBe('not-for-visitors');
     expect(text).toMatch(/^See !\[\]\(attachments.* here$/);
     expect(attachmentsIn(text)).toEqual([]);
   });
 
-  it('does not make a note too long', () => {
+  it('is rejected if it would make the note too long', () => {
     expect(edited(`a‹${'b'.repeat(limits.noteLength)}›`).refused).toBe('too-large');
   });
 

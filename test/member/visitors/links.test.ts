@@ -41,13 +41,13 @@ it(
         { notes: [note], visitors: [{ name: 'Mia', note }] },
       ]);
 
-    await step('ending one link leaves the other', async () => {
+    await step('ending one link leaves the other working', async () => {
       await ana.call('visits.end', { visit: first.visit });
       expect(await mia.visit.ended).toBe('ended');
       await expect(VisitorClient.enter(first.url)).rejects.toMatchObject({ reason: 'ended' });
       expect((await noor.call('notes.list', {})).notes).toHaveLength(1);
     });
-    await step('the last one closes the port', async () => {
+    await step('ending the last link closes the port', async () => {
       await ana.call('visits.end', { visit: second.visit });
       expect(await isListening(second.url)).toBe(false);
       expect(await noor.visit.ended).toBe('ended');

@@ -46,7 +46,7 @@ it('a token only works from the address it was issued to', async () => {
   expect((await post('192.0.2.7', `${token}/close`)).status).toBe(204);
 });
 
-it('a closed connection forwards nothing, and its requests count against its address', async () => {
+it("a closed connection forwards nothing, and further requests to it count towards its address's rate limit", async () => {
   const { sockets, admitted, post } = begin();
   const path = `${String((await post('192.0.2.7', 'link')).body)}/send`;
   const heard = vi.fn();

@@ -60,7 +60,7 @@ async function get(
   return Object.assign(response, { body: await buffer(response) });
 }
 
-describe('the pages', () => {
+describe('the pages served to visitors', () => {
   it('are compressed, cacheable and served with a strict CSP', async () => {
     const page = await get('/');
     const nonce = page.body.toString().replace('visitor-page ', '');
@@ -107,7 +107,7 @@ describe('the pages', () => {
   });
 });
 
-describe('the port refuses', () => {
+describe('the visitor port rejects', () => {
   const keysOf = (url: string): ReturnType<typeof linkKeys> => linkKeys(new URL(url).hash.slice(1));
   const greeting = { name: 'Mia', device: '0'.repeat(32) };
   const socketTo = async (options: WebSocket.ClientOptions = {}): Promise<WebSocket> => {
@@ -129,7 +129,7 @@ describe('the port refuses', () => {
     });
   });
 
-  it('another origin, a host name, and another path', async () => {
+  it('requests with a foreign origin, a DNS host name or an unknown path', async () => {
     const name = `rebound.example:${new URL(link.url).port}`;
     expect((await get('/', { Host: name })).statusCode).toBe(403);
     for (const options of [
@@ -281,7 +281,7 @@ it('a visitor learns that the last link has ended even if its last call finds th
   expect(await mia.visit.ended).toBe('ended');
 });
 
-it('the end of the handshake and the greeting may share a request', async () => {
+it('the last handshake message and the greeting can arrive in the same request', async () => {
   const { host, origin, hash } = new URL(link.url);
   const joined: Uint8Array[] = [];
   const socket = new RequestSocket(host, await linkKeys(hash.slice(1)), (url, options) =>
@@ -294,7 +294,7 @@ it('the end of the handshake and the greeting may share a request', async () => 
   expect((await VisitorClient.enter(link.url, { socket })).visit.welcome.name).toBe('Mia');
 });
 
-it.each(transports)('the traffic of a visit over %s contains neither text nor the secret', async (transport) => {
+it.each(transports)("a visitor's traffic over %s reveals neither note text nor the link's secret", async (transport) => {
   const target = new URL(link.url);
   const [sent, received]: [Buffer[], Buffer[]] = [[], []];
   const relay = createServer((phone) => {

@@ -172,8 +172,8 @@ describe.each(transports)('over %s', (transport) => {
     });
   });
 
-  describe('a writer', () => {
-    it('cannot add the tag of another link or make a template, and keeps the other words', async () => {
+  describe('a visitor with write access', () => {
+    it("cannot add another link's tag or turn the note into a template, but the rest of the edit is kept", async () => {
       const note = await writeNote(ana, 'Minutes', 'a');
       await share(ana, { type: 'tag', tag: 'work' });
       const editor = await (await visit({ type: 'note', note })).open(note);
@@ -197,7 +197,7 @@ describe.each(transports)('over %s', (transport) => {
       window.close();
     });
 
-    it('cannot form a tag together with another writer, or through half of an emoji', async () => {
+    it("cannot assemble a protected tag with another visitor's help, or by splitting an emoji", async () => {
       const note = await writeNote(ana, 'Minutes', 'a empl b #temp😀late');
       const { url } = await share(ana, { type: 'note', note });
       const visitors = [await enter(url), await enter(url)];
@@ -209,7 +209,7 @@ describe.each(transports)('over %s', (transport) => {
       expect(await localText(ana, note)).toBe('a template b #temp😀late');
     });
 
-    it('gets only the attachments that a member has put into the text', async () => {
+    it('can only fetch attachments that a member has put in the note', async () => {
       const [own, foreign, later] = [await addImage(ana, png(4, 3, 300_000)), await addImage(ana), await addImage(ana)];
       await writeNote(ana, 'Other', foreign.markdown);
       const note = await writeNote(ana, 'Plan', own.markdown);
@@ -234,7 +234,7 @@ describe.each(transports)('over %s', (transport) => {
       expect(new Set(images.map(({ name }) => name))).toEqual(new Set([own.name, later.name]));
     });
 
-    it('adds a photo that every laptop gets, and that no other link can use', async () => {
+    it('can add a photo, which reaches every laptop but cannot be used through other links', async () => {
       const [note, photo] = [await writeNote(ana, 'Plan', ''), png(4, 3, 500_000)];
       const [mia, noor] = [await visit({ type: 'note', note }), await visit({ type: 'all' })];
       expect(await addInPieces(mia, photo.content)).toBe(photo.name);
@@ -247,7 +247,7 @@ describe.each(transports)('over %s', (transport) => {
       await untilImage(bo, photo);
     });
 
-    it('creates a version of the text as it was before their first edit', async () => {
+    it('causes the text before their first edit to be saved in the history', async () => {
       const note = await writeNote(ana, 'Plan', 'of Ana');
       const editor = await (await visit({ type: 'note', note })).open(note);
       for (const letter of 'Mia') await editor.type(letter);
@@ -267,7 +267,7 @@ describe.each(transports)('over %s', (transport) => {
       expect((await kinds())[0]).toBe('restored');
     });
 
-    it('has a cursor on every laptop and for other visitors, and no vote', async () => {
+    it('has a cursor that every laptop and other visitors can see, but no vote', async () => {
       const note = await writeNote(ana, 'Plan', 'Tents');
       await readText(bo, note);
       const windows = [await lookAt(ana, note), await lookAt(bo, note)];

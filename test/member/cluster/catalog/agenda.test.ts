@@ -15,7 +15,7 @@ const mentionsOf = async (member: MemberProcess): Promise<string[]> =>
 const comment = (name: string, text: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
 
-it('my tasks are listed first and by date, templates are skipped, and a task can be ticked after it has moved', async () => {
+it("the user's own tasks are listed first and by date, templates are skipped, and a task can be ticked after it has moved", async () => {
   const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   await writeNote(ana, 'Form', '#template\n\n- [ ] @Ana fills this in');
   const lines = [
@@ -41,7 +41,7 @@ it('my tasks are listed first and by date, templates are skipped, and a task can
   await expect(ana.call('tasks.tick', { note, task: 'gone.1' })).rejects.toMatchObject({ code: 'unknown-task' });
 });
 
-it('mentions and replies are still mine after I change my name and restart', async () => {
+it('a user keeps their mentions and replies after changing their name and restarting', async () => {
   let [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
   const thread = [comment('Bo', 'Early'), comment('Bo', 'Right, @Ana?'), comment('Ana', 'No'), comment('Bo', 'Fine')];
   await writeNote(ana, 'Plan', `Ask @Ana about {==nine==}${thread.join('')}.`);
@@ -72,7 +72,7 @@ it('notes are rescanned for mentions and tasks after a name change', async () =>
   expect(await tasksOf(ana, true)).toEqual(['@Nita books']);
 });
 
-it('Bo gives Ana a task without a majority, she ticks it, and he sees the tick', async () => {
+it('a task can be assigned and ticked without a majority, and the person who assigned it sees the tick', async () => {
   const members = await laptops.cluster('Ana', 'Bo', 'Chen', 'Dee');
   const [ana, bo, ...away] = members as [MemberProcess, MemberProcess, ...MemberProcess[]];
   await everyoneVotes(members);

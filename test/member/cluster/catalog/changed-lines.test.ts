@@ -9,18 +9,18 @@ const linesOf = (lines: readonly string[], signature = ''): ComparedLine[] =>
 const mentionsIn = (words: string): number => words.split('@Ana').length - 1;
 
 it.each([
-  ['a further line', [milk], [milk, room], [room]],
-  ['a further line beside an edited one', [milk], [room, `${milk} today`], [room]],
-  ['a line in the place of another', [milk], [room], [room]],
-  ['a line in the place of two', [milk, '@Ana calls Bo'], [room], [room]],
-  ['a replaced line beside an edited one', [milk, '@Ana calls Bo'], [`${milk} today`, room], [room]],
-  ['a replaced line in Chinese', ['@Ana 去买牛奶'], ['@Ana 预订会议室'], ['@Ana 预订会议室']],
-  ['a further mention in a line', [milk], [`${milk}. ${room}`], [`${milk}. ${room}`]],
-  ['more words', [milk], [`${milk} and tea for the whole team`], []],
-  ['a corrected word', ['@Ana buys mlik'], [milk], []],
-  ['another order', [milk, room], [room, milk], []],
-  ['a replacement in a whole note', many, many.map((line) => line.replace('for', 'at')), []],
-])('finds the added lines after %s', (_, before, after, expected) => {
+  ['adding a line', [milk], [milk, room], [room]],
+  ['adding a line next to an edited one', [milk], [room, `${milk} today`], [room]],
+  ['replacing a line', [milk], [room], [room]],
+  ['replacing two lines with one', [milk, '@Ana calls Bo'], [room], [room]],
+  ['replacing a line next to an edited one', [milk, '@Ana calls Bo'], [`${milk} today`, room], [room]],
+  ['replacing a line in Chinese', ['@Ana 去买牛奶'], ['@Ana 预订会议室'], ['@Ana 预订会议室']],
+  ['adding a second mention to a line', [milk], [`${milk}. ${room}`], [`${milk}. ${room}`]],
+  ['extending a line', [milk], [`${milk} and tea for the whole team`], []],
+  ['fixing a typo', ['@Ana buys mlik'], [milk], []],
+  ['reordering lines', [milk, room], [room, milk], []],
+  ['replacing a word throughout the note', many, many.map((line) => line.replace('for', 'at')), []],
+])('determines which lines are new after %s', (_, before, after, expected) => {
   expect(changedLines(linesOf(before), linesOf(after), mentionsIn).added).toEqual(linesOf(expected));
 });
 

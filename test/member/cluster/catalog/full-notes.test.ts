@@ -107,24 +107,24 @@ async function expectReadable(marks: string, properties = ''): Promise<void> {
 const marksInCi = [inlineMarks['links and images'], inlineMarks.emphasis, inlineMarks.comments];
 const testedMarks = Object.entries(inlineMarks).filter(([, marks]) => isThorough || marksInCi.includes(marks));
 
-it.each(testedMarks)('a member reads one line that is full of %s', async (_, marks) => {
+it.each(testedMarks)('a member can process a note whose only line is filled with %s', async (_, marks) => {
   await expectReadable(filled(marks.join('')));
 });
 
 it.each([
-  ['signs that mention nobody', filled('@ ')],
-  ['signs in a task', `\n\n- [ ] ${filled('@ ')}`],
-  ['signs in a comment', `{>>${filled('@ ')}<<}`],
-  ['mentions in lines of their own', filled('\n@Ana')],
-  ['code that never ends', filled('\\`` ')],
-  ['addresses that end at a bracket', filled('www.a)')],
-  ['links to one long address', `\n\n[a]: /${filled('%20', room / 2)}${filled(`\n\n${'[a] '.repeat(500)}`, room / 2)}`],
-  ['different tags with many levels', Array.from({ length: 9_900 }, (_, n) => `#t${n}${'/a'.repeat(47)}`).join(' ')],
-])('a member reads a note that is full of %s', async (_, marks) => {
+  ['bare @ signs', filled('@ ')],
+  ['@ signs in a task', `\n\n- [ ] ${filled('@ ')}`],
+  ['@ signs in a comment', `{>>${filled('@ ')}<<}`],
+  ['one mention per line', filled('\n@Ana')],
+  ['unclosed code spans', filled('\\`` ')],
+  ['URLs that end at a bracket', filled('www.a)')],
+  ['reference links to one long URL', `\n\n[a]: /${filled('%20', room / 2)}${filled(`\n\n${'[a] '.repeat(500)}`, room / 2)}`],
+  ['distinct, deeply nested tags', Array.from({ length: 9_900 }, (_, n) => `#t${n}${'/a'.repeat(47)}`).join(' ')],
+])('a member can process a note filled with %s', async (_, marks) => {
   await expectReadable(marks);
 });
 
-it('a member reads a note with maximum-size properties and many lines of every mark', async () => {
+it('a member can process a note with maximum-size front matter and many lines of every kind of syntax', async () => {
   const properties = `---\ntags: [${filled('a, ', 9_000)}]\n${filled('a: "[[Plan]]"\n', 9_000)}---\n`;
   const share = (room - properties.length) / allMarks.length - 10;
   await expectReadable(allMarks.map((mark) => `\n\n${filled(`${mark}\n`, share)}`).join(''), properties);

@@ -18,7 +18,7 @@ async function write(title: string, text = '.'): Promise<string> {
 
 const textOf = async (note: string): Promise<string> => (await ana.call('notes.read', { note, local: true })).text;
 
-it('tags follow edits and deletions', async () => {
+it('the tag index is updated after edits and deletions', async () => {
   const [first, second] = [await write('A', '#Travel #food'), await write('B')];
   expect((await ana.call('tags.notes', { tag: 'TRAVEL' })).notes).toEqual([first]);
   await appendText(ana, second, ' #travel');
@@ -43,7 +43,7 @@ it('two quick renames update the links in many notes, and keep headings, labels 
 const targetOf = async (title: string): Promise<string | undefined> =>
   (await ana.call('links.targets', { title })).targets[0]?.note;
 
-it('a new title with quotation marks keeps the properties of a linking note valid', async () => {
+it('renaming a note to a title with quotation marks keeps the front matter of notes that link to it valid', async () => {
   const target = await write('Outline');
   const linking = await write('Linking', '---\nup: "[[Outline]]"\n---\n[[Outline]]');
   await ana.call('notes.rename', { note: target, title: 'The "big" one' });

@@ -61,8 +61,8 @@ async function listen(member: MemberProcess) {
   return { events, until };
 }
 
-describe('a window with the list of notes', () => {
-  it('a window receives only the edited note, even if there are many', async () => {
+describe('a window subscribed to the note list', () => {
+  it('receives only the edited note, even if there are many notes', async () => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
     const [note = ''] = await createNotes(ana, 400);
     const { events, until } = await listen(ana);
@@ -78,7 +78,7 @@ describe('a window with the list of notes', () => {
     );
   });
 
-  it('a window receives new, renamed and deleted notes, and notes whose last author was renamed', async () => {
+  it('receives new, renamed and deleted notes, and notes whose last author was renamed', async () => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
     const [first = '', second = ''] = await createNotes(ana, 2);
     const { events, until } = await listen(ana);

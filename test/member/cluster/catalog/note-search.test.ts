@@ -37,7 +37,7 @@ it("a new search cancels the same client's previous search, but not other client
   search.stop();
 });
 
-it('finds committed and pending text, with positions in the local text', async () => {
+it('search finds committed and pending text, and reports positions in the local text', async () => {
   const [ana, bo] = await laptops.cluster('Ana', 'Bo');
   if (ana === undefined || bo === undefined) throw new Error('two laptops were started');
   const { note } = await ana.call('notes.create', { title: 'Große Reise' });
@@ -62,7 +62,7 @@ it('finds committed and pending text, with positions in the local text', async (
   expect(await ana.call('search', { text: '雨伞' })).toEqual({ hits: [] });
 });
 
-it('parses operators only on request, and can return all matches', async () => {
+it('search parses operators only on request, and can return all matches', async () => {
   const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   await writeNote(ana, 'Open', '- [ ] Boat #trip/spain');
   await writeNote(ana, 'Done', '- [x] Boat #trip');

@@ -17,7 +17,7 @@ afterAll(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const textsOf = (notes: readonly string[]): Promise<string[]> => Promise.all(notes.map((note) => readText(eva, note)));
 
-it('the tree counts a note once for each parent, and keeps the spelling', async () => {
+it('the tag tree counts a note once under each parent tag, and preserves capitalisation', async () => {
   await writeNote(eva, 'Both', '#Work/Plans #work/bills');
   await writeNote(eva, 'One', '---\ntags: [work]\n---');
   const bare = await writeNote(eva, 'Bare', '`#work`');
@@ -36,7 +36,7 @@ it('the tree counts a note once for each parent, and keeps the spelling', async 
   expect([notes.includes(bare), notes.length]).toEqual([true, untagged]);
 });
 
-it('a hex colour in prose is a tag for scripts, but only becomes a folder if it is used deliberately or shared', async () => {
+it('a hex colour in prose counts as a tag in the API, but only appears as a folder if it is used deliberately or shared', async () => {
   const poster = await writeNote(eva, 'Poster', 'Letters #1A1A1A on #ffeedd80');
   await writeNote(eva, 'Cafe', 'At #cafe24, #facade\n\n#cafe24');
   const folders = async (colours: boolean): Promise<string[]> =>
@@ -73,7 +73,7 @@ it('removing a tag can be undone, and a deleted note does not block the others',
   expect(await readText(eva, kept)).toBe('Tea\nand cake\n#drink\n');
 });
 
-it('an imported note keeps its date through a rename and its undo', async () => {
+it('an imported note keeps its date when its tag is renamed, and when that is undone', async () => {
   const path = await writeFolder(await realLaptops.folder(), { 'Diary/Spring.md': 'Rain' });
   await utimes(join(path, 'Diary/Spring.md'), new Date(), new Date('2020-03-14'));
   await eva.call('notes.import', { path, folderTags: true });
@@ -92,7 +92,7 @@ it('an invalid tag name changes nothing', async () => {
   expect(await readText(eva, note)).toBe('#year');
 });
 
-it("a rename works without a majority, syncs later, and does not count as the note's last change", async () => {
+it("renaming a tag works without a majority, syncs later, and does not count as the note's last change", async () => {
   const [dee, eli] = (await laptops.cluster('Dee', 'Eli')) as [MemberProcess, MemberProcess];
   const note = await writeNote(dee, 'Train', 'Seats #trip');
   const { changedIndex, changedAtMs } = (await dee.call('notes.list', { linearizable: true, ...patiently })).notes[0]!;
@@ -114,7 +114,7 @@ it("a rename works without a majority, syncs later, and does not count as the no
   expect((await back.call('notes.list', {})).notes[0]).not.toHaveProperty('beforeRetag');
 });
 
-it('a rename across 500 notes loses no words from colleagues who are typing or offline', async () => {
+it('renaming a tag in 500 notes loses no words from colleagues who are typing or offline', async () => {
   const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
   const notes: string[] = [];
   while (notes.length < 500)

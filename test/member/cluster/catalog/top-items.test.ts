@@ -3,7 +3,7 @@ import { TopItems } from '../../../../src/member/cluster/catalog/top-items.ts';
 
 const byDay = (a: { day: number }, b: { day: number }) => a.day - b.day;
 
-test.each([0, 1, 25, 700, 5_000])('the first %i of many items match a stable sort', (limit) => {
+test.each([0, 1, 25, 700, 5_000])('the top %i items are the same as with a stable sort', (limit) => {
   const items = Array.from({ length: 2_000 }, (_, arrival) => ({ arrival, day: (arrival * 7_919) % 311 }));
   const first = new TopItems(limit, byDay);
   for (const item of items) first.add(item);

@@ -27,7 +27,7 @@ describe('DigestTally', () => {
     expect(tally.verdict(three)).toEqual({ type: 'agreed', digest: 'right' });
   });
 
-  it('a mark is disputed when no digest can reach a majority any more', () => {
+  it('a comparison is disputed once no digest can still reach a majority', () => {
     const two = new DigestTally();
     two.report(a, 'one');
     expect(two.verdict(votersOf(a, b!))).toEqual({ type: 'open' });

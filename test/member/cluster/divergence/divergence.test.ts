@@ -77,7 +77,7 @@ describe('Divergence', () => {
     expect(await proposed()).toEqual({ type: 'digest-report', mark: 10, digest: right });
   });
 
-  it('a member does not report a decided mark if there is a newer one', async () => {
+  it('a member skips reporting its digest for a decided comparison if a newer one has started', async () => {
     const { divergence, proposed } = createDivergence();
     for (const mark of [10, 20]) {
       divergence.marked(mark);

@@ -57,7 +57,7 @@ afterEach(() => {
 });
 
 describe('Quarantine', () => {
-  it('a diverged member requests a snapshot only once its report is in the log', () => {
+  it('a diverged member requests a snapshot only once its digest is in the log', () => {
     const { quarantine, peers, requested } = quarantineWith(bo);
     quarantine.begin(finding);
     peers.add(chen);
@@ -68,7 +68,7 @@ describe('Quarantine', () => {
     expect(requested).toEqual([bo]);
   });
 
-  it('if its report never reaches the log, it requests a snapshot after being connected for two seconds', () => {
+  it('a diverged member whose digest never reaches the log requests a snapshot after being connected for two seconds', () => {
     const { quarantine, peers, requested } = quarantineWith();
     quarantine.begin(finding);
     vi.advanceTimersByTime(60_000);
@@ -81,7 +81,7 @@ describe('Quarantine', () => {
     expect(requested).toEqual([bo]);
   });
 
-  it('if its report was in the log before a restart, it requests a snapshot from the first connected member', () => {
+  it('a diverged member whose digest was logged before a restart requests a snapshot from the first member to connect', () => {
     const { quarantine, peers, requested } = quarantineWith();
     quarantine.resume(finding);
     quarantine.selfReported();

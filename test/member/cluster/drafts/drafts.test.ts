@@ -149,7 +149,7 @@ it('a returning laptop gets notes and cursors from its only neighbour, and keeps
   expect((await chen.call('copies.open', { copy })).notes.map(({ title }) => title).sort()).toEqual(['Book', 'Plan']);
 });
 
-it('a recovery commits the drafts, including text that the recovering log never had', async () => {
+it("a recovery commits the drafts, including text that was never in the recovering laptop's log", async () => {
   const [ana, bo, away] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Five;
   const plan = await writeNote(ana, 'Plan', 'Monday\n');
   await readText(away, plan);

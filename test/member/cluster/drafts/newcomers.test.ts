@@ -34,7 +34,7 @@ async function addLine(author: MemberProcess, note: string, insert: string, all:
 
 const orders = [['smallest', 1], ...thoroughOnly(['largest', -1])] as const;
 
-it.each(orders)('a newcomer with the %s ID writes with two laptops that missed its admission', async (_, order) => {
+it.each(orders)('a new member with the %s ID shares drafts with two laptops that missed its admission', async (_, order) => {
   const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
   const started = await Promise.all(names.map((name) => laptops.start({ name })));
   const [newcomer, near, far, host, approver] = started.sort((a, b) => (idOf(a) < idOf(b) ? -order : order)) as Five;

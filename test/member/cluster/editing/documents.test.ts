@@ -24,7 +24,7 @@ function documentsOf(notes: Machine, propose: (command: Command) => void, keepRe
 }
 
 it.each(['edit', 'rename'] as const)(
-  'a pending edit survives a snapshot that lacks its base, and the next %s is accepted',
+  'a pending edit survives a snapshot that lacks its base version, and the next %s is accepted',
   async (next) => {
     const machine = machineWithNote();
     let hasRoom = false;
@@ -61,7 +61,7 @@ it('the title of a new note is returned to its author if the cluster has too man
 });
 
 it.each(['an edit', 'a new note'])(
-  'the text of %s that is rejected stays in the outbox until it is in found/',
+  'the text of %s that is rejected stays in the outbox until it has been saved as recovered text',
   async (what) => {
     const sent: Command[] = [];
     let finishKeeping = (): void => undefined;

@@ -111,7 +111,7 @@ describe("other people's cursors", () => {
     expect(receivers).toHaveLength(21);
   });
 
-  it('sends at most ten messages per second, and none if the others can derive the position', () => {
+  it('a member sends at most ten cursor updates per second, and none if the others can derive the position', () => {
     const { edit, presence, session, sent } = begin();
     edit('ana', 0, 'one two three');
     const show = (head: number): void => presence.show(presence, { note, ...session.position(), anchor: head, head });

@@ -38,15 +38,15 @@ describe('image detection', () => {
     ['SVG', 'not-an-image', Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" width="4" height="3"/>')],
     ['a JPEG that begins with a megabyte of zeros', 'not-an-image', hex(`ffd8 ${'00'.repeat(1e6)} 0002 ${jpegFrame}`)],
     ['an empty file', 'not-an-image', Buffer.of()],
-    ['half a header', 'not-an-image', png().content.subarray(0, 18)],
+    ['a truncated header', 'not-an-image', png().content.subarray(0, 18)],
     ['an image without pixels', 'not-an-image', gif(0, 3)],
-    ['too many pixels', 'image-too-large', gif(10_000, 5_001)],
+    ['an image with too many pixels', 'image-too-large', gif(10_000, 5_001)],
     [
       'a JPEG of 65 megapixels',
       'image-too-large',
       hex(`ffd8 ffe0 0004 0000 ${jpegFrame.replace('0003 0004', '1964 2710')}`),
     ],
-    ['too many bytes', 'image-too-large', gif(1, 1, attachmentLimits.bytes + 1)],
+    ['an oversized file', 'image-too-large', gif(1, 1, attachmentLimits.bytes + 1)],
   ])('rejects %s as %s', async (_what, code, content) => {
     await expect(identifyImage(content)).rejects.toMatchObject({ code });
   });
@@ -61,7 +61,7 @@ it('an oversized image is stored as a plain file, so that no window decodes it',
   await expect(tooLarge).rejects.toMatchObject({ code: 'file-too-large' });
 });
 
-it('no path escapes the folder, and no file name breaks the Markdown', () => {
+it('an attachment path cannot escape its folder, and a file name cannot break the Markdown', () => {
   const { name } = png();
   expect([name, `../${name}`, `${name}/..`, 'index.json'].map((each) => attachmentAt(`attachments/${each}`))).toEqual([
     name,
@@ -72,8 +72,8 @@ it('no path escapes the folder, and no file name breaks the Markdown', () => {
   expect(attachmentMarkdown(name, 'a]|\n[b\\')).toBe(`![a b](attachments/${name})`);
 });
 
-describe('the store', () => {
-  it('forgets a corrupt image even if its marks change while it is being read', async () => {
+describe('the attachment store', () => {
+  it('forgets a corrupt image even if its metadata changes while it is being read', async () => {
     const disk = new SimulatedDisk(seededRandom(1), 512);
     const store = new AttachmentStore(folder, disk);
     const name = await store.add(png().content);
@@ -84,7 +84,7 @@ describe('the store', () => {
     expect(store.all()).toEqual([]);
   });
 
-  it('keeps an acknowledged image, and never lists half of one, after a power cut at any operation', async () => {
+  it('keeps an acknowledged image, and never lists a partial one, after a power cut at any disk operation', async () => {
     const { name, content } = png(4, 3, 2_000);
     for (let seed = 0, isDone = false; !isDone; seed += 1) {
       const disk = new SimulatedDisk(seededRandom(seed), 512);
@@ -111,7 +111,7 @@ describe('the store', () => {
     expect([after.all().length, await after.partials()]).toEqual([2, []]);
   });
 
-  it('rejects new images above 2 GB, but accepts those that the cluster has', async () => {
+  it('rejects new images once it holds 2 GB, but still accepts those already in the cluster', async () => {
     const disk = new SimulatedDisk();
     const before = new AttachmentStore(folder, disk);
     await before.add(png().content);

@@ -62,7 +62,7 @@ async function request(peer: HostilePeer, name: string, size = 10): Promise<numb
   }
 }
 
-it('a member gets images and no other file, and a stranger gets nothing', async () => {
+it('a member can fetch images but no other files, and a non-member can fetch nothing', async () => {
   const { name } = await addImage(ana);
   const stranger = await HostilePeer.start();
   expect(await request(stranger, name)).toBeNull();

@@ -153,7 +153,7 @@ it('the new image of a rejoining laptop reaches the group', async () => {
   expect(await imageFiles(alone.dataDirectory)).toEqual(namesOf(shared, own));
 });
 
-it('after a recovery, the archived copy and the texts of a returning laptop keep their images', async () => {
+it("after a recovery, a returning laptop's archived copy and recovered text keep their images", async () => {
   const { back, shared, own } = await rejoinWithImage(false);
   await back.until('it is back', ({ phase, foundTexts }) => phase.type === 'member' && foundTexts === 1);
   const path = join(await laptops.folder(), 'before.raftpad');

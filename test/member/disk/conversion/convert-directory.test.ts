@@ -36,7 +36,7 @@ describe('Migrating a 0.1 data directory', () => {
     ['alone', 'power cut'],
     ['chen', 'kill'],
     ['chen', 'power cut'],
-  ] as const)('(%s) survives a %s at any operation, and keeps the original files', async (name, crash) => {
+  ] as const)('for "%s" survives a %s at any disk operation, and keeps the original files', async (name, crash) => {
     const originals = filesOf(name);
     let operations = 0;
     for (let hasDied = true; hasDied; operations += 1) {
@@ -118,7 +118,7 @@ describe('Migrating a 0.1 data directory', () => {
     expect(await localTexts(disk, '/data')).toContainEqual(['News', 'Old news. Newer news. Newest.']);
   });
 
-  it('offers the text of a pending edit whose note is gone', async () => {
+  it('offers a pending edit as recovered text if its note is gone', async () => {
     const disk = await diskWith('bo');
     const edits = { editor: expected.bo.self.member, version: 1, sequence: 0, inFlight: null };
     await putEdits(disk, { ...edits, note: 'a'.repeat(32), waiting: [3, [0, 'Only here']] });

@@ -115,7 +115,7 @@ describe('Exported notes', () => {
     expect(await readdir(parent)).toHaveLength(3);
   });
 
-  it('are either complete or deleted', async () => {
+  it('are deleted again if the export fails partway', async () => {
     const progress = (done: number): void => {
       if (done === 2) throw new Error('stopped');
     };

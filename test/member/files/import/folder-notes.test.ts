@@ -80,7 +80,7 @@ describe('An imported folder', () => {
     );
   });
 
-  it.each(['images-full', 'laptops-outdated'] as const)('still has its text imported despite %s', async (code) => {
+  it.each(['images-full', 'laptops-outdated'] as const)('still has its text imported if adding attachments fails with %s', async (code) => {
     const add = () => Promise.reject(new ApiError(code, 'Nothing was added.'));
     expect(await convert({ 'Map.md': '![[map.png]]', 'map.png': icon }, add)).toEqual({
       notes: { Map: '![[map.png]]' },

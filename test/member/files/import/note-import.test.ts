@@ -42,7 +42,7 @@ describe('Imported notes', () => {
     expect(listed(here)).toEqual(listed(source));
   });
 
-  it('are all created even if two have the same title, and are all found by the next import', async () => {
+  it('are all created even if two have the same title, and are all recognised by the next import', async () => {
     const source = notesOf(['Camp', '1'], ['Camp', '2'], ['', '3'], ['', '4'], ['Camp', '1']);
     const here = new NotesState();
     expect(await importNotes(cluster(here), source, options)).toEqual({ imported: 5, skipped: 0 });
@@ -56,7 +56,7 @@ describe('Imported notes', () => {
     expect(listed(here)).toEqual([['Camp', '1']]);
   });
 
-  it('are skipped if the note itself still has the same text, under any title', async () => {
+  it('are skipped if the original note still has the same text, even after a rename', async () => {
     const source = notesOf(['Camp', '1']);
     const here = notesOf(['Renamed since', '1']);
     expect(await importNotes(cluster(here), source, options)).toEqual({ imported: 0, skipped: 1 });
@@ -242,18 +242,18 @@ describe('An embedded image', () => {
   });
 });
 
-describe('Syntax from other apps', () => {
+describe('Converting syntax from other apps', () => {
   it.each([
     ['- TODO rope\n\t- DONE tent\n- WAITING bus\n- TODOS', '- [ ] rope\n\t- [x] tent\n- [ ] WAITING bus\n- TODOS'],
     ['- TODO pay\n  DEADLINE: <2027-03-14 Sun>', '- [ ] pay 📅 2027-03-14\n  DEADLINE: <2027-03-14 Sun>'],
     ['## Gear\n\t- TODO rope\n\t\t- long\n- Food\n\t- tea', '## Gear\n- [ ] rope\n\t- long\n- Food\n\t- tea'],
     ['- ![map](map.png){:height 20, :width 30}', '- ![map|30](map.png)'],
     ['- ```\n  - TODO rope\n  ```', '- ```\n  - TODO rope\n  ```'],
-  ])('is converted in the Logseq page %j', async (page, expected) => {
+  ])('handles the Logseq page %j', async (page, expected) => {
     expect(await importedText('journals/2027_03_01.md', page)).toBe(expected);
   });
 
-  it('gives a Joplin to-do one task, even after an export and another import', async () => {
+  it('turns a Joplin to-do into exactly one task, even after an export and reimport', async () => {
     const head = '---\ntitle: Pay\ncompleted?: no\ndue: 2027-03-14 12:00:00Z\n---\n\n';
     const expected = `${head}- [ ] Pay 📅 2027-03-14\n\nBy card.`;
     expect(await importedText('Pay.md', `${head}By card.`)).toBe(expected);

@@ -52,7 +52,7 @@ describe('a cropped picture', () => {
   it.each([
     ['PNG', PNG.sync.write(image), (bytes: Buffer) => PNG.sync.read(bytes)],
     ['JPEG', jpeg.encode(image, 100).data, (bytes: Buffer) => jpeg.decode(bytes)],
-  ])('keeps only its visible pixels as %s', (_format, bytes, decode) => {
+  ])('in %s format keeps only its visible pixels', (_format, bytes, decode) => {
     const { width, height, data } = decode(
       Buffer.from(cropPicture(bytes, { left: 0.5, top: 0.5, right: 0.25, bottom: 0 })),
     );

@@ -123,21 +123,21 @@ describe("A mirror's files", () => {
     expect(step).toBeGreaterThan(30);
   });
 
-  it('are written after a crash that left the marker empty', async () => {
+  it('are written after a crash that left the marker file empty', async () => {
     const folder = await newFolder();
     await writeFile(join(folder, '.raftpad-mirror'), '');
     await expectToContinue(folder, 'empty marker');
   });
 });
 
-describe('A folder', () => {
+describe('A mirror folder', () => {
   it('is claimed by only one of two laptops that choose it simultaneously', async () => {
     const folder = await laptops.folder();
     const claims = await Promise.allSettled(['Ana', 'Bo'].map((self) => claimFolder(folder, self, null)));
     expect(claims.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
   });
 
-  it('whose marker names no laptop, as in earlier releases, stays with the laptop that has files in it', async () => {
+  it('whose marker file has no laptop ID, as in earlier releases, belongs to the laptop that has files in it', async () => {
     const folderId = crypto.randomUUID();
     const folder = await writeFolder(await laptops.folder(), { '.raftpad-mirror': `${folderId}\n` });
     const ledger = await MirrorLedger.open(await laptops.folder());

@@ -96,7 +96,7 @@ describe('A mirror', () => {
     await untilFiles({ 'Tour.md': 'abc' });
   });
 
-  it('leaves a changed file alone and lists it, until the file is gone', async () => {
+  it('reports an externally modified file, and leaves it untouched until the user removes it', async () => {
     await startMirror();
     await writeFile(join(folder, 'Tour.md'), 'mine');
     await appendText(ana, note, 'b');
@@ -153,7 +153,7 @@ describe('A mirror', () => {
     expect(await markdownIn(folder)).toEqual({ ...own, 'Hike.md': 'a' });
   });
 
-  it('keeps using its files if only the marker is deleted', async () => {
+  it('keeps using its files if only the marker file is deleted', async () => {
     await startMirror();
     await rm(join(folder, '.raftpad-mirror'));
     expect((await check())?.isFailing).toBe(false);

@@ -96,7 +96,7 @@ describe('A laptop that was removed', () => {
     ]);
   });
 
-  it('still shows its copy after it asked to return and was refused', async () => {
+  it('still shows its archived copy after its request to rejoin is refused', async () => {
     const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     await ana.call('remove', { members: [idOf(bo)] });
     const { phase } = await bo.until('it is told', (status) => status.phase.type === 'removed');
@@ -115,7 +115,7 @@ describe('A laptop that was removed', () => {
 });
 
 describe('A laptop that left voluntarily', () => {
-  it('keeps a copy too, even after it joins the cluster again', async () => {
+  it('keeps an archived copy, even after it rejoins the cluster', async () => {
     const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     await writeNote(ana, 'Camp', 'tents');
     await notesOf(bo);
@@ -145,7 +145,7 @@ describe('A laptop that left voluntarily', () => {
     expect((await bo.call('copies.list', {})).copies).toEqual([later]);
   });
 
-  it.each(['member.json', 'left'])('has a complete copy even if it crashes after writing %s', async (come) => {
+  it.each(['member.json', 'left'])('has a complete archived copy even if it crashes after writing %s', async (come) => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
     await writeNote(ana, 'Camp', 'tents');
     const watcher = watch(ana.dataDirectory);

@@ -64,7 +64,7 @@ async function furnish(place: Place, further: Partial<MemberFile> = {}): Promise
 const foldersOf = ({ file }: MemberRecord): (string | undefined)[] => (file.kept ?? []).map(({ folder }) => folder);
 const nobody = (): void => undefined;
 
-describe('Deleting a copy', () => {
+describe('Deleting an archived copy', () => {
   let root: string;
   let place: Place;
   beforeEach(async () => {
@@ -101,7 +101,7 @@ describe('Deleting a copy', () => {
     expect((await MemberRecord.open(place, 'Bo')).file).toMatchObject({ kept: [], removed: null });
   });
 
-  it('deletes nothing if it cannot begin, and states the reason and the folder', async () => {
+  it('deletes nothing if the folder cannot be renamed, and reports the reason and the path', async () => {
     const record = await furnish(place);
     vi.spyOn(place.files, 'rename').mockRejectedValue(failure('EBUSY'));
     const failed = deleteKeptCopy(place, record, first, () => expect.unreachable('it is out of sight'));
@@ -170,7 +170,7 @@ describe('Deleting a copy', () => {
   });
 });
 
-describe('A laptop that crashes while it deletes a copy', () => {
+describe('A laptop that crashes while deleting an archived copy', () => {
   it.each(['kill', 'power cut'])(
     'has either all of the copy or none of it after a %s at any disk operation',
     async (death) => {

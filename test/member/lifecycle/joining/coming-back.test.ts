@@ -6,7 +6,7 @@ import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 const laptops = new VirtualLaptops();
 afterEach(() => laptops.close());
 
-it('a laptop that left while its cluster was away learns why old invites fail, and returns with a fresh one', async () => {
+it('a laptop that left while the other members were offline is told why old invites fail, and rejoins with a new one', async () => {
   const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
   await writeNote(ana, 'Plan', 'tent');
   const own = await chen.call('createInvite', {});

@@ -74,7 +74,7 @@ describe('A sole member with a damaged log', () => {
     expect(await contentOf(log)).toEqual(before);
   });
 
-  it('shows the changes before and after damage in the middle, except for those that no longer fit', async () => {
+  it('shows the changes on both sides of a corrupt section, except for those that no longer apply', async () => {
     const [ana] = await laptops.cluster('Ana');
     await writeNote(ana!, 'Before', 'here');
     const torn = await writeNote(ana!, 'Torn', 'a');

@@ -70,7 +70,7 @@ describe('forkPointOf', () => {
 });
 
 describe('decodeFacts', () => {
-  it('encoded facts are decoded unchanged, and invalid bytes give null', () => {
+  it('round-trips encoded facts, and returns null for invalid bytes', () => {
     const facts = factsWith({ from: 0, committed: 2, terms: [[1, 1]], last: 5 });
     expect(decodeFacts(encodeFacts(facts))).toEqual(facts);
     expect(decodeFacts(null)).toBeNull();

@@ -52,11 +52,11 @@ async function titlesOn(member: MemberProcess): Promise<string[]> {
   return notes.map(({ title }) => title).sort();
 }
 
-describe('A member with a damaged log', () => {
+describe('A member whose log is damaged', () => {
   const damages: readonly [what: string, file: string, change: (bytes: Buffer) => Buffer][] = [
     ['in the middle', segment, flip((bytes) => Math.floor(lastByte(bytes) / 2))],
     ['in the last record', segment, lastWritten],
-    ['at its end, which is cut off', segment, (bytes) => bytes.subarray(0, Math.floor(lastByte(bytes) * 0.8))],
+    ['by truncation', segment, (bytes) => bytes.subarray(0, Math.floor(lastByte(bytes) * 0.8))],
     ['in its seal', 'log/seal', flip(() => 20)],
   ];
   it.each(damages)('%s receives all data again from the other members', async (_what, file, change) => {
@@ -139,7 +139,7 @@ describe('A member without its log', () => {
 });
 
 describe('A member whose log depends on a damaged snapshot', () => {
-  it('is repaired too', async () => {
+  it('is repaired by the other members', async () => {
     const options = { snapshotEntries: 20, trailingEntries: 0 };
     const [ana, bo] = (await laptops.clusterOf([
       { name: 'Ana', ...options },
@@ -288,7 +288,7 @@ describe('A repair', () => {
     for (const member of [back, behind, damaged]) expect(await titlesOn(member)).toEqual(['Acknowledged by two']);
   });
 
-  it('informs a member that was removed while it was away', async () => {
+  it('tells a member if it was removed while offline', async () => {
     const [ana, , chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
     await chen.end('SIGTERM');
     await ana.call('remove', { members: [idOf(chen)] });
@@ -317,7 +317,7 @@ describe('A repair', () => {
 });
 
 describe('A damaged member', () => {
-  it('without other members is read-only, and no file is changed', async () => {
+  it('becomes read-only and changes no files if it is the only member', async () => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
     await ana.call('notes.create', { title: 'Camp' });
     await ana.end('SIGTERM');
@@ -327,7 +327,7 @@ describe('A damaged member', () => {
     expect(existsSync(join(ana.dataDirectory, 'damaged'))).toBe(false);
   });
 
-  it('without its outbox continues, and shows the readable edits', async () => {
+  it('keeps running if its outbox is corrupt, and shows the edits that are still readable', async () => {
     const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     const { note } = await bo.call('notes.create', { title: 'Camp' });
     await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'one' }], committed: true });
@@ -347,7 +347,7 @@ describe('A damaged member', () => {
     expect(await back.call('notes.read', { note })).toMatchObject({ text: 'one two' });
   });
 
-  it.each(['member.json', 'identity.key'])('without %s does not start, and explains what to do', async (file) => {
+  it.each(['member.json', 'identity.key'])('refuses to start if %s is corrupt, and explains what to do', async (file) => {
     const [, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     await bo.end('SIGTERM');
     damage(

@@ -131,7 +131,7 @@ describe('A repair that is interrupted by a crash', () => {
     rmSync(root, { recursive: true });
   });
 
-  it('never starts with the old vote and a shorter log, at any disk operation', async () => {
+  it('never leaves the member with its old vote and a shorter log, whichever disk operation is interrupted', async () => {
     const step = isThorough ? 1 : 2;
     let outcomes = '';
     for (let dieBefore = 1; ; dieBefore += step) {

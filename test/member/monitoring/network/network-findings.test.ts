@@ -58,18 +58,18 @@ const without = (multicast: MulticastLine): Partial<ReportFacts> => ({
   interfaces: [loopback, { ...wifi, multicast }],
 });
 
-describe('A network report explains why no laptop is found', () => {
+describe('The findings in a network report', () => {
   const table: readonly (readonly [claim: string, facts: Partial<ReportFacts>, found: readonly string[]])[] = [
     ['all is well', {}, ['fine all-well']],
     ['nothing is known yet', { ...alone, watchedMs: 500 }, []],
     ['no interface is up', { ...alone, interfaces: [loopback] }, ['blocks no-network']],
     [
-      'it listens nowhere',
+      'the member is not listening on any address',
       { ...alone, watchedMs: 0, port: { number: null, choice: 'usual' } },
       ['blocks listens-nowhere'],
     ],
     [
-      'it listens on loopback only',
+      'the member is listening only on loopback',
       {
         ...alone,
         watchedMs: 0,
@@ -82,12 +82,12 @@ describe('A network report explains why no laptop is found', () => {
     ],
     ['discovery is off', { ...alone, mdns: false }, ['blocks discovery-off']],
     [
-      'discovery is off, and the others are there all the same',
+      'discovery is off, but the others are connected anyway',
       { mdns: false },
       ['fine all-well', 'tells discovery-off'],
     ],
     [
-      'another program has the port of mDNS',
+      'another program is using the mDNS port',
       without({ type: 'failed', at: 'listen', code: 'EADDRINUSE' }),
       ['blocks mdns-port-taken'],
     ],
@@ -97,32 +97,32 @@ describe('A network report explains why no laptop is found', () => {
       ['blocks multicast-not-permitted'],
     ],
     [
-      'no route leads to the multicast group',
+      'there is no route to the multicast group',
       without({ type: 'failed', at: 'send', code: 'ENETUNREACH' }),
       ['blocks multicast-no-route'],
     ],
     [
-      'no route leads there, but naming the interface helps',
+      'there is no multicast route, but choosing an interface works',
       { noMulticastRoute: true },
       ['fine all-well', 'tells multicast-no-route'],
     ],
-    ['sending fails otherwise', without({ type: 'failed', at: 'send', code: 'ENOBUFS' }), ['blocks multicast-failed']],
-    ['multicast is sent, and not heard back', without({ type: 'not-heard', sent: 3 }), ['blocks multicast-not-heard']],
-    ['the first copy is late', without({ type: 'not-heard', sent: 1 }), []],
+    ['sending multicast fails for another reason', without({ type: 'failed', at: 'send', code: 'ENOBUFS' }), ['blocks multicast-failed']],
+    ['multicast is sent, but never loops back', without({ type: 'not-heard', sent: 3 }), ['blocks multicast-not-heard']],
+    ['the first multicast packet has not looped back yet', without({ type: 'not-heard', sent: 1 }), []],
     [
-      'it is heard on one interface and not on another',
+      'multicast works on one interface but not on another',
       { interfaces: [loopback, wifi, network('eth0', '10.0.0.5', { multicast: { type: 'not-heard', sent: 5 } })] },
       ['hinders multicast-not-heard'],
     ],
     ['nobody was heard for ten seconds', alone, ['blocks nobody-heard']],
     ['nobody was heard for five seconds', { ...alone, watchedMs: 5_000 }, []],
     [
-      'the others are reached at remembered addresses, and not announced',
+      'the others are reachable at saved addresses, but not found by mDNS',
       { announcedAgoMs: null },
       ['fine all-well', 'tells announcements-do-not-pass'],
     ],
     [
-      'a laptop is announced, and does not answer',
+      'a laptop is discovered, but does not respond',
       { peers: [peer('Bo'), peer('Chen', { ...gone, announcedAgoMs: 800, failedAgoMs: 4_000 })] },
       ['hinders peers-do-not-answer'],
     ],
@@ -132,7 +132,7 @@ describe('A network report explains why no laptop is found', () => {
       ['hinders incoming-blocked'],
     ],
     [
-      'one cannot dial this laptop, another has',
+      'one peer cannot dial this laptop, but another has done so',
       {
         peers: [
           peer('Bo', { reach: { outcome: 'no-answer', tookMs: 3_000, agoMs: 10 } }),
@@ -142,34 +142,34 @@ describe('A network report explains why no laptop is found', () => {
       ['fine all-well'],
     ],
     [
-      'a router hides this laptop, as at home',
+      'this laptop is behind NAT',
       { peers: [peer('Bo', { reach: { outcome: 'behind-router', tookMs: 3_000, agoMs: 10 } })] },
       ['fine all-well', 'tells behind-router'],
     ],
-    ['a member is away', { peers: [peer('Bo'), peer('Chen', gone)] }, ['fine all-well', 'tells members-away']],
-    ['a VPN is there, and all is well', { interfaces: [loopback, wifi, vpn] }, ['fine all-well', 'tells vpn']],
+    ['a member is offline', { peers: [peer('Bo'), peer('Chen', gone)] }, ['fine all-well', 'tells members-away']],
+    ['a VPN is active, and all is well', { interfaces: [loopback, wifi, vpn] }, ['fine all-well', 'tells vpn']],
     [
-      'a VPN takes what should go to the network',
+      'a VPN captures traffic meant for the LAN',
       { ...alone, interfaces: [loopback, wifi, vpn], defaultInterface: 'tun0', multicastInterface: 'tun0' },
       ['blocks nobody-heard', 'hinders vpn'],
     ],
     [
-      'another version is about',
+      'a peer runs a different version',
       { peers: [peer('Bo'), peer('Chen', { appVersion: '0.9.0' })] },
       ['fine all-well', 'tells other-versions'],
     ],
     [
-      'the Raftpad of another is so new or old that the two have no language in common',
+      'a peer runs a version that has no protocol in common with this one',
       { peers: [peer('Bo'), peer('Chen', { appVersion: '0.1.0', foreign: 'unsure', reach: null })] },
       ['hinders foreign-peers'],
     ],
     [
-      'the Raftpad of another is newer, and this one does not know its language',
+      'a peer runs a newer version with an unsupported protocol',
       { peers: [peer('Bo'), peer('Chen', { foreign: 'newer', reach: null })] },
       ['hinders newer-peers'],
     ],
     [
-      'the usual port was taken',
+      'the default port was in use',
       { port: { number: 47102, choice: 'next-free' } },
       ['fine all-well', 'tells port-not-usual'],
     ],
@@ -190,7 +190,7 @@ describe('A network report explains why no laptop is found', () => {
     expect(fine).toMatchObject({ type: 'all-well', connected: 1, away: 1 });
   });
 
-  test('other devices on the network distinguish an empty network from one that isolates laptops', () => {
+  test('traffic from other devices distinguishes a network without Raftpad laptops from one with client isolation', () => {
     const [apart] = networkFindings({ ...well, ...alone }, '1.0.0');
     const [quiet] = networkFindings({ ...well, ...alone, othersHeardAgoMs: 2_000 }, '1.0.0');
     expect(apart).toMatchObject({ othersHeard: false, networks: ['wlan0 (192.168.1.20/24)'] });
@@ -198,7 +198,7 @@ describe('A network report explains why no laptop is found', () => {
   });
 });
 
-describe('The steps of a connection test lead to a verdict', () => {
+describe('The verdict of a connection test', () => {
   const dial = (outcome: 'connected' | 'refused' | 'no-answer' | 'no-route'): PeerTestStepLine => ({
     type: 'dial',
     address: '192.168.1.21:47101',
@@ -234,7 +234,7 @@ describe('The steps of a connection test lead to a verdict', () => {
     [[dial('connected'), handshake('proved'), hello, dialBack('behind-router')], 'works-behind-router'],
     [[dial('no-answer'), hello, dialBack('connected')], 'works-incoming-only'],
   ];
-  test.each(table)('%j: %s', (steps, verdict) => {
+  test.each(table)('for the steps %j is %s', (steps, verdict) => {
     expect(peerTestVerdict(steps)).toBe(verdict);
   });
 });

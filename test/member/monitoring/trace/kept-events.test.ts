@@ -5,8 +5,8 @@ import { events, type measure } from './kept-events-memory.ts';
 
 const minuteMs = 60_000;
 
-describe('the events that a member keeps while nobody watches', () => {
-  it.each(Object.keys(events))('100,000 %s take at most 1 MB', (kind) => {
+describe('the trace events that a member buffers while nobody is watching', () => {
+  it.each(Object.keys(events))('take at most 1 MB after 100,000 %s', (kind) => {
     const script = `console.log(JSON.stringify(require('./kept-events-memory.ts').measure('${kind}')))`;
     const output = execFileSync(process.execPath, ['--expose-gc', '--eval', script], { cwd: import.meta.dirname });
     const { bytes, lastNumber } = JSON.parse(output.toString()) as ReturnType<typeof measure>;

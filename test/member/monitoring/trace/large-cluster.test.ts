@@ -66,11 +66,11 @@ function eventsOfTyping(members: number, then: (member: ReturnType<typeof follow
 
 const sampled = [...round(3, 3), ...round(4, 10), ...round(11, 20), 'appended 21-23', 'stored 23', 'committed 23'];
 
-it('nine members trace each command', () => {
+it('in a cluster of nine, every command is traced', () => {
   expect(eventsOfTyping(9, () => undefined)).toEqual(range(3, 23).flatMap((index) => round(index, index)));
 });
 
-it('ten members trace every tenth command and the first one after a pause, and their logs have no gaps', () => {
+it('in a cluster of ten, only every tenth command and the first after a pause are traced, but the traced log has no gaps', () => {
   const events = eventsOfTyping(10, ({ replicate }) => {
     vi.advanceTimersByTime(1_000);
     replicate(24);

@@ -51,7 +51,7 @@ describe('the live view', () => {
       }
     });
 
-    await step('a command travels to the leader, to the disks of a majority, and is committed', async () => {
+    await step('a command reaches the leader, is persisted by a majority, and is committed', async () => {
       const { lastIndex } = viewer.stateOf(leader)!;
       await writeNote(followers[0]!, 'Camp', secret);
       await expectAgreement();

@@ -38,8 +38,8 @@ const answer = {
   heldMs: 0,
 };
 
-describe('events on the network', () => {
-  it('arrive unchanged', () => {
+describe('encoded trace events', () => {
+  it('round-trip unchanged', () => {
     expect(decodeTraceAnswer(encodeTraceAnswer(answer))).toEqual(answer);
   });
 

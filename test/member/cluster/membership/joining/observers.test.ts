@@ -45,7 +45,7 @@ async function backUp(member: MemberProcess): Promise<(later: MemberProcess) => 
 }
 
 describe('An observer', () => {
-  it('is still an observer after a repair, and cannot admit anyone', async () => {
+  it('is still an observer after its corrupt log is repaired, and cannot admit anyone', async () => {
     const { lecturer, guest } = await lecture(realLaptops);
     const repaired = await restartWithDamagedSeal(guest);
     await repaired.until('it observes again', isObserving);
@@ -59,7 +59,7 @@ describe('An observer', () => {
     expect(cluster?.members.filter(({ vote }) => vote).map(({ name }) => name)).toEqual(['Lecturer']);
   });
 
-  it('can leave while the lecturer is offline, and gets a vote by joining with a single-use invite', async () => {
+  it('can leave while the host is offline, and becomes a voter by rejoining with a single-use invite', async () => {
     const { lecturer, guest } = await lecture(laptops);
     await lecturer.end('SIGTERM');
     await guest.until('it misses the lecturer', ({ cluster }) => cluster?.lostMajority !== null);
@@ -70,7 +70,7 @@ describe('An observer', () => {
     expect(ownLine(status)).toMatchObject({ guest: false, observer: false });
   });
 
-  it('starts a new cluster with its notes and drafts, which the lecturer is not asked to follow', async () => {
+  it('can start a new cluster with its notes and drafts, without the host being prompted to join it', async () => {
     const { lecturer, guest, note } = await lecture(realLaptops);
     await lecturer.end('SIGTERM');
     await guest.until('it misses the lecturer', ({ cluster }) => cluster?.lostMajority !== null);
@@ -91,14 +91,14 @@ describe('An observer', () => {
 });
 
 describe('A sole voter with a guest', () => {
-  it('removes the guest when she leaves', async () => {
+  it('removes the guest on leaving the cluster', async () => {
     const { lecturer, guest } = await lecture(laptops);
     await lecturer.call('leave', patiently);
     const { phase } = await guest.until('it is removed', (status) => status.phase.type === 'removed');
     expect(phase).toMatchObject({ by: 'Lecturer' });
   });
 
-  it('opens her notes from corrupt files, and continues in a new cluster', async () => {
+  it('can open its notes from corrupt files, and continue in a new cluster', async () => {
     const { lecturer, guest } = await lecture(realLaptops);
     const damaged = await restartWithDamagedSeal(lecturer);
     expect(damaged.status.phase.type).toBe('read-only');

@@ -140,8 +140,8 @@ function hostAt(featureLevel: number) {
 
 const times = (count: number, text: string): string[] => Array.from({ length: count }, () => text);
 
-describe('the number of laptops', () => {
-  it('is capped at 40 when 45 use an invite at once, with only a few membership changes', async () => {
+describe('cluster membership', () => {
+  it('is capped at 40 when 45 laptops use an invite at once, and needs only a few configuration changes', async () => {
     const { create, use, members, changes } = hostAt(2);
     const invite = await create(true);
     const answering: Promise<string>[] = [];
@@ -166,7 +166,7 @@ describe('the number of laptops', () => {
   it.each([
     [1, 9],
     [2, 40],
-  ])('at feature level %i, requests learn that the cluster is full with %i laptops', async (level, most) => {
+  ])('at feature level %i is capped at %i, and further join requests are told that the cluster is full', async (level, most) => {
     const { approvals, create, use, ask } = hostAt(level);
     for (const peer of others.slice(0, most - 2)) await use(await create(false), peer);
     const [bo, chen, dana] = others.slice(-3) as [MemberId, MemberId, MemberId];
@@ -228,7 +228,7 @@ describe('the guests of an invite', () => {
     expect(members()).toEqual([host]);
   });
 
-  it('keep asking while the host turns them away and other guests do not know the invite yet', async () => {
+  it('keep retrying while the host turns them away and other guests do not know about the invite yet', async () => {
     const { link } = await hostAt(2).invitations.create(60_000, timeoutMs, { isForRoom: true });
     vi.useFakeTimers();
     let attempts = 0;

@@ -39,7 +39,7 @@ class Log {
   }
 }
 
-describe('a lineage of signed admissions', () => {
+describe('a chain of signed admissions', () => {
   let [ana, bo, chen, mallory] = [] as unknown as [Laptop, Laptop, Laptop, Laptop];
   let log: Log;
   const accepts = (peer: Laptop, logIndex: number, named: readonly Laptop[], cluster = clusterId): boolean =>
@@ -55,17 +55,17 @@ describe('a lineage of signed admissions', () => {
     await log.admit(bo, chen, 9);
   });
 
-  it('a lineage proves membership to a laptop whose log is behind, even via members that have left', () => {
+  it('proves membership to a laptop whose log is behind, even via members that have left', () => {
     expect(accepts(chen, 4, [ana])).toBe(true);
     expect(accepts(chen, 7, [bo])).toBe(true);
   });
 
-  it('a lineage proves nothing about admissions in the log, because the log also has later removals', () => {
+  it('is ignored for admissions that the log already covers, because the log also has later removals', () => {
     expect(accepts(bo, 5, [ana])).toBe(false);
     expect(accepts(chen, 9, [ana])).toBe(false);
   });
 
-  it('a lineage proves nothing for strangers, for other clusters or with forged signatures', async () => {
+  it('is rejected for strangers, for other clusters, or if a signature is forged', async () => {
     expect(accepts(mallory, 4, [ana])).toBe(false);
     expect(accepts(chen, 4, [mallory])).toBe(false);
     expect(accepts(chen, 4, [ana], 'c2')).toBe(false);
@@ -73,7 +73,7 @@ describe('a lineage of signed admissions', () => {
     expect(accepts(mallory, 4, [ana])).toBe(false);
   });
 
-  it('a lineage cannot lead through a removed member', async () => {
+  it('cannot pass through a removed member', async () => {
     const friend = await laptop();
     await log.admit(ana, mallory, 6);
     await log.admit(mallory, friend, 2 ** 40);
@@ -81,7 +81,7 @@ describe('a lineage of signed admissions', () => {
     expect(accepts(friend, 12, [ana])).toBe(false);
   });
 
-  it('a lineage vouches for an observer, but not for anyone it admitted, even if it hides its role', async () => {
+  it('vouches for an observer, but not for anyone the observer admitted, even if it hides its role', async () => {
     const [guest, friend] = [await laptop(), await laptop()];
     await log.sign(ana, { member: guest.id, approver: ana.id, index: asLogIndex(21), isObserver: true });
     await log.admit(guest, friend, 22);
@@ -97,7 +97,7 @@ describe('a lineage of signed admissions', () => {
     expect(accepts(friend, 4, [ana])).toBe(false);
   });
 
-  it('verification terminates on a cycle of members that admitted each other', async () => {
+  it('is rejected without looping if two members admitted each other', async () => {
     await log.admit(mallory, chen, 30);
     await log.admit(chen, mallory, 31);
     expect(accepts(chen, 4, [ana])).toBe(false);

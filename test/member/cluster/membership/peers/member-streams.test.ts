@@ -37,7 +37,7 @@ it('in a small cluster, everybody gets the new list of members at once', () => {
   expect(told).toHaveLength(8);
 });
 
-it('in a large cluster, only lagging laptops get the list, and changes are batched', () => {
+it('in a large cluster, only lagging laptops are sent the member list, and changes are batched', () => {
   const { streams, told } = streamsWith(30);
   for (let change = 0; change < 5; change += 1) streams.introduceMembers();
   vi.runAllTimers();

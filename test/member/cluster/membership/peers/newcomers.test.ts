@@ -47,7 +47,7 @@ it('former members and members from an older list are not newcomers', () => {
   expect(names()).toEqual([]);
 });
 
-it('a list is only used while there is no leader, even if it arrived before the leader was lost', () => {
+it("a neighbour's member list is only used while there is no leader, even if it arrived before the leader was lost", () => {
   trusted.led(bo);
   newcomers.received(bo, list(20, [ana, bo, dee], []));
   expect(names()).toEqual([]);
@@ -85,7 +85,7 @@ it("a neighbour's uncommitted configuration does not reinstate a removed laptop"
   expect(trusted.membershipOf(ed).type).toBe('stranger');
 });
 
-it('a newcomer does not become the sequencer next to a 0.3 laptop that does not know it', () => {
+it('a newcomer does not become the sequencer if a neighbour running 0.3 does not know about it', () => {
   const first = asMemberId('A newcomer');
   const sequencerOf = (self: MemberId, heard: readonly MemberId[]): string => {
     const neighbours = new Neighbours(self, (editor) => newcomers.isAcceptedByAll(editor));

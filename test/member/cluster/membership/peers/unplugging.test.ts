@@ -12,7 +12,7 @@ import {
 import { writeNote } from '../../../support/notes.ts';
 import { TraceViewer } from '../../../support/trace-viewer.ts';
 
-describe('a person disconnects a laptop as an experiment', () => {
+describe('deliberately disconnecting a laptop', () => {
   const laptops = new Laptops();
   let members: MemberProcess[];
 
@@ -21,7 +21,7 @@ describe('a person disconnects a laptop as an experiment', () => {
   });
   afterAll(() => laptops.close());
 
-  it('no connection is possible for 20 s, then the laptop returns by itself and learns what happened', async () => {
+  it('blocks all connections for 20 s, after which the laptop reconnects automatically and learns what it missed', async () => {
     const leader = await leaderOf(members);
     const others = members.filter((member) => member !== leader);
     const viewer = await TraceViewer.open(leader, members);

@@ -76,7 +76,7 @@ it('after a recovery, a guest needs approval or a new invite to rejoin, and ever
   }
 });
 
-it('blocked laptops must ask like strangers, and keep their old notes after a refusal', async () => {
+it('blocked laptops need approval to rejoin, and keep their old notes if they are refused', async () => {
   const [ana, ...others] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, ...MemberProcess[]];
   await writeNote(ana, 'Camp', 'tent');
   for (const other of others) await notesOf(other);

@@ -156,7 +156,7 @@ it('a laptop that rejoins a recovered cluster offers all text that only it has, 
   expect(idOf(chen)).toBe(idOf(three[2]));
 });
 
-it('a laptop can cancel its rejoin, and continue with the others of the old cluster', async () => {
+it('a laptop can cancel its rejoin, and continue with the remaining members of the old cluster', async () => {
   const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
   await writeNote(ana, 'Camp', 'shared');
   for (const member of [bo, chen]) await notesOf(member);
