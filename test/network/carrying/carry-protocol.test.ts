@@ -37,7 +37,7 @@ afterEach(async () => {
 const addressOf = ({ network }: App): string => network.addresses()[0]!;
 const portOf = (app: App): number => Number(addressOf(app).split('/')[4]);
 
-/** Ana and Bo reach only the relays. Ana has the smaller PeerId. */
+/** Starts two members that can reach each other only through relays. Ana has the smaller PeerId. */
 async function keptApart(relayCount = 1): Promise<readonly [ana: App, bo: App, ...relays: [App, ...App[]]]> {
   const pair = await startPair();
   const relays = (await Promise.all(Array.from({ length: relayCount }, () => startApp()))) as [App, ...App[]];

@@ -72,7 +72,7 @@ test('a hello is repeated on a new connection if the peer is closing the old one
   const address = b.network.addresses()[0]!;
   await a.network.hello(address, never);
   b.network.setMembers(new Map([[a.self, []]]));
-  // The connection closes during the next hello of the removed laptop.
+  // Close the connection during the removed laptop's next hello.
   const membership = { type: 'removed', by: 'Bob', atMs: 1, index: asLogIndex(1) } as const;
   vi.spyOn(b.memberships, 'get').mockImplementationOnce(() => {
     b.memberships.set(a.self, membership);

@@ -18,7 +18,7 @@ async function startRoom(): Promise<readonly [App, App, App]> {
   makeMembers([a, b], (app) => app === a);
   await untilConnected([a, b]);
   for (const app of [a, b]) {
-    // Otherwise the jump of the clock could make the connection idle for too long.
+    // Otherwise advancing the clock could trigger the connection's idle timeout.
     stranger.memberships.set(app.self, { type: 'member' });
     await app.network.hello(stranger.network.addresses()[0]!, new AbortController().signal);
   }

@@ -111,7 +111,7 @@ test('30 laptops that arrive within a minute send at most 30 packets in any seco
   const later = room.during(600_000);
   expect(busiestSecond(later)).toBeLessThanOrEqual(5);
   expect(ofType(later, 'answer')).toEqual([]);
-  // One laptop asks for all.
+  // One laptop's query suppresses everyone else's.
   expect(later.length).toBeLessThanOrEqual(600 / 8);
 });
 

@@ -9,7 +9,7 @@ import { startApp, startPair, stopAllApps, stopApp } from '../support/apps.ts';
 afterEach(stopAllApps);
 const never = new AbortController().signal;
 
-/** Sends a join request and ignores the digits. */
+/** Sends a join request, ignoring the verification code. */
 const ask = (app: App, peer: NearbyPeer, signal = never): Promise<JoinAnswer> =>
   app.network.join(peer, 'c1', () => undefined, signal);
 

@@ -45,7 +45,8 @@ describe('the verification digits', () => {
       expect(code).toMatch(/^[0-9]{6}$/);
       tenths[Number(code[0])]! += 1;
     }
-    // Nine degrees of freedom: random nonces exceed 40 less than once in 100,000 times. These nonces are fixed.
+    // A chi-squared test with nine degrees of freedom: random nonces would exceed 40 less than once in 100,000 runs.
+    // These nonces are fixed.
     const expected = rounds / 10;
     const chiSquare = tenths.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
     expect(chiSquare).toBeLessThan(40);

@@ -62,7 +62,7 @@ beforeEach(() => {
 });
 afterEach(async () => {
   for (const link of links) link.close();
-  // Otherwise immediates of this test would delay the next one.
+  // Flush this test's pending `setImmediate` callbacks, which would otherwise delay the next test.
   await vi.advanceTimersByTimeAsync(1);
   vi.useRealTimers();
 });

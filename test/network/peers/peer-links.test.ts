@@ -34,7 +34,7 @@ test('two members that know each other exchange frames in order', async () => {
   expect(b.connected).toEqual([a.self]);
 });
 
-// libp2p alone needs four writes: two pieces of the message, and a window update for each.
+// Unpatched libp2p needs four writes: two pieces of the message, and a window update for each.
 test('a frame needs one write to the socket, and causes none in return', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
@@ -96,7 +96,7 @@ test('a stopped member is noticed at once', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
   await untilConnected([a, b]);
-  // Without timers, the member cannot count silent intervals. Only the closed connection can tell it.
+  // Freeze the timers, so that only the closed connection can reveal the disconnect, not a timeout.
   vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval'] });
   const stopping = stopApp(b);
   await a.until(() => a.disconnected.includes(b.self), 'a misses b').finally(() => vi.useRealTimers());

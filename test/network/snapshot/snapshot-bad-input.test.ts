@@ -51,7 +51,7 @@ const offerOf = (totalBytes: number) => ({
 });
 const endOfData = new Uint8Array(0);
 
-/** Returns the answers of the app without keep-alive frames. */
+/** A misbehaving snapshot sender. Records the app's responses, apart from keep-alive frames. */
 class RogueSender {
   readonly answers: SnapshotAnswer[] = [];
   readonly closed: Promise<void>;
@@ -163,7 +163,7 @@ test('a sender that repeats its offer too often is refused', async () => {
   const first = await answer();
   expect(first).toBe('no');
   let last = first;
-  // Not counted, because a slow machine refills the rate limit.
+  // Don't assert the number of attempts, because the rate limit refills during the test on a slow machine.
   while (last === first) last = await answer();
   expect(last).toBe('Too many attempts.');
 });

@@ -160,7 +160,7 @@ test('data is acknowledged only after it is written, so a slow disk slows the se
   const source = sourceOf(data);
   const progress: number[] = [];
   const sending = send(a, b.self, data, { source, onProgress: ({ writtenBytes }) => progress.push(writtenBytes) });
-  // Some frames each way: whatever the sender was going to send has been sent.
+  // After a few round trips, anything that the sender was going to send has been sent.
   for (let round = 0; round < 20; round += 1) await roundTrip(a, b);
   expect(progress).toEqual([0]);
   expect(Math.max(...source.offsets)).toBeLessThanOrEqual(networkLimits.snapshotWindowBytes);
@@ -175,7 +175,7 @@ test('an interrupted transfer resumes after the last acknowledged byte', async (
   const first = new MemorySink();
   const breaking = new AbortController();
   first.beforeWrite = () => {
-    // The process of the sender dies, as seen from the receiver.
+    // To the receiver, this looks as if the sender's process has died.
     if (first.writtenBytes > 2_000_000) breaking.abort();
     return Promise.resolve();
   };

@@ -119,7 +119,7 @@ async function flood(to: string, count: number, bytes: number): Promise<void> {
   }
 }
 
-/** Discards a snapshot and reports the cost. */
+/** Returns a writer that discards the snapshot, and reports the CPU time and event loop delay of receiving it. */
 function nowhere(): SnapshotWriter {
   const cost = startMeasuring();
   return {

@@ -24,11 +24,11 @@ export interface App {
   readonly self: MemberId;
   info: HelloInfo;
   readonly memberships: Map<MemberId, MembershipStatus>;
-  /** Answers join requests. Default: never. */
+  /** Handles join requests. By default, never responds. */
   onJoin: RequestHandler['onJoinRequest'];
-  /** Answers snapshot offers. Default: refuses. */
+  /** Handles snapshot offers. By default, refuses them. */
   onSnapshot: RequestHandler['onSnapshotOffer'];
-  /** Answers members that watch this one. Default: with an error for invalid requests, and no events. */
+  /** Handles trace requests from members watching this one. By default, rejects invalid requests and sends no events. */
   onWatched: RequestHandler['onWatched'];
   readonly connected: MemberId[];
   readonly disconnected: MemberId[];

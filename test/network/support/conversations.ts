@@ -1,11 +1,11 @@
-/** One ordinary use of each protocol. */
+/** A typical exchange for each protocol. */
 import { inviteKey } from '../../../src/network/invite/invite-proof.ts';
 import type { protocols, RequestStream } from '../../../src/network/types.ts';
 import { asLogIndex, asTerm } from '../../../src/raft/types.ts';
 import { raftpad } from '../../../src/wire/generated/raftpad.js';
 import { makeMembers, someFrame, untilConnected, type App, type AppOptions } from './apps.ts';
 
-/** Prepares apps, and returns the function that lets them talk. */
+/** Sets up the apps, and returns a function that runs the exchange. */
 type Conversation = (start: StartApp) => Promise<() => Promise<unknown>>;
 type StartApp = (options?: AppOptions & { readonly isBehindRouter?: true }) => Promise<App>;
 

@@ -43,7 +43,7 @@ export class HostilePeer {
     this.self = asMemberId(libp2p.peerId.toString());
   }
 
-  /** @param below its PeerId is smaller than these, so that it opens the raft streams */
+  /** @param below PeerIds that this peer's ID must sort before, so that it is the one to open the raft streams */
   static async start(below: readonly string[] = []): Promise<HostilePeer> {
     for (;;) {
       const key = privateKeyFromProtobuf(await newKey());
@@ -102,7 +102,7 @@ export class HostilePeer {
     return decodeHello(await conversation.next(AbortSignal.timeout(20_000)));
   }
 
-  /** Sends a normal join request. `recorded` gets the sent frames. */
+  /** Sends a normal join request, and appends the frames it sends to `recorded`. */
   async ask(address: string, clusterId: string, recorded: Uint8Array[] = []): Promise<Outcome> {
     try {
       const connection = await this.connect(address);
@@ -164,7 +164,7 @@ export class HostilePeer {
     });
   }
 
-  /** Sends a frame byte by byte for this time. */
+  /** Trickles a frame one byte at a time for `forMs`. */
   async sendSlowly(address: string, protocol: string, forMs: number): Promise<void> {
     await this.#write(address, protocol, async (stream) => {
       stream.send(new Uint8Array([0, 0, 16, 0]));
@@ -176,7 +176,7 @@ export class HostilePeer {
     });
   }
 
-  /** Opens a protocol and stays silent for this time. */
+  /** Opens a stream, and sends nothing for `forMs`. */
   async sitIn(address: string, protocol: string, forMs: number): Promise<void> {
     await this.#write(address, protocol, () => delay(forMs));
   }

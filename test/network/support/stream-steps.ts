@@ -3,7 +3,7 @@ import type { Connection, CreateStreamOptions, MultiaddrConnection, Stream, Stre
 import { vi } from 'vitest';
 import { ConnectionLimiter } from '../../../src/network/transport/connection-limiter.ts';
 
-/** A stream has just opened, sent, received or begun to close, at one of its ends. */
+/** An event at one end of a stream: it has just opened, sent or received data, or begun to close. */
 export interface StreamStep {
   /** Empty at the accepting end, until both ends have agreed on a protocol. */
   readonly protocol: string;

@@ -19,7 +19,10 @@ afterEach(async () => {
   await stopAllApps();
 });
 
-/** Checks with a stream that the connection was accepted. A rejected one looks open for a moment. */
+/**
+ * Returns whether a new connection is accepted. Opens a stream to find out, because a rejected connection briefly looks
+ * open.
+ */
 async function connects(): Promise<boolean> {
   try {
     const connection = await mallory.connect(app.network.addresses()[0]!, { fresh: true });

@@ -12,13 +12,13 @@ type Layer = (typeof layers)[number];
 const layers = ['transport', 'connection', 'stream'] as const;
 /** The later steps of a relayed stream just forward other protocols, so only a seeded sample of them is tested. */
 const ownStepsOfCarry = 8;
-/** Most of a conversation is waiting. */
+/** How many exchanges to run concurrently, since each spends most of its time waiting. */
 const atOnce = 12;
 
 /** Any of these errors would crash a member. */
 const uncaught: unknown[] = [];
 const record = (error: unknown): void => void uncaught.push(error instanceof Error ? error.stack : error);
-/** The listeners for steps, by the app at the other end of the stream. */
+/** Stream event listeners, keyed by the app at the other end of the stream. */
 const listeners = new Map<string, (step: StreamStep) => void>();
 const closedPorts = new Set<number>();
 
@@ -48,7 +48,7 @@ test.each(Object.keys(protocols) as ProtocolName[])(
       .filter(([, index]) => name !== 'carry' || index < ownStepsOfCarry || random() < 0.1)
       .flatMap(([place, index]) =>
         (['close', 'reset'] as const).map((how): Cut => {
-          // Yamux sends the first frame of a stream in a microtask. Each seed cuts before that.
+          // Yamux sends a stream's first frame in a microtask. Always test a cut before that, whatever the seed.
           if (index === 0 && how === 'reset') return { place, how, layer: 'connection', microtasks: 0 };
           const layer = layers[Math.floor(random() * layers.length)]!;
           return { place, how, layer, microtasks: Math.floor(40 * random() ** 3) };
@@ -69,7 +69,7 @@ test.each(Object.keys(protocols) as ProtocolName[])(
 );
 
 interface Cut {
-  /** The step, and the end of the stream that takes it. */
+  /** Describes the step at which to cut, and at which end of the stream. */
   readonly place: string;
   readonly how: 'close' | 'reset';
   readonly layer: Layer;
@@ -83,7 +83,10 @@ async function apply({ how, layer, microtasks }: Cut, step: StreamStep): Promise
   else await step[layer].close().catch(() => undefined);
 }
 
-/** Lets new apps talk, and stops them. Returns 'completed', or the error that the caller of the protocol got. */
+/**
+ * Runs a protocol's exchange between fresh apps, then stops them. Returns 'completed', or the error that the initiator
+ * got.
+ */
 async function converse(name: ProtocolName, onStep: (step: StreamStep, place: string) => void): Promise<unknown> {
   const apps: App[] = [];
   const talk = await conversations[name](async (options) => {
@@ -94,7 +97,8 @@ async function converse(name: ProtocolName, onStep: (step: StreamStep, place: st
   });
   const listener = (step: StreamStep): void => {
     const { protocol, stream, connection, index } = step;
-    // Only libp2p knows an incoming stream before it has a protocol, so one conversation is enough for those steps.
+    // Until its protocol is negotiated, an incoming stream is handled by libp2p alone, so those steps are tested only
+    // for hello.
     if ((protocol || protocols.hello) !== protocols[name]) return;
     const peer = connection.remotePeer.toString() === apps[2]?.self ? 'relay' : 'peer';
     onStep(step, `step ${index} of an ${stream.direction} stream with the ${peer}`);

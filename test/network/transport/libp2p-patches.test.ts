@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Uint8ArrayList } from 'uint8arraylist';
 import { takeMessages } from '../../../src/network/transport/libp2p-patches.ts';
 
-/** Encodes a message like noise: a length of two bytes, then the content. */
+/** Frames a message as Noise does: a two-byte length, then the content. */
 const framed = (message: Uint8Array): Uint8Array =>
   Uint8Array.of(message.length >> 8, message.length & 255, ...message);
 

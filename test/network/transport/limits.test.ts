@@ -102,7 +102,10 @@ const onePeer: Crowd = { peer: () => 'mallory', host: () => '10.0.0.1', stays: f
 const oneHost: Crowd = { peer: (n) => `peer${n}`, host: () => '10.0.0.1', stays: false };
 const everywhere: Crowd = { peer: (n) => `peer${n}`, host: (n) => `10.0.${n >> 7}.${n & 127}`, stays: false };
 
-/** Counts the peers before the first rejection. Slightly more than the limit, because the rate limits refill. */
+/**
+ * Counts how many peers are accepted before the first rejection. This can slightly exceed the limit, because the rate
+ * limits refill.
+ */
 async function admitted(handler: Handler, crowd: Crowd, isRejected: (stream: OpenedStream) => boolean) {
   for (let n = 0; n < 1_000; n += 1) {
     const stream = new OpenedStream();
@@ -133,7 +136,7 @@ describe('hellos are answered', () => {
     ['300 times to an address', oneHost, 300],
   ])('%s', async (_claim, crowd, limit) => {
     const count = await admittedOf(crowd);
-    // An address gets 60 more for each second that this test takes.
+    // The per-address limit refills by 60 for every second that this test takes.
     expect(count).toBeGreaterThanOrEqual(limit);
     expect(count).toBeLessThan(2 * limit);
   });
@@ -318,7 +321,7 @@ describe('the connection limiter', () => {
     mallory({});
     expect(closed).toBe(1);
     expect(proves(limiter, 'mallory', '10.0.0.2')).toBe(false);
-    // The address may connect less often afterwards.
+    // The ban also uses up part of the address's connection allowance.
     let connects = 0;
     for (; connects < 1_000; connects += 1) {
       const connection = incoming('10.0.0.1');
