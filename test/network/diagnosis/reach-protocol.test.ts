@@ -46,7 +46,7 @@ const placeOf = (app: App): string => {
   return `${host}:${port}`;
 };
 
-test('a test of a reachable member completes every step, and the member dials back', async () => {
+test('a connection test to a reachable member completes every step, and the member dials back', async () => {
   const apps = await startPair();
   const [a, b] = apps;
   makeMembers(apps);
@@ -83,7 +83,7 @@ test('an address can be tested without a known PeerId', async () => {
   expect(steps[2]).toMatchObject({ result: { peer: b.self } });
 });
 
-test('a test distinguishes another laptop, another program, and no answer', async () => {
+test('a connection test distinguishes between the wrong laptop, another program and no response', async () => {
   const [a, b] = await startPair();
   const stranger = await startApp({ name: 'stranger' });
   const at = (place: string): void => {
@@ -105,7 +105,7 @@ test('a test distinguishes another laptop, another program, and no answer', asyn
   expect(await run(a, { peer: b.self })).toEqual([{ type: 'addresses', addresses: [], isConnected: false }]);
 });
 
-test('a cancelled test ends immediately and reports no further steps', async () => {
+test('a cancelled connection test ends immediately and reports no further steps', async () => {
   const [a] = await startPair();
   const cancel = new AbortController();
   const seen: number[] = [];
@@ -118,7 +118,7 @@ test('a cancelled test ends immediately and reports no further steps', async () 
   expect(seen).toEqual([1]);
 });
 
-test('too many requests to dial back are answered with busy', async () => {
+test('excessive dial-back requests get a `busy` response', async () => {
   const [a, b] = await startPair();
   const last: string[] = [];
   for (let round = 0; round < 6; round++) {
@@ -156,7 +156,7 @@ test('ports below 1024 and invalid ports are rejected', () => {
   expect(() => decodeReachAnswer(new Uint8Array([0x08, 0x63]))).toThrow(DecodeError);
 });
 
-test('the report keeps the time of the last message when a member is gone', async () => {
+test("the network report keeps the time of a member's last message after it disconnects", async () => {
   const apps = await startPair();
   const [a, b] = apps;
   makeMembers(apps);

@@ -29,14 +29,14 @@ test('an address that a member no longer advertises survives a restart', async (
   expect(restarted.of(bo, 'told')).toEqual([at('10.1.0.3'), at('10.1.0.2'), vpn]);
 });
 
-test.each(['worked', 'told', 'hint'] as const)('a new address each day does not displace the VPN: %s', (source) => {
+test.each(['worked', 'told', 'hint'] as const)('a new "%s" address every day does not evict the VPN address', (source) => {
   book.add(bo, source, [vpn]);
   for (let day = 1; day <= 100; day += 1) book.add(bo, source, [at(`10.1.${day % 3}.${day}`)]);
   expect(book.of(bo, source)).toHaveLength(maxAddresses[source]);
   expect(book.of(bo, source)).toEqual(expect.arrayContaining([vpn, at('10.1.1.100')]));
 });
 
-test('hints neither displace nor renew an address that worked', () => {
+test('address hints neither evict nor refresh an address that worked', () => {
   book.add(bo, 'worked', [vpn]);
   nowMs += 2 * dayMs;
   book.add(bo, 'hint', [vpn, ...Array.from({ length: 200 }, (_, n) => at(`${n}.0.0.1`))]);
@@ -75,7 +75,7 @@ test("two members that lack each other's addresses connect after a hint from a n
   await expect.poll(connection).toEqual({ address: expect.any(String), direction: expect.any(String), isStream: true });
 });
 
-test('a hint is not passed on', async () => {
+test('an address hint is not forwarded to other members', async () => {
   const [ana, bo] = await startPair();
   makeMembers([ana, bo], () => false);
   ana.network.takeHints([{ member: bo.self, name: 'Bo', addresses: ['/ip4/127.0.0.1/tcp/1'] }]);

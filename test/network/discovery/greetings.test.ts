@@ -18,7 +18,7 @@ function startGreetings(succeeds: boolean): { greetings: Greetings; startedAtMs:
   return { greetings, startedAtMs };
 }
 
-test('all of 40 peers are greeted, 16 at a time', async () => {
+test('40 peers are all sent a hello, at most 16 at a time', async () => {
   const { greetings, startedAtMs } = startGreetings(true);
   for (let count = 0; count < 40; count += 1) greetings.request(asMemberId(`peer ${count}`));
   expect(startedAtMs).toHaveLength(16);

@@ -31,7 +31,7 @@ test('after one hello, both peers see each other nearby', async () => {
   expect(a.nearby[0]).toMatchObject({ name: b.info.name, addresses: b.network.addresses() });
 });
 
-test('an announced change of name reaches the peers nearby before the next regular hello', async () => {
+test('an announced name change reaches nearby peers before the next periodic hello', async () => {
   const [a, b] = await startPair();
   const greetedAtMs = performance.now();
   await a.network.hello(b.network.addresses()[0]!, never);
@@ -60,14 +60,14 @@ test("a member does not greet another group's member in the same app", async () 
   expect(sibling.nearby[0]?.name).toBe(before);
 });
 
-test('an app that stops disappears from the peers nearby after a few seconds', async () => {
+test('an app that stops disappears from the list of nearby peers after a few seconds', async () => {
   const [a, b] = await startPair();
   await a.network.hello(b.network.addresses()[0]!, never);
   await stopApp(b);
   await a.until(() => a.nearby.length === 0, 'b is gone');
 });
 
-test('a hello is repeated on a new connection if the peer is closing the old one', async () => {
+test('a hello is retried on a new connection if the peer is closing the old one', async () => {
   const [a, b] = await startPair();
   const address = b.network.addresses()[0]!;
   await a.network.hello(address, never);

@@ -102,7 +102,7 @@ test('an app answers a flood of queries at most once a second, and leaves none w
   expect(Math.min(...pausesMs(ofType(room.packets, 'answer')))).toBeGreaterThanOrEqual(1_000);
 });
 
-test('30 laptops that arrive within a minute send at most 30 packets in any second, and then at most 5', () => {
+test('30 laptops that arrive within a minute send at most 30 mDNS packets a second, falling to at most 5', () => {
   const room = new Room();
   room.isSearching = true;
   room.fill(30, 1_000);
@@ -115,7 +115,7 @@ test('30 laptops that arrive within a minute send at most 30 packets in any seco
   expect(later.length).toBeLessThanOrEqual(600 / 8);
 });
 
-test('30 laptops that cannot connect answer once a minute', () => {
+test('30 laptops that cannot connect to each other answer mDNS queries only once a minute', () => {
   const room = new Room();
   room.isSearching = true;
   room.connects = false;
@@ -126,7 +126,7 @@ test('30 laptops that cannot connect answer once a minute', () => {
   expect(answers).toBeLessThanOrEqual(30 * 10);
 });
 
-test('a new laptop and 39 others that were quiet for an hour hear each other within 2.2 s', () => {
+test('a new laptop and 39 others that have been idle for an hour discover each other within 2.2 s', () => {
   const room = new Room();
   room.fill(39, 500);
   room.during(3_600_000);
@@ -136,7 +136,7 @@ test('a new laptop and 39 others that were quiet for an hour hear each other wit
   expect(newcomer.heard.size).toBe(39);
 });
 
-test('after a sleep, a laptop asks the laptops that it knew again, even if its first packets are lost', () => {
+test('after waking from sleep, a laptop rediscovers the laptops it knew, even if its first packets are lost', () => {
   const room = new Room();
   room.fill(3, 500);
   room.during(600_000);
@@ -148,7 +148,7 @@ test('after a sleep, a laptop asks the laptops that it knew again, even if its f
   expect(new Set(ofType(room.during(2_000), 'answer').map(({ from }) => from)).size).toBe(3);
 });
 
-test('while network pages are open, each laptop answers at least every 15 s, and 30 send less than 5 packets a second', () => {
+test('while the network page is open, each laptop answers at least every 15 s, and 30 laptops send fewer than 5 packets a second', () => {
   const room = new Room();
   room.fill(30, 500);
   room.during(600_000);

@@ -145,7 +145,7 @@ test('no error contains the pasted text, which may be a secret', () => {
   }
 });
 
-test('any pasted text gives an invitation or one of the known problems', () => {
+test('arbitrary pasted text either parses as an invitation or fails with a known error', () => {
   const around = fc.tuple(fc.nat(link.length), fc.nat(8), fc.string({ maxLength: 8 }));
   const mangled = around.map(([at, length, put]) => link.slice(0, at) + put + link.slice(at + length));
   const bodies = fc.uint8Array({ maxLength: 400 }).map((body) => linkOf(body));

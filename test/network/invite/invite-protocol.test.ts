@@ -93,8 +93,8 @@ test('a newcomer with a valid proof learns why the invite is refused', async () 
 });
 
 test.each([
-  ['another secret', (by: Invitation): Invitation => ({ ...by, secret: new Uint8Array(16) })],
-  ['another cluster', (by: Invitation): Invitation => ({ ...by, clusterId: 'bb'.repeat(16) })],
+  ['the wrong secret', (by: Invitation): Invitation => ({ ...by, secret: new Uint8Array(16) })],
+  ['the wrong cluster ID', (by: Invitation): Invitation => ({ ...by, clusterId: 'bb'.repeat(16) })],
 ])('with %s, a newcomer is not admitted and reveals nothing', async (_, alter) => {
   const newcomer = await startApp({ name: 'Bo' });
   expect(await joinAt(newcomer, member, alter(invitation))).toEqual({ type: 'not-known' });
@@ -178,7 +178,7 @@ describe('a hostile peer', () => {
     expect(keeper.honoured).toEqual([]);
   });
 
-  test('with a stolen public key can check the member, but is not admitted', async () => {
+  test("with the invite's stolen public key can verify the member's proof, but is not admitted", async () => {
     const { stream, challenge, exchange } = await challengeFor(inviteIdOf(keeper.publicKey));
     expect(isMemberProof(challenge.proof, keeper.publicKey, exchange)).toBe(true);
     const guessed = await inviteKey(keeper.publicKey.subarray(0, 16), clusterId, member.self);
@@ -186,7 +186,7 @@ describe('a hostile peer', () => {
     expect(keeper.honoured).toEqual([]);
   });
 
-  test('cannot reuse a proof, or a proof for another member or newcomer', async () => {
+  test('cannot replay a proof, or use one made for another member or newcomer', async () => {
     const key = await inviteKey(invitation.secret, clusterId, member.self);
     const first = await challengeFor(inviteIdOf(keeper.publicKey));
     const overheard = await newcomerProof(key, first.exchange);
@@ -202,7 +202,7 @@ describe('a hostile peer', () => {
     expect(keeper.honoured).toHaveLength(length);
   });
 
-  test('in the middle gets neither a signature nor the name of the newcomer', async () => {
+  test("acting as a man in the middle learns neither the newcomer's signature nor its name", async () => {
     let ended: (what: string) => void = () => undefined;
     const heard = new Promise<string>((resolve) => (ended = resolve));
     await rogue.handle(protocols.invite, async (stream: Stream) => {

@@ -113,7 +113,7 @@ test('the newcomer gets an error when the member’s app stops', async () => {
   await broken;
 });
 
-test('a second request from the same newcomer is answered with busy', async () => {
+test('a second request from the same newcomer gets a `busy` response', async () => {
   const [newcomer, member] = await startPair();
   const person = decidedByHand(member);
   const found = await find(newcomer, member);
@@ -125,7 +125,7 @@ test('a second request from the same newcomer is answered with busy', async () =
   await first;
 });
 
-test('more than six newcomers at a time from one address are answered with busy', async () => {
+test('a seventh concurrent request from one address gets a `busy` response', async () => {
   const member = await startApp();
   const person = decidedByHand(member);
   const newcomers = await Promise.all(Array.from({ length: 7 }, () => startApp()));

@@ -100,7 +100,7 @@ async function goThroughWithAna(anas: FrameConversation, nonce: Uint8Array): Pro
   return joinCode(parties, { asker: nonce, member: second.nonce });
 }
 
-test('a relay with one exchange on each side causes different digits', async () => {
+test('a man in the middle who runs a separate exchange with each side produces mismatched verification codes', async () => {
   await serve(async (bos, anas) => {
     decodeJoinAsk(await bos.next(never));
     const parties = { clusterId, asker: bo.self, member: eveId() };
@@ -117,7 +117,7 @@ test('a relay with one exchange on each side causes different digits', async () 
   expect(onBosScreen[0]).not.toBe(onAnasScreen[0]);
 });
 
-test('a relay that forwards every frame gets no digits, because the commitments contain the PeerIds', async () => {
+test('a man in the middle who forwards every frame gets no verification code, because the commitments include the PeerIds', async () => {
   await serve(async (bos, anas) => {
     for (;;) {
       anas.send(await bos.next(never));
@@ -129,7 +129,7 @@ test('a relay that forwards every frame gets no digits, because the commitments 
   await ana.until(() => ana.notices.some(({ peer }) => peer === eveId()), 'Ana gets a notice');
 });
 
-test('a relay that changes its nonce after it saw the newcomer’s is detected', async () => {
+test('a man in the middle who changes their nonce after seeing the newcomer’s is detected', async () => {
   await serve(async (bos, anas) => {
     decodeJoinAsk(await bos.next(never));
     await goThroughWithAna(anas, nonceOf(1));
@@ -144,7 +144,7 @@ test('a relay that changes its nonce after it saw the newcomer’s is detected',
   expect(bo.notices[0]).toMatchObject({ type: 'bad-frame', peer: eveId() });
 });
 
-test('a relay cannot see the member’s nonce before it reveals its own', async () => {
+test('a man in the middle cannot see the member’s nonce before revealing their own', async () => {
   const connection = await eve.dial(multiaddr(ana.network.addresses()[0]));
   const anas = talk(await connection.newStream(protocols.join));
   const commitment = commitmentTo(nonceOf(1), 'asker', { clusterId, asker: eveId(), member: ana.self });

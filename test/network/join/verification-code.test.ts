@@ -24,7 +24,7 @@ describe('the verification digits', () => {
     expect(joinCode(parties, { asker: nonce(20), member: nonce(7) })).toBe('472971');
   });
 
-  test('differ for another cluster, other laptops, swapped sides and other nonces', () => {
+  test('change if the cluster, the laptops, their roles or the nonces change', () => {
     const others = [
       joinCode({ ...parties, clusterId: 'c2' }, nonces),
       joinCode({ ...parties, asker: eve }, nonces),
@@ -89,7 +89,7 @@ describe('a machine in the middle', () => {
     expect(eveInBetween({ commitments: false })).toMatchObject({ fooled: true });
   });
 
-  test('finds such a nonce too late, because it does not match the commitment', () => {
+  test('cannot use a nonce that makes the digits match, because it has already committed to another', () => {
     expect(eveInBetween({ commitments: true })).toMatchObject({ fooled: false });
   });
 });

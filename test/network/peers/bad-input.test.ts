@@ -71,8 +71,8 @@ const notAMessage = joinFrames([new Uint8Array(100).fill(0xff)]);
 const attacks = [
   { name: 'garbage', bytes: () => garbage, detail: 'above the limit' },
   { name: 'an oversized frame', bytes: oversized, detail: 'above the limit' },
-  { name: 'a frame cut short', bytes: () => cutShort, detail: 'cut short' },
-  { name: 'a frame that is no message', bytes: () => notAMessage, detail: 'damaged' },
+  { name: 'a truncated frame', bytes: () => cutShort, detail: 'cut short' },
+  { name: 'an undecodable frame', bytes: () => notAMessage, detail: 'damaged' },
 ];
 
 describe.each([
@@ -163,7 +163,7 @@ test('an unfinished hello times out and delays nobody', async () => {
   await closed(stream);
 });
 
-test('most of a hundred hellos in a row are rejected', async () => {
+test('a burst of a hundred hellos is rate-limited, so that most are rejected', async () => {
   const connection = await rogue.dial(multiaddr(app.network.addresses()[0]));
   const info = { appVersion: '1', name: 'rogue', cluster: null };
   let answered = 0;
@@ -185,9 +185,9 @@ test('most of a hundred hellos in a row are rejected', async () => {
 
 test.each([
   { name: 'garbage', reply: joinFrames([garbage]) },
-  { name: 'a frame above the limit', reply: joinFrames([new Uint8Array(networkLimits.publicFrameBytes + 1)]) },
+  { name: 'an oversized frame', reply: joinFrames([new Uint8Array(networkLimits.publicFrameBytes + 1)]) },
   {
-    name: 'a name too long',
+    name: 'an overlong name',
     reply: joinFrames([
       encodeHello({
         admissions: [],

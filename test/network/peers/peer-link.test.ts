@@ -155,7 +155,7 @@ test('a cut stream that has been idle for minutes is overdue 3 s after a write, 
   expect(areConnected()).toEqual([false, false]);
 });
 
-test('a stream survives a stall of four seconds, and a relay that comes too late', async () => {
+test('a stream survives a four-second stall, and is not replaced by a relay that connects after it recovers', async () => {
   await vi.advanceTimersByTimeAsync(10_500);
   wire.isCut = true;
   await vi.advanceTimersByTimeAsync(4_000);
@@ -181,7 +181,7 @@ test('a frame that needs ten seconds on a slow link does not make its stream ove
   }
 });
 
-test('in a large cluster, a check closes a dead stream within 6 s, and lets a live one go idle again', async () => {
+test('in a large cluster, a liveness check closes a dead stream within 6 s, and lets a live one go idle again', async () => {
   linkCount = 39;
   await vi.advanceTimersByTimeAsync(100_000);
   wire.writes = 0;
@@ -197,7 +197,7 @@ test('in a large cluster, a check closes a dead stream within 6 s, and lets a li
   expect([overdue[0], links[0]!.connected]).toEqual([false, false]);
 });
 
-test('a check also wakes the peer if only its end is idle', async () => {
+test("a liveness check also wakes the peer if only the peer's end of the stream is idle", async () => {
   for (let round = 0; round < 100; round += 1) {
     links[0]!.send(someFrame(round));
     await vi.advanceTimersByTimeAsync(500);

@@ -35,7 +35,7 @@ test('two members that know each other exchange frames in order', async () => {
 });
 
 // Unpatched libp2p needs four writes: two pieces of the message, and a window update for each.
-test('a frame needs one write to the socket, and causes none in return', async () => {
+test('sending a frame takes one socket write, and triggers no write in response', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
   await untilConnected([a, b]);
@@ -53,7 +53,7 @@ test('a frame needs one write to the socket, and causes none in return', async (
   }
 });
 
-test('a stream with fewer window updates carries many times its window', async () => {
+test('a stream can carry many times its flow-control window, even with fewer window updates', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
   await untilConnected([a, b]);
@@ -92,7 +92,7 @@ test('five members are all connected to each other', async () => {
   await untilConnected(apps);
 });
 
-test('a stopped member is noticed at once', async () => {
+test('a peer notices immediately when a member stops', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
   await untilConnected([a, b]);

@@ -99,9 +99,9 @@ function takeIntoSink(write: () => Promise<void> = () => Promise.resolve()): { r
 }
 
 test.each([
-  { name: 'the end too early', bytes: [kilobytes(100), endOfData], reason: 'the end came too early' },
+  { name: 'the end marker too early', bytes: [kilobytes(100), endOfData], reason: 'the end came too early' },
   { name: 'more data than it offered', bytes: [kilobytes(200), kilobytes(200)], reason: 'more data than was offered' },
-  { name: 'a frame after the end', bytes: [kilobytes(200), kilobytes(100), endOfData, endOfData], reason: 'after' },
+  { name: 'a frame after the end marker', bytes: [kilobytes(200), kilobytes(100), endOfData, endOfData], reason: 'after' },
 ])('a sender that sends $name is disconnected and reported, and the writer is aborted', async ({ bytes, reason }) => {
   const { ended } = takeIntoSink(() => new Promise((resolve) => setTimeout(resolve, 20)));
   const sender = await openSnapshot();
@@ -188,7 +188,7 @@ const accepted = say({ type: 'accepted', offset: 0 });
 test.each([
   { name: 'garbage', frames: [new Uint8Array(100).fill(0xff)], detail: 'damaged' },
   {
-    name: 'an offset after the end',
+    name: 'an offset past the end',
     frames: [say({ type: 'accepted', offset: 102_401 })],
     detail: 'after the end',
   },
@@ -199,11 +199,11 @@ test.each([
     detail: 'out of range',
   },
   {
-    name: 'that it finished before the end',
+    name: 'a premature completion',
     frames: [accepted, say({ type: 'finished' })],
     detail: 'finished before',
   },
-])('a receiver that answers $name is disconnected and reported', async ({ frames, detail }) => {
+])('a receiver that sends $name is disconnected and reported', async ({ frames, detail }) => {
   await expect(receiveFromApp(frames)).rejects.toThrow(SnapshotBrokenOffError);
   expect(app.notices[0]).toMatchObject({ type: 'bad-frame', peer: rogueId() });
   expect(app.notices[0]!.detail).toContain(detail);
@@ -216,7 +216,7 @@ test('a receiver that cannot be dialed gets the snapshot on its own connection, 
   expect(rogue.getConnections().map(({ status }) => status)).toEqual(['open']);
 });
 
-test('a transfer to a silent receiver ends', async () => {
+test('a transfer to a silent receiver times out', async () => {
   await expect(receiveFromApp([accepted])).rejects.toThrow(SnapshotStalledError);
 });
 

@@ -342,7 +342,7 @@ test('a transfer ends when its sender, or its receiver, is removed', async () =>
   expect(sink.log).toEqual(['abort: The sender is no longer a member.']);
 });
 
-test('a transfer to a missing member throws UnreachableError', async () => {
+test('a transfer to an unreachable member throws UnreachableError', async () => {
   const a = await startApp();
   const b = await startApp();
   a.memberships.set(b.self, { type: 'member' });

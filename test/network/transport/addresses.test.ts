@@ -16,7 +16,7 @@ test.each([
   ['feab:47102', '/dns/feab/tcp/47102'],
   ['/ip4/10.0.0.1/tcp/47101', '/ip4/10.0.0.1/tcp/47101'],
   [`/ip4/10.0.0.1/tcp/47101/p2p/${peer}`, `/ip4/10.0.0.1/tcp/47101/p2p/${peer}`],
-])('%s is an address', (text, expected) => {
+])('%s is parsed as an address', (text, expected) => {
   expect(parseAddress(text)).toBe(expected);
 });
 
@@ -24,12 +24,12 @@ test.each([
   ['full-width characters', '１９２．１６８．１．７：４７１０２'],
   ['ideographic full stops', '192。168。1。7：47102'],
   ['Arabic digits', '١٩٢.١٦٨.١.٧:٤٧١٠٢'],
-  ['spaces within', ' 192.168.1.7 : 47102 '],
-  ['a no-break space and line ends', '\u00a0192.168.1.7:47102\r\n'],
-  ['invisible marks of a chat', '\u2066\u200b192.168.1.7\ufeff:47102\u2069'],
+  ['embedded spaces', ' 192.168.1.7 : 47102 '],
+  ['a no-break space and line breaks', '\u00a0192.168.1.7:47102\r\n'],
+  ['invisible characters from a chat app', '\u2066\u200b192.168.1.7\ufeff:47102\u2069'],
   ['quotation marks', '“192.168.1.7:47102”'],
   ['brackets and a full stop', '(192.168.1.7:47102).'],
-  ['a code span', '`192.168.1.7:47102`'],
+  ['surrounding backticks', '`192.168.1.7:47102`'],
 ])('an address is accepted with %s', (_what, text) => {
   expect(parseAddress(text)).toBe('/ip4/192.168.1.7/tcp/47102');
 });

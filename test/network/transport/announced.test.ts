@@ -31,7 +31,7 @@ async function connectSilently(localAddress: string, count: number): Promise<voi
   }
 }
 
-test('an announced member tells a stranger nothing, whoever says hello first', async () => {
+test('a member with an announced address reveals nothing to a stranger, whoever says hello first', async () => {
   const blank = { peer: shelf.self, appVersion: '', name: '', cluster: null, membership: { type: 'stranger' } };
   expect(await bo.network.hello(address, never)).toEqual({ ...blank, addresses: [address] });
   expect(shelf.network.nearby()).toEqual([]);
@@ -40,7 +40,7 @@ test('an announced member tells a stranger nothing, whoever says hello first', a
   expect(chen.network.nearby()).toEqual([{ ...blank, addresses: [] }]);
 });
 
-test('it tells a member everything, and a removed laptop only of its removal', async () => {
+test('a member with an announced address sends its full details to members, and only the removal notice to a removed laptop', async () => {
   shelf.memberships.set(bo.self, { type: 'member' });
   const hello = await bo.network.hello(address, never);
   expect(hello).toMatchObject(shelf.info);
@@ -50,7 +50,7 @@ test('it tells a member everything, and a removed laptop only of its removal', a
   expect(await bo.network.hello(address, never)).toMatchObject({ name: '', cluster: null, membership });
 });
 
-test("it neither shows a stranger's join request nor dials a stranger back", async () => {
+test("a member with an announced address neither shows a stranger's join request nor dials a stranger back", async () => {
   shelf.onJoin = () => Promise.resolve({ type: 'refused', by: 'Ana' });
   const answer = await bo.network.join(await bo.network.hello(address, never), 'c', () => undefined, never);
   expect(answer).toEqual({ type: 'unavailable', reason: 'busy' });

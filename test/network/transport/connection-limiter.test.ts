@@ -44,7 +44,7 @@ describe('the number of connections', () => {
     expect(await countConnections(8)).toBe(connectionLimits.perStranger);
   });
 
-  test('from a removed member is lower still, but enough to learn about the removal', async () => {
+  test('from a removed member is limited more tightly, but still lets it learn of its removal', async () => {
     const removed = { type: 'removed', by: 'Ada', atMs: 1, index: asLogIndex(1) } as const;
     app.memberships.set(mallory.self, removed);
     expect(await countConnections(3)).toBe(connectionLimits.perRemoved);

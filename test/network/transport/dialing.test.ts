@@ -70,7 +70,7 @@ test('a member is reached even if earlier addresses accept the connection and th
   expect(silent.map((each) => each.dials())).toEqual([1, 1]);
 });
 
-describe('an address race', () => {
+describe('racing dials to several addresses', () => {
   /** Each address behaves as its name says. `works` accepts the connection at once, and needs 300 ms for the handshake. */
   function raceOf(addresses: readonly string[], timeouts = shortDial) {
     vi.useFakeTimers();

@@ -27,6 +27,6 @@ test('Noise messages are decoded correctly, however the bytes are split', () => 
   );
 });
 
-test('a message without content is skipped', () => {
+test('an empty Noise message is skipped', () => {
   expect(takeMessages(new Uint8ArrayList(), Uint8Array.of(0, 0, 0, 1, 7, 0))).toEqual([Uint8Array.of(7)]);
 });

@@ -122,7 +122,7 @@ function expectAbout(count: number, limit: number): void {
   expect(count).toBeLessThan(limit * 1.2 + 2);
 }
 
-describe('hellos are answered', () => {
+describe('hellos are limited', () => {
   const admittedOf = async (crowd: Crowd): Promise<number> => {
     const handler = await handlerOf((host) => {
       const listener = { ownAddresses: () => [], onHello: () => undefined, onHelloUnsupported: () => undefined };
@@ -132,8 +132,8 @@ describe('hellos are answered', () => {
   };
 
   test.each([
-    ['30 times to a peer', onePeer, 30],
-    ['300 times to an address', oneHost, 300],
+    ['to a burst of 30 per peer', onePeer, 30],
+    ['to a burst of 300 per address', oneHost, 300],
   ])('%s', async (_claim, crowd, limit) => {
     const count = await admittedOf(crowd);
     // The per-address limit refills by 60 for every second that this test takes.
@@ -142,7 +142,7 @@ describe('hellos are answered', () => {
   });
 });
 
-describe('join requests are accepted', () => {
+describe('join requests are limited', () => {
   const admittedOf = async (crowd: Crowd, membership: 'stranger' | 'member', asks: boolean): Promise<number> => {
     const responder = new JoinResponder(
       { self, isAnnounced: false },
@@ -162,14 +162,14 @@ describe('join requests are accepted', () => {
   };
 
   test.each([
-    ['from 8 strangers at a time', { ...everywhere, stays: true }, 'stranger', false, 8],
-    ['from 6 of one address at a time', { ...oneHost, stays: true }, 'stranger', false, 6],
-    ['from 64 members at a time', { ...everywhere, stays: true }, 'member', false, 64],
-    ['10 times from a peer', onePeer, 'stranger', false, 10],
-    ['60 times from an address', oneHost, 'stranger', false, 60],
-    ['120 times from all', everywhere, 'stranger', false, 120],
-    ['with new digits 30 times from an address', oneHost, 'stranger', true, 30],
-    ['with new digits 40 times from all', everywhere, 'stranger', true, 40],
+    ['to 8 strangers at a time', { ...everywhere, stays: true }, 'stranger', false, 8],
+    ['to 6 at a time per address', { ...oneHost, stays: true }, 'stranger', false, 6],
+    ['to 64 members at a time', { ...everywhere, stays: true }, 'member', false, 64],
+    ['to a burst of 10 per peer', onePeer, 'stranger', false, 10],
+    ['to a burst of 60 per address', oneHost, 'stranger', false, 60],
+    ['to a burst of 120 in total', everywhere, 'stranger', false, 120],
+    ['to 30 new verification codes per address', oneHost, 'stranger', true, 30],
+    ['to 40 new verification codes in total', everywhere, 'stranger', true, 40],
   ] as const)('%s', async (_claim, crowd, membership, asks, limit) => {
     const count = await admittedOf(crowd, membership, asks);
     if (crowd.stays) expect(count).toBe(limit);
@@ -177,7 +177,7 @@ describe('join requests are accepted', () => {
   });
 });
 
-describe('invites are checked', () => {
+describe('attempts to use an invite are limited', () => {
   const admittedOf = async (crowd: Crowd): Promise<number> => {
     const handler = await handlerOf((host) => new InviteProtocol(host, localMember('stranger'), null, notices));
     return await admitted(
@@ -187,18 +187,18 @@ describe('invites are checked', () => {
     );
   };
 
-  test('for 120 newcomers at a time, and 40 per address', async () => {
+  test('to 120 newcomers at a time, and 40 per address', async () => {
     expect(await admittedOf({ ...everywhere, stays: true })).toBe(120);
     expect(await admittedOf({ ...oneHost, stays: true })).toBe(40);
   });
 
   test.each([
-    ['10 times for a peer', onePeer, 10],
-    ['80 times for an address', oneHost, 80],
+    ['to a burst of 10 per peer', onePeer, 10],
+    ['to a burst of 80 per address', oneHost, 80],
   ])('%s', async (_claim, crowd, limit) => expectAbout(await admittedOf(crowd), limit));
 });
 
-describe('a peer dials back', () => {
+describe('dial-back requests are limited', () => {
   /** Returns the outcome of one request, or null if it is still running. */
   const ask = (handler: Handler, peer: string, host: string, port: number) => {
     const stream = new OpenedStream();
@@ -221,12 +221,12 @@ describe('a peer dials back', () => {
     }
   }
 
-  test('4 times for a peer', () => expectLimit({ ...onePeer, host: () => loopback(0) }, 4));
-  test('12 times for an address', () => expectLimit({ ...oneHost, host: () => loopback(0) }, 12));
+  test('to a burst of 4 per peer', () => expectLimit({ ...onePeer, host: () => loopback(0) }, 4));
+  test('to a burst of 12 per address', () => expectLimit({ ...oneHost, host: () => loopback(0) }, 12));
   // On macOS, 127.0.0.1 is the only loopback address that answers.
-  test('30 times in total', { tags: 'linux' }, () => expectLimit({ ...everywhere, host: loopback }, 30));
+  test('to a burst of 30 in total', { tags: 'linux' }, () => expectLimit({ ...everywhere, host: loopback }, 30));
 
-  test('for 4 peers at a time, once each', async () => {
+  test('to 4 concurrent peers, with one request each', async () => {
     // Accepts connections and never completes a handshake.
     const sockets: Socket[] = [];
     const server = createServer((socket) => sockets.push(socket.on('error', () => undefined)));
