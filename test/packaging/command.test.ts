@@ -10,7 +10,7 @@ import { ControlClient } from '../member/support/harness.ts';
 import { userEnvironment } from './support/npm-installs.ts';
 import { ProcessWatch } from '../support/process-watch.ts';
 
-/** The paths of the installed commands, by their source. */
+/** The path of each installed CLI, keyed by where it was installed from. */
 const commands = JSON.parse(process.env['RAFTPAD_COMMANDS'] ?? '{}') as Record<string, string>;
 
 describe.each(['the git URL', 'the packed file'])('The raftpad CLI installed from %s', (source) => {
@@ -26,7 +26,7 @@ describe.each(['the git URL', 'the packed file'])('The raftpad CLI installed fro
     await rm(folder, { recursive: true, force: true });
   });
 
-  /** Each person has an empty home folder, and shares only the downloads. */
+  /** Each user has an empty home folder, and they share only the download cache. */
   const terminalOf = (person: string) => {
     const env = Object.entries(userEnvironment()).filter(([name]) => !name.startsWith('XDG_'));
     const own = { HOME: path.join(folder, person), XDG_CACHE_HOME: path.dirname(cacheDirectory()) };

@@ -15,7 +15,7 @@ interface Format {
   readonly command: readonly string[];
   /** The command that opens a link or a file. */
   readonly open: readonly string[];
-  /** Scripts. `$FILE` is the path of the package. */
+  /** Shell scripts that install and remove the package, whose path is in `$FILE`. */
   readonly install: string;
   readonly remove: string;
 }
@@ -102,7 +102,7 @@ describe.each(formats.filter(({ name }) => name in packages))('Raftpad from the 
       expect(processes()).not.toEqual([]);
       expect(processes().filter((command) => command.includes('--no-sandbox'))).toEqual([]);
       const status = await readFile(`/proc/${await rendererPid(app.page)}/status`, 'utf8');
-      // The page runs in another PID namespace, and may use only a few system calls.
+      // The renderer runs in its own PID namespace, under a seccomp filter.
       expect(/^NSpid:\s+\d+\s+\d+/m.test(status)).toBe(true);
       expect(/^Seccomp:\s+2$/m.test(status)).toBe(true);
     });
@@ -159,7 +159,10 @@ describe.each(formats.filter(({ name }) => name in packages))('Raftpad from the 
   });
 });
 
-/** The notes, a record that protects them against old copies, and files that other programs wrote. */
+/**
+ * Files that may remain after uninstalling: the notes, the state that detects a restored stale copy, and files written
+ * by other programs.
+ */
 const allowedFiles: readonly RegExp[] = [
   /^\/home\/ana\/\.config\/Raftpad\//,
   /^\/home\/ana\/\.local\/state\/raftpad\//,
@@ -169,7 +172,10 @@ const allowedFiles: readonly RegExp[] = [
   /^\/var\/(?:log|cache|lib\/(?:dpkg|apt|rpm))\//,
 ];
 
-/** The PID and the command of each process of the app. Another test file runs its apps as root at the same time. */
+/**
+ * Returns the PID and command line of each app process. Excludes root's, because another test file runs apps as root
+ * concurrently.
+ */
 function processes(): string[] {
   const rows = execFileSync('ps', ['-N', '-u', 'root', '-ww', '-o', 'pid=,args='], { encoding: 'utf8' }).split('\n');
   return rows.map((row) => row.trim()).filter((row) => row.includes('raftpad'));

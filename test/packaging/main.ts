@@ -1,10 +1,12 @@
 /**
- * `npm run test:release [-- ARGUMENTS FOR VITEST]`: installs the packages of this checkout on a fresh Debian 12, installs
- * the command with npm, and runs the member on the Windows API. Prints at the end which parts this machine cannot test.
+ * `npm run test:release [-- ARGUMENTS FOR VITEST]`: installs this checkout's packages on a fresh Debian 12, installs
+ * the CLI with npm, and runs the member under Wine. Finally, lists the parts that this machine could not test.
  *
- * The tests read these variables: RAFTPAD_PACKAGES contains the paths of the packages, RAFTPAD_DEBIAN is the folder of the
- * Debian, RAFTPAD_COMMANDS contains the paths of the command, and RAFTPAD_WINDOWS_NODE is the program that runs the member
- * on the Windows API.
+ * The tests read these environment variables:
+ * - RAFTPAD_PACKAGES: the paths of the packages
+ * - RAFTPAD_DEBIAN: the Debian root file system
+ * - RAFTPAD_COMMANDS: the paths of the installed CLIs
+ * - RAFTPAD_WINDOWS_NODE: the folder with Node.js for Windows and its Wine prefix
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -42,7 +44,7 @@ await runScript(async () => {
 async function testRelease(runtime: ElectronRuntime, npmFolder: string): Promise<number> {
   await buildIfNeeded();
   const packed = await installPacked(npmFolder);
-  // The two systems mostly wait for downloads, so the packages are built meanwhile.
+  // Setting up Debian and Wine is mostly waiting for downloads, so build the packages in parallel.
   const [{ packages, notRun }, fromGit, debian, windows] = await Promise.all([
     buildPackages(runtime),
     installFromGit(npmFolder),

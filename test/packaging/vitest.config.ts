@@ -5,7 +5,7 @@ import { sharedOptions } from '../support/shared-options.ts';
 export default defineConfig({
   test: {
     ...sharedOptions,
-    // The apps run in other file systems, which do not contain the folder of the cache.
+    // The apps run in containers, where Node's compile cache folder does not exist.
     env: {},
     include: ['test/packaging/**/*.test.ts'],
     testTimeout: 240_000,

@@ -1,4 +1,4 @@
-/** Runs members on the Windows API, which Wine provides. */
+/** Runs members on Node.js for Windows, under Wine. */
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, writeSync } from 'node:fs';
@@ -16,7 +16,7 @@ import { wineEnvironment } from './support/windows-node.ts';
 const folder = process.env['RAFTPAD_WINDOWS_NODE'] ?? '';
 const startScript = path.join(import.meta.dirname, 'support', 'windows-start.cjs');
 
-/** A command that runs a script of Node.js on the Windows API. */
+/** Returns a command prefix that runs a Node.js script under Wine. */
 function onWindows(environment: Readonly<Record<string, string | undefined>> = {}): string[] {
   const { WINEPREFIX, WINEDEBUG, NODE_SKIP_PLATFORM_CHECK } = wineEnvironment(folder);
   const variables = { WINEPREFIX, WINEDEBUG, NODE_SKIP_PLATFORM_CHECK, DISPLAY: '', ...environment };
@@ -67,7 +67,7 @@ describe('a member on Windows', () => {
 
     await step('starts if another process has the PID in the lock file', async () => {
       await windows.end('SIGKILL');
-      // This process runs during the start of the member.
+      // Keep an unrelated process running while the member starts.
       const other = await openInOtherProcess(startScript, 'r');
       try {
         const lock = JSON.parse(await readFile(path.join(data, 'lock'), 'utf8')) as Record<string, unknown>;
@@ -230,7 +230,10 @@ function fill(file: string): void {
   closeSync(descriptor);
 }
 
-/** Opens a file in another Windows process: for reading, or so that no other program can open or replace the file. */
+/**
+ * Opens a file in another Windows process, either for reading or exclusively, so that no other program can open or
+ * replace it.
+ */
 async function openInOtherProcess(
   file: string,
   how: 'r' | 'exclusively',
@@ -248,7 +251,7 @@ async function openInOtherProcess(
   return {
     pid: Number(line),
     close,
-    // Long enough for several attempts of the other process.
+    // Hold the file long enough for the member to retry several times.
     closeSoon: () => new Promise((resolve) => setTimeout(() => void close().then(resolve), 500)),
   };
 }

@@ -1,4 +1,4 @@
-/** Creates a fresh Debian 12 in a folder. Needs root and the package registry of Debian, but only once. */
+/** Bootstraps a Debian 12 root file system. The first run needs root and access to Debian's package archive. */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { chmod, copyFile, mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
@@ -6,12 +6,12 @@ import path from 'node:path';
 import { debianDependencies } from '../../../build/installers/linux-packages.ts';
 import { cacheDirectory, run, ScriptError } from '../../../build/project.ts';
 
-/** A desktop has these programs. The tests of the `.rpm` need `rpm`. */
+/** Programs found on a typical desktop, plus `rpm` for testing the `.rpm`. */
 const desktopPackages = ['desktop-file-utils', 'libglib2.0-bin', 'ufw', 'rpm'];
 
 /**
- * Returns the folder of a Debian 12 with the dependencies of the `.deb`, and with the ordinary account `ana`. The package itself
- * is not installed.
+ * Returns the path of a Debian 12 image with the `.deb`'s dependencies and an unprivileged user, `ana`. The package
+ * itself is not installed.
  */
 export async function debianImage(): Promise<string> {
   const depends = debianDependencies();
@@ -27,7 +27,7 @@ export async function debianImage(): Promise<string> {
     await chmod(temporary, 0o755);
     await execute('debootstrap', ['--variant=minbase', 'bookworm', temporary]);
     await copyFile('/etc/resolv.conf', path.join(temporary, 'etc/resolv.conf'));
-    // An incomplete image is never used, so dpkg need not wait for the disk after each file.
+    // An incomplete image is never used, so dpkg can skip syncing each file.
     await writeFile(path.join(temporary, 'etc/dpkg/dpkg.cfg.d/no-sync'), 'force-unsafe-io\n');
     await inside(temporary, 'apt-get update -q');
     await inside(temporary, `apt-get satisfy -q -y --no-install-recommends '${depends}' ${desktopPackages.join(' ')}`);
@@ -39,7 +39,7 @@ export async function debianImage(): Promise<string> {
   }
 }
 
-/** Runs a command in the image. The file systems that it mounts, and all its processes, end with the command. */
+/** Runs a command inside the image. Its mounts and child processes are cleaned up when it exits. */
 function inside(image: string, command: string): Promise<void> {
   const script = 'mount -t proc proc "$0/proc" && mount --rbind /dev "$0/dev" && exec chroot "$0" sh -ec "$1"';
   const env = { ...process.env, PATH: '/usr/sbin:/usr/bin:/sbin:/bin', DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' };

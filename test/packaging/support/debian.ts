@@ -9,8 +9,8 @@ import { launchPackaged, type RunningApp } from '../../desktop/support/launch.ts
 export type Account = 'root' | 'ana';
 
 /**
- * A fresh Debian 12 without a kernel of its own. All changes go to a separate folder. The file systems vanish with the
- * namespaces of the test run, see `runIsolated`.
+ * A fresh Debian 12 container. All changes go to an overlay folder, and the mounts disappear with the test run's
+ * namespaces (see `runIsolated`).
  */
 export class Debian {
   readonly root: string;
@@ -46,10 +46,11 @@ export class Debian {
     return debian;
   }
 
-  /** A command that runs another one as a process of this Debian. The process keeps its PID. */
+  /** Wraps `command` to run inside this container. The process keeps its PID. */
   command(account: Account, ...command: readonly string[]): string[] {
     const home = account === 'root' ? '/root' : `/home/${account}`;
-    // `pivot_root` instead of `chroot`, in which the system allows no user namespaces for Chromium's sandbox.
+    // Use `pivot_root`, because the kernel forbids user namespaces inside a `chroot`, and Chromium's sandbox needs
+    // them.
     const enter = 'cd "$0" && pivot_root . mnt && cd / && umount -l /mnt && exec "$@"';
     return [
       ...['unshare', '--mount', 'sh', '-ec', enter, this.root],
@@ -76,7 +77,7 @@ export class Debian {
     return names
       .filter((name) => {
         const file = lstatSync(path.join(this.#changes, name));
-        // A character device marks a deleted file.
+        // Overlayfs represents a deleted file as a character device.
         if (file.isDirectory() || file.isCharacterDevice()) return false;
         if (!existsSync(path.join(this.#image, name))) return true;
         return file.isFile() && readFileSync(path.join(this.#changes, name), 'latin1').toLowerCase().includes(word);

@@ -2,7 +2,7 @@
 const fs = require('node:fs');
 
 const [, , file, how] = process.argv;
-/** `UV_FS_O_EXLOCK` of libuv on Windows. */
+/** The value of libuv's `UV_FS_O_EXLOCK` on Windows. */
 const exclusive = 0x1000_0000;
 fs.openSync(file, how === 'r' ? 'r' : fs.constants.O_RDWR | exclusive);
 console.log(process.pid);

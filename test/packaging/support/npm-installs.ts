@@ -1,10 +1,10 @@
-/** Installs the command `raftpad` with npm, in both documented ways. Needs the package registry. */
+/** Installs the `raftpad` CLI with npm, in both documented ways. Needs the package registry. */
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { appVersion, projectDirectory, run, ScriptError } from '../../../build/project.ts';
 
-/** The environment of a user's terminal: without the Node of this project, and without the variables of `npm run`. */
+/** Returns the environment of a user's terminal, without this project's Node or the variables set by `npm run`. */
 export function userEnvironment(): NodeJS.ProcessEnv {
   const folders = (process.env['PATH'] ?? '').split(path.delimiter).filter((each) => !each.includes('node_modules'));
   const ofNpmRun = /^(npm_(package_.*|lifecycle_.*|command|config_(local_prefix|global_prefix|prefix))|INIT_CWD|NODE)$/;
@@ -12,13 +12,13 @@ export function userEnvironment(): NodeJS.ProcessEnv {
   return { ...Object.fromEntries(kept), PATH: folders.join(path.delimiter) };
 }
 
-/** Packs this checkout into `folder`, installs the file there, and returns the path of the command. */
+/** Packs this checkout, installs the tarball into `folder`, and returns the CLI's path. */
 export async function installPacked(folder: string): Promise<string> {
   await npm(['pack', '--pack-destination', folder], projectDirectory);
   return await install(path.join(folder, `raftpad-${appVersion}.tgz`), path.join(folder, 'packed'));
 }
 
-/** Installs the last commit of this checkout into `folder`, and returns the path of the command. */
+/** Installs this checkout's latest commit into `folder`, and returns the CLI's path. */
 export function installFromGit(folder: string): Promise<string> {
   return install(`git+${pathToFileURL(projectDirectory).href}`, path.join(folder, 'git'));
 }

@@ -1,6 +1,6 @@
 /**
- * Starts a program on the Windows API of Wine: `node.exe windows-start.cjs NODE PROGRAM …`. NODE is ignored. Replaces the
- * parts of Windows that Wine lacks. The TCP port in RAFTPAD_CONTROL_PORT leads to the control socket of a member.
+ * Starts a program under Wine: `node.exe windows-start.cjs NODE PROGRAM …`. NODE is ignored. Shims the parts of Windows
+ * that Wine lacks, and forwards the TCP port in RAFTPAD_CONTROL_PORT to the member's control socket.
  */
 const fs = require('node:fs');
 const net = require('node:net');
@@ -30,7 +30,7 @@ console.log = (...all) => {
       socket.on('close', () => (client.destroy(), member.destroy()));
     }
   });
-  // The test connects after this line.
+  // The test connects as soon as this line is printed.
   server.listen(Number(port), '127.0.0.1', () => fs.writeSync(1, line));
 };
 
