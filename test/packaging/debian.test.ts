@@ -64,7 +64,7 @@ const formats: readonly Format[] = [
 /** The package paths by format, for the current version and an older one. */
 const packages = JSON.parse(process.env['RAFTPAD_PACKAGES'] ?? '{}') as Record<string, { new: string; old: string }>;
 
-describe.each(formats.filter(({ name }) => name in packages))('Raftpad from the $name', (format) => {
+describe.each(formats.filter(({ name }) => name in packages))('Raftpad installed from the $name', (format) => {
   const laptops = new Laptops();
   let debian: Debian;
   let app: InstalledApp;
@@ -89,8 +89,8 @@ describe.each(formats.filter(({ name }) => name in packages))('Raftpad from the 
 
   const open = (target: string): Promise<string> => debian.run('ana', `${format.open.join(' ')} '${target}'`);
 
-  it('works from its installation to its removal', story, async () => {
-    await step('is installed, and allowed in the firewall if root installs it', async () => {
+  it('works from installation through to uninstallation', story, async () => {
+    await step('installs, and adds a firewall rule if installed as root', async () => {
       await install('old');
       const rules = await debian.run('root', 'ufw show added');
       expect(rules.includes('ufw allow Raftpad')).toBe(format.account === 'root');

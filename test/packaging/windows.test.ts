@@ -50,7 +50,7 @@ describe('a member on Windows', () => {
   });
   afterAll(() => laptops.close());
 
-  it('keeps its notes through crashes, and works with Linux', story, async () => {
+  it('keeps its notes through crashes, and interoperates with members on Linux', story, async () => {
     await step('creates a cluster and writes', async () => {
       await start();
       expect(windows.status.self.addresses).not.toEqual([]);
@@ -65,7 +65,7 @@ describe('a member on Windows', () => {
       expect(await notesOf(windows)).toEqual([['Camp', 'two tents']]);
     });
 
-    await step('starts if another process has the PID in the lock file', async () => {
+    await step('starts even if the PID in its lock file has been reused', async () => {
       await windows.end('SIGKILL');
       // Keep an unrelated process running while the member starts.
       const other = await openInOtherProcess(startScript, 'r');
@@ -156,7 +156,7 @@ it('the CLI manages group membership on Windows', story, async ({ onTestFinished
   let shelf = await start(47_810);
   let backup = '';
 
-  await step('join', async () => {
+  await step('joins a group with an invite', async () => {
     await writeNote(ana, 'Early', 'before the loss');
     const { link } = await ana.call('createInvite', patiently);
     expect(await raftpad('join', link)).toContain('Shelf is in the group “Field team”');
@@ -164,7 +164,7 @@ it('the CLI manages group membership on Windows', story, async ({ onTestFinished
     await shelf.call('notes.list', { linearizable: true, ...patiently });
     backup = (await raftpad('backup', files)).trim();
   });
-  await step('rejoin', async () => {
+  await step('rejoins after another laptop recovers the group', async () => {
     await shelf.end('SIGKILL');
     await expect.poll(() => ana.output).toContain('The group has no majority');
     await Shell.of(ana).output('recover', '--yes');
@@ -175,20 +175,20 @@ it('the CLI manages group membership on Windows', story, async ({ onTestFinished
     await everyoneVotes([ana, shelf]);
     expect(await readText(shelf, await writeNote(ana, 'Together', 'again'))).toBe('again');
   });
-  await step('recover', async () => {
+  await step('recovers the group after losing the majority', async () => {
     await ana.end('SIGKILL');
     await expect.poll(() => shelf.output).toContain('The group has no majority');
     await raftpad('recover', '--yes');
     expect(await notesOf(shelf)).toContainEqual(['Later', 'after the loss']);
   });
-  await step('invite and remove', async () => {
+  await step('invites a laptop, and removes it', async () => {
     const chen = await laptops.start({ name: 'Chen' });
     await chen.call('joinByInvite', { link: (await raftpad('invite')).trim() });
     await everyoneVotes([shelf, chen]);
     await raftpad('remove', 'Chen', '--yes');
     await chen.until('it is removed', ({ phase }) => phase.type === 'removed');
   });
-  await step('restore', async () => {
+  await step('restores a backup as a new group', async () => {
     expect(await raftpad('restore', backup, '--name', 'Camp', '--yes')).toContain('is in the group “Camp”');
     expect(await notesOf(shelf)).toEqual([['Early', 'before the loss']]);
   });
