@@ -104,7 +104,7 @@ describe('A follower', () => {
       appendRequest({ term: 1, previous: [2, 1], round: 1 }),
       appendRequest({ term: 1, previous: [2, 1], round: 2 }),
       appendRequest({ term: 1, previous: [1, 1], entries: [entry(2, 1)], round: 2 }),
-      appendRequest({ term: 1, previous: [2, 1], round: 1 }), // overtaken
+      appendRequest({ term: 1, previous: [2, 1], round: 1 }), // delivered out of order
     ];
     for (const request of requests) member.receive(B, request);
     expect(member.sentOf('append-accepted')).toMatchObject([{ round: 1 }, { round: 2 }, { round: 2, matchIndex: 2 }]);
@@ -114,7 +114,7 @@ describe('A follower', () => {
     const member = new TestMember({ slowDisk: true, term: 1 });
     member.receive(B, appendRequest({ term: 1, previous: [1, 1], entries: [entry(2, 1)], round: 3 }));
     member.clear();
-    // The answer with round 3 waits for the disk, but the leader must not wait for an answer.
+    // The acknowledgement for round 3 is waiting for the disk, but heartbeat replies must not be held up by it.
     member.receive(B, appendRequest({ term: 1, previous: [2, 1], round: 3 }));
     member.receive(B, appendRequest({ term: 1, previous: [2, 1], leaderCommit: 2, round: 3 }));
     expect(member.sentOf('append-accepted')).toMatchObject([{ round: 3, matchIndex: 1 }]);

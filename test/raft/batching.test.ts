@@ -8,7 +8,7 @@ const votersOf = (count: number) => [A, B, ...Array.from({ length: count - 2 }, 
 const batches = (leader: TestMember): number[] =>
   leader.sent(B).flatMap((message) => (message.type === 'append-request' ? [message.entries.length] : []));
 
-/** Returns a leader whose first pause is over, well before its next heartbeat. */
+/** Returns a leader whose first batching delay has elapsed, well before its next heartbeat. */
 function quietLeader(members: number): TestMember {
   const leader = TestMember.settledLeader({ voters: votersOf(members) });
   leader.pass(60);

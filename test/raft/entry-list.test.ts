@@ -5,7 +5,10 @@ import { asLogIndex, asMemberId, asSequence, asTerm, type LogEntry } from '../..
 
 const receivedBytes = 20_000;
 
-/** A payload is a part of a large buffer, as after a read from the network. A few are empty or large. */
+/**
+ * Creates an entry whose payload is a view into a large buffer, as after a network read. A few payloads are empty or
+ * large.
+ */
 function entryAt(index: number): LogEntry {
   const position = { index: asLogIndex(index), term: asTerm(1 + Math.floor(index / 50)) };
   if (index % 50 === 0) return { kind: 'no-op', ...position };

@@ -123,7 +123,7 @@ describe('While a leader is live', () => {
 });
 
 describe('After the leader is lost', () => {
-  /** The member has lost its leader, and campaigns after 30 ms. */
+  /** Returns a member that has lost its leader, and will campaign after 30 ms. */
   function orphan(self: MemberId): TestMember {
     const member = new TestMember({ self, voters: [A, B, C, D], random: () => 0.5 });
     member.receive(D, heartbeat);

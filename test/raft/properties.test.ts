@@ -180,7 +180,7 @@ describe('The log', () => {
   });
 });
 
-/** The simplest log: an array that is never compacted. */
+/** A reference model of the log: a plain array that is never compacted. */
 class NaiveLog {
   entries: LogEntry[] = [];
   base = 0;

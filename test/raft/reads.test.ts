@@ -160,7 +160,7 @@ describe('A read', () => {
     leader.clear();
     leader.read(1);
     const round = leader.lastRoundTo(B);
-    leader.accept(D, 0, round); // not caught up, or it would have got its vote
+    leader.accept(D, 0, round); // keep D behind, so that it is not promoted
     leader.accept(B, 2, round);
     leader.accept(B, 2, round);
     expect(leader.settled).toEqual([]);

@@ -20,7 +20,7 @@ function leaderWithSpare(): TestMember {
 }
 
 describe('A commit notice', () => {
-  /** Commits the next command with B, and returns the commit indexes that B hears of at once. */
+  /** Commits the next command with B's acknowledgement, and returns the commit indexes that are sent to B immediately. */
   function commitNext(leader: TestMember): number[] {
     leader.propose(2);
     leader.clear();

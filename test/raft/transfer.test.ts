@@ -162,7 +162,7 @@ describe('A member that is told to campaign', () => {
 
   it.each(['before', 'after'])('is elected by voters that hear of the transfer %s the vote request', (order) => {
     const voter = new TestMember({ self: C });
-    // The limit for interruptions does not apply to a successor.
+    // The limit on how often a member may disrupt a leader does not apply to a named successor.
     for (let term = 1; term < 9; term += 1) {
       const news = { type: 'timeout-now', term: asTerm(term), successor: A } as const;
       voter.receive(B, appendRequest({ term, previous: [1, 1] }));

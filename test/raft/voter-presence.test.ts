@@ -36,7 +36,7 @@ describe('A resting voter', () => {
   it('is demoted once the other voters have shown that they are present, and stays a learner while it rests', () => {
     const leader = settledLeader();
     answer(leader, C, true);
-    expect(votersOf(leader)).toEqual([A, B, C]); // B is asked first
+    expect(votersOf(leader)).toEqual([A, B, C]); // the leader first checks that B is online
     answer(leader, B);
     expect(leader.status.configuration).toMatchObject({ voters: [A, B], learners: [C], demoted: [] });
     answer(leader, B);

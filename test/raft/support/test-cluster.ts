@@ -51,7 +51,7 @@ export class TestCluster {
     return [...this.members.keys()].filter((id) => this.of(id).status.role === 'leader');
   }
 
-  /** Takes all messages that wait to be sent. */
+  /** Removes and returns every member's outgoing messages. */
   takeMessages(): Envelope[] {
     return [...this.members].flatMap(([from, member]) => {
       const envelopes = member.sends().map(({ to, message }) => ({ from, to, message }));
@@ -105,7 +105,7 @@ export class TestCluster {
     for (let turn = 0; turn < 100 && member.sentOf('pre-vote-request').length === 0; turn += 1) member.pass(20);
   }
 
-  /** These members have not heard from a leader for so long that they would vote, but they do not campaign yet. */
+  /** Advances these members' clocks until they would grant a vote, without letting them campaign. */
   forgetLeader(...ids: readonly MemberId[]): void {
     for (const id of ids) this.of(id).pass(electionTimeoutMs);
     this.takeMessages();

@@ -47,13 +47,13 @@ export interface MemberOptions {
   readonly votedFor?: MemberId | null;
   readonly commitIndex?: number;
   readonly random?: () => number;
-  /** Writes become durable with `persistAll`. Default: immediately. */
+  /** If set, writes only become durable on `persistAll`. By default, they are durable immediately. */
   readonly slowDisk?: boolean;
   readonly trailingEntries?: number;
   readonly trailingBytes?: number;
-  /** Default: silent voters keep their votes. */
+  /** How long a voter may be silent before it is demoted. By default, it never is. */
   readonly awayMs?: number;
-  /** Default: the leader never slows its heartbeats. */
+  /** How long the cluster must be idle before the leader slows its heartbeats. By default, it never does. */
   readonly idleAfterMs?: number;
   readonly joinedAt?: JoinPosition;
   readonly commitNoticeMs?: number;
@@ -175,7 +175,7 @@ export class TestMember {
     if (this.lastPersistId > 0) this.step({ type: 'persisted', persistId: asPersistId(this.lastPersistId) });
   }
 
-  /** The election timeout passes, and the others grant the pre-vote. */
+  /** Expires the election timeout, and has the other voters grant the pre-vote. */
   campaign(): void {
     if (this.wakeAt === null) this.step({ type: 'tick' });
     if (this.status.role === 'follower') this.pass((this.wakeAt ?? this.now) - this.now);
@@ -279,7 +279,7 @@ export function changesOf(
   return members.map((member) => ({ type, member }));
 }
 
-/** Creates a log with these terms: a configuration, then commands of a member outside of that configuration. */
+/** Creates a log with these terms: a configuration entry, followed by commands from a member outside that configuration. */
 export function logOf(terms: readonly number[], configuration: Configuration): LogEntry[] {
   return terms.map((term, position) =>
     position === 0
@@ -329,7 +329,7 @@ export function appendRequest(fields: {
   };
 }
 
-/** The response of a member in a newer term. */
+/** Builds the rejection that a member in a newer term would send. */
 export function appendRejected(term: number): MessageOf<'append-rejected'> {
   const [zero, none] = [asLogIndex(0), asTerm(0)];
   return {
@@ -364,12 +364,12 @@ export function voteResponse(term: number, granted: boolean): MessageOf<'vote-re
   return { type: 'vote-response', term: asTerm(term), granted };
 }
 
-/** The response of a member in the term before `askedTerm`. */
+/** Builds a pre-vote response from a member that is in the term before `askedTerm`. */
 export function preVoteResponse(askedTerm: number, granted: boolean): MessageOf<'pre-vote-response'> {
   return { type: 'pre-vote-response', term: asTerm(askedTerm - 1), granted, askedTerm: asTerm(askedTerm) };
 }
 
-/** A snapshot that contains one command of A. */
+/** Builds the metadata for a snapshot that includes one command from A. */
 export function snapshotAt(index: number, term: number, configuration = configurationOf([A, B, C])): SnapshotMetadata {
   return {
     index: asLogIndex(index),
@@ -388,6 +388,6 @@ export const snapshotOffer = (term: number, snapshot: SnapshotMetadata, session 
   round: session,
 });
 
-/** The snapshot arrived. By default, B offered it in term 3. */
+/** Builds the input that reports a completed snapshot transfer. By default, B offered it in term 3. */
 export const snapshotReceived = (snapshot: SnapshotMetadata, from = B, term = 3, session = 5) =>
   ({ type: 'snapshot-received', from, term: asTerm(term), session, snapshot }) as const;
