@@ -35,7 +35,7 @@ function configurationEntry(fields: Partial<ConfigurationEntry>): ConfigurationE
 }
 
 describe('A follower', () => {
-  it('does not truncate its log for a repeated or late append that ends earlier', () => {
+  it('does not truncate its log when a duplicate or delayed append covers only a prefix of it', () => {
     const member = new TestMember({ log: [1, 1, 1, 1] });
     member.receive(B, appendRequest({ term: 1, previous: [1, 1], entries: [entry(2, 1)] }));
     member.receive(B, appendRequest({ term: 1, previous: [1, 1] }));
@@ -43,7 +43,7 @@ describe('A follower', () => {
     expect(member.persists).toEqual([]);
   });
 
-  it('commits no entries after its last match', () => {
+  it("does not commit beyond the last entry known to match the leader's log", () => {
     const member = new TestMember({ log: [1, 1, 1] });
     member.receive(B, appendRequest({ term: 2, previous: [1, 1], leaderCommit: 3 }));
     expect(member.status.commitIndex).toBe(1);
@@ -88,7 +88,7 @@ describe('A follower', () => {
     ]);
   });
 
-  it('does not answer a commit notice for acknowledged entries, but commits them', () => {
+  it('advances its commit index without replying if it has already acknowledged the entries', () => {
     const member = new TestMember();
     member.receive(B, appendRequest({ term: 1, previous: [1, 1], entries: [entry(2, 1)] }));
     expect(member.sentOf('append-accepted')).toMatchObject([{ matchIndex: 2, round: 1 }]);
@@ -98,7 +98,7 @@ describe('A follower', () => {
     expect(member.status.commitIndex).toBe(2);
   });
 
-  it('answers every new round and every append with entries, even if nothing has changed', () => {
+  it('replies to every new heartbeat round and every append with entries, even if nothing has changed', () => {
     const member = new TestMember({ log: [1, 1] });
     const requests = [
       appendRequest({ term: 1, previous: [2, 1], round: 1 }),
@@ -110,7 +110,7 @@ describe('A follower', () => {
     expect(member.sentOf('append-accepted')).toMatchObject([{ round: 1 }, { round: 2 }, { round: 2, matchIndex: 2 }]);
   });
 
-  it('answers a heartbeat immediately for its durable entries, and does not repeat the later acknowledgement', () => {
+  it('replies to a heartbeat immediately with its durable index, and acknowledges the remaining entries only once', () => {
     const member = new TestMember({ slowDisk: true, term: 1 });
     member.receive(B, appendRequest({ term: 1, previous: [1, 1], entries: [entry(2, 1)], round: 3 }));
     member.clear();
@@ -130,39 +130,39 @@ describe('A follower', () => {
     expect(member.sends().map(({ to }) => to)).toEqual([B, C]);
   });
 
-  it('answers a request from an older term with round 0, because the sender may lead this term by now', () => {
+  it('rejects a request from an older term with round 0, because the sender may have since become leader of the current term', () => {
     const member = new TestMember({ term: 5 });
     member.receive(B, appendRequest({ term: 3, previous: [1, 1], round: 7 }));
     expect(member.sent(B)).toMatchObject([{ type: 'append-rejected', term: 5, round: 0 }]);
   });
 });
 
-describe('A message that no correct member sends is ignored with a reason, and never throws', () => {
+describe('An invalid message is ignored and reported, without throwing', () => {
   const base = { term: asTerm(2) };
   const bad: [string, MessageBody][] = [
     ['a negative term', { ...voteRequest(-1, 0, 0) }],
-    ['an unsafe term', { ...voteRequest(2 ** 53, 1, 1) }],
+    ['a term that is not a safe integer', { ...voteRequest(2 ** 53, 1, 1) }],
     ['a fractional index', appendRequest({ term: 2, previous: [0.5, 1] })],
     ['entries with a gap', appendRequest({ term: 2, previous: [1, 1], entries: [entry(3, 1)] })],
-    ['entries that go back in term', appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 2), entry(3, 1)] })],
-    ['an entry of a future term', appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 3)] })],
+    ['entries with decreasing terms', appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 2), entry(3, 1)] })],
+    ['an entry from a future term', appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 3)] })],
     ['a conflict with a committed entry', appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 2)] })],
-    ['a committed position with another term', appendRequest({ term: 2, previous: [2, 2] })],
-    ['a position in term 0', appendRequest({ term: 2, previous: [1, 0] })],
+    ['a committed index with a different term', appendRequest({ term: 2, previous: [2, 2] })],
+    ['a previous entry in term 0', appendRequest({ term: 2, previous: [1, 0] })],
     ['an invalid round', appendRequest({ term: 2, previous: [1, 1], round: NaN })],
     ['a command that is too large', { ...base, type: 'propose', commands: [command(1, 512 * 1024 + 1)] }],
     ['commands out of order', { ...base, type: 'propose', commands: [command(2), command(1)] }],
     [
-      'a command without a number',
+      'a command without a sequence number',
       { ...base, type: 'propose', commands: [{ sequence: asSequence(2 ** 32), payload: new Uint8Array() }] },
     ],
-    ['an invalid answer', { ...base, type: 'append-accepted', matchIndex: asLogIndex(-3), round: 1 }],
+    ['a negative match index', { ...base, type: 'append-accepted', matchIndex: asLogIndex(-3), round: 1 }],
     [
-      'an acknowledgement of what was never sent',
+      'an acknowledgement of entries that were never sent',
       { ...base, type: 'append-accepted', matchIndex: asLogIndex(99), round: 1 },
     ],
-    ['an answer to a future round', { ...base, type: 'append-accepted', matchIndex: asLogIndex(1), round: 99 }],
-    ['a second leader of the term', appendRequest({ term: 2, previous: [1, 1] })],
+    ['a response to a future round', { ...base, type: 'append-accepted', matchIndex: asLogIndex(1), round: 99 }],
+    ['an append from another leader in the same term', appendRequest({ term: 2, previous: [1, 1] })],
   ];
   it.each(bad.slice(0, 13))('%s', (_, message) => {
     const member = new TestMember({ log: [1, 1], commitIndex: 2 });
@@ -172,14 +172,14 @@ describe('A message that no correct member sends is ignored with a reason, and n
     expect(member.sent()).toEqual([]);
     expect(member.logTerms).toEqual([1, 1]);
   });
-  it.each(bad.slice(13))('%s, to a leader', (_, message) => {
+  it.each(bad.slice(13))('%s, sent to a leader', (_, message) => {
     const leader = TestMember.leader();
     leader.clear();
     leader.receive(B, message);
     expect(leader.rejections.length).toBe(1);
     expect(leader.status).toMatchObject({ role: 'leader', commitIndex: 0 });
   });
-  it('a second leader in one term, to a follower of the first', () => {
+  it('an append from a second leader in the same term', () => {
     const member = new TestMember();
     member.receive(B, appendRequest({ term: 2, previous: [1, 1] }));
     member.clear();
@@ -190,7 +190,7 @@ describe('A message that no correct member sends is ignored with a reason, and n
   });
   it.each([
     ['an entry that is too large', [{ ...entry(2, 1), payload: new Uint8Array(512 * 1024 + 1) } as LogEntry]],
-    ['an entry without a sequence', [{ ...entry(2, 1), sequence: asSequence(2 ** 32) } as LogEntry]],
+    ['an entry without a sequence number', [{ ...entry(2, 1), sequence: asSequence(2 ** 32) } as LogEntry]],
     ['a configuration without changes', [configurationEntry({ changes: [] })]],
     ['a demoted voter', [configurationEntry({ configuration: { ...configurationOf([A, B]), demoted: [B] } })]],
     ['too many members', [configurationEntry({ configuration: configurationOf(many(600)) })]],

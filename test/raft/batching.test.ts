@@ -17,13 +17,13 @@ function quietLeader(members: number): TestMember {
 }
 
 describe('A leader', () => {
-  it('of nine members sends each command at once', () => {
+  it('in a nine-member cluster sends each command immediately', () => {
     const leader = quietLeader(9);
     for (const sequence of [1, 2, 3]) leader.propose(sequence);
     expect(batches(leader)).toEqual([1, 1, 1]);
   });
 
-  it('of a larger cluster sends the first command at once, and batches the next ones after a pause', () => {
+  it('in a larger cluster sends the first command immediately, and batches the following ones after a delay', () => {
     const leader = quietLeader(15);
     for (const sequence of [1, 2, 3]) leader.propose(sequence);
     leader.pass(26);
@@ -44,21 +44,21 @@ describe('A leader', () => {
     expect(commitsOf()).toEqual([3, 3, 3]);
   });
 
-  it('sends to a new member during a pause', () => {
+  it('replicates to a new member without waiting for the batching delay', () => {
     const leader = quietLeader(15);
     leader.propose(1);
     leader.requestChange([{ type: 'add-learner', member: E }]);
     expect(leader.sent(E)).toHaveLength(1);
   });
 
-  it('confirms a read during a pause', () => {
+  it('confirms a read without waiting for the batching delay', () => {
     const leader = quietLeader(15);
     leader.propose(1);
     leader.read(1);
     expect(batches(leader)).toEqual([1, 0]);
   });
 
-  it('of many members reports the commit of its own removal before it steps down', () => {
+  it('in a large cluster announces that its own removal has committed before stepping down', () => {
     const cluster = TestCluster.ledBy(A, votersOf(15));
     cluster.of(A).requestChange([{ type: 'remove', member: A }]);
     expect(cluster.passUntil(() => cluster.of(A).status.role !== 'leader', 300, 1)).toBe(true);

@@ -30,8 +30,8 @@ describe('A follower with a full disk', () => {
   });
 });
 
-describe('A leader without disk space on a quorum', () => {
-  it('holds all commands, reports the reason, and accepts each command once when it has disk space', () => {
+describe('A leader whose quorum is out of disk space', () => {
+  it('holds back commands, reports why, and accepts each exactly once when space is freed', () => {
     const cluster = TestCluster.ledBy(A, abc);
     cluster.of(A).step({ type: 'disk-space', entries: true, commands: false });
     for (const id of [A, B]) cluster.of(id).propose(1);

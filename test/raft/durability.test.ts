@@ -17,14 +17,14 @@ import {
 } from './support/test-member.ts';
 
 describe('Durability', () => {
-  it('a vote is sent after the term and the vote are durable, which are written together', () => {
+  it('a vote is sent only after it has been persisted in the same write as its term', () => {
     const member = new TestMember({ slowDisk: true });
     member.receive(B, voteRequest(4, 1, 1));
     expect(member.persists).toMatchObject([{ persistId: 1, hardState: { term: 4, votedFor: B }, mustSync: true }]);
     expect(member.sends(B)).toMatchObject([{ message: { granted: true }, after: 1 }]);
   });
 
-  it('a repeated vote waits for the same write', () => {
+  it('the response to a duplicate vote request waits for the original write', () => {
     const member = new TestMember({ slowDisk: true });
     member.receive(B, voteRequest(4, 1, 1));
     member.receive(B, voteRequest(4, 1, 1));
@@ -43,7 +43,7 @@ describe('Durability', () => {
     expect(member.sends(B)).toMatchObject([{ after: null, message: { matchIndex: 2 } }]);
   });
 
-  it('the commit index becomes durable on request, and only once', () => {
+  it('the commit index is synced on request, and not again if it is unchanged', () => {
     const member = new TestMember({ slowDisk: true });
     member.receive(B, appendRequest({ term: 1, previous: [1, 1], entries: [entry(2, 1)], leaderCommit: 2 }));
     member.persistAll();
@@ -63,7 +63,7 @@ describe('Durability', () => {
     expect(member.sends(B)).toMatchObject([{ after: null, message: { type: 'append-accepted', matchIndex: 1 } }]);
   });
 
-  it('a leader counts itself only after its own write', () => {
+  it('a leader counts itself towards the quorum only once its own write is durable', () => {
     const leader = TestMember.leader({ slowDisk: true });
     leader.accept(B, 2);
     leader.propose(1);
@@ -73,7 +73,7 @@ describe('Durability', () => {
     expect(leader.status.commitIndex).toBe(3);
   });
 
-  it('a late write does not mark the entries that replaced its own as durable (ABA)', () => {
+  it('a write that completes after its entries were overwritten does not mark their replacements as durable (ABA)', () => {
     const log = new Log(logOf([1], configurationOf([A])));
     log.append([entry(2, 1), entry(3, 1)]);
     log.takeUnwritten(asPersistId(1));
@@ -86,7 +86,7 @@ describe('Durability', () => {
     expect(log.durableIndex).toBe(3);
   });
 
-  it('entries that replace others in the same write are written together with the truncation', () => {
+  it('a truncation and the entries that replace the truncated ones are persisted in one write', () => {
     const member = new TestMember({ log: [1, 1, 1], slowDisk: true });
     member.receive(B, appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 2)] }));
     expect(member.persists).toMatchObject([
@@ -142,7 +142,7 @@ describe('The commit index on disk', () => {
     );
   });
 
-  it('is limited to the restored log', () => {
+  it('is clamped to the end of the restored log', () => {
     expect(new TestMember({ log: [1], commitIndex: 9 }).status.commitIndex).toBe(1);
   });
 });

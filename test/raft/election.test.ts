@@ -197,7 +197,7 @@ describe('A member that rejoined after losing its disk', () => {
     expect(member.sentOf('vote-response')).toMatchObject([{ granted: false }]);
   });
 
-  it('campaigns and votes from that position on', () => {
+  it('campaigns and votes once its log reaches the position at which it joined', () => {
     const member = new TestMember({ log: [1, 1, 3, 3, 3], term: 3, joinedAt });
     member.receive(B, voteRequest(4, 5, 3));
     member.persistAll();
@@ -213,7 +213,7 @@ describe('A member that rejoined after losing its disk', () => {
     expect(member.sentOf('vote-response')).toMatchObject([{ granted: false }]);
   });
 
-  it('has no such limit in a newer epoch', () => {
+  it('may vote before catching up if a newer epoch has begun', () => {
     const member = new TestMember({ log: [1, 1, 3], term: 3, epoch: 1, joinedAt });
     member.receive(B, voteRequest(4, 4, 3));
     member.persistAll();

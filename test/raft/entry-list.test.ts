@@ -24,7 +24,7 @@ const entriesAfter = (index: number, count: number): LogEntry[] =>
 const textOf = (entry: LogEntry | undefined): string =>
   JSON.stringify(entry?.kind === 'command' ? { ...entry, payload: entry.payload.join() } : (entry ?? null));
 
-test('a list has the same entries as an array, whatever is packed, truncated and dropped', () => {
+test('an EntryList matches a plain array after any sequence of pushes, packs, truncations and drops', () => {
   const step = fc.tuple(fc.constantFrom('push', 'pack', 'truncate', 'drop'), fc.integer({ min: 0, max: 300 }));
   const property = fc.property(fc.nat(200), fc.array(step, { minLength: 8, maxLength: 16 }), (restored, steps) => {
     const list = new EntryList();

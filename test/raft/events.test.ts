@@ -9,7 +9,7 @@ const lost: Restored = {
   entries: logOf([1, 1, 3], configurationOf([A, B, B])),
 };
 
-describe('Each event', () => {
+describe('Each trace event', () => {
   const step = (traceSteps: boolean) => {
     const restored = { ...lost, entries: logOf([1], configurationOf([A, B])) };
     const raft = new Raft({ self: A, random: () => 0, timing, restored, now: 0, traceSteps });
@@ -18,7 +18,7 @@ describe('Each event', () => {
   };
   const traces = (effects: readonly Effect[]) => effects.flatMap((effect) => (effect.type === 'trace' ? [effect] : []));
 
-  it('names the first event of its step as its cause, and each message names its event', () => {
+  it('records the first event of its step as its cause, and each message carries the ID of its event', () => {
     const effects = step(true);
     const [first, ...others] = traces(effects);
     expect(first).toMatchObject({ id: 1, cause: null, event: { type: 'message-received', from: B, sent: 77 } });
@@ -28,7 +28,7 @@ describe('Each event', () => {
     expect(others.map(({ event }) => event.type)).toContain('append');
   });
 
-  it('has the same number whether steps are traced or not', () => {
+  it('has the same ID whether or not steps are traced', () => {
     const numbered = new Map(traces(step(true)).map(({ id, event }) => [id, event]));
     for (const { id, event } of traces(step(false))) expect(numbered.get(id)).toEqual(event);
   });

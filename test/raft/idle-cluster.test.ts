@@ -36,7 +36,7 @@ describe('An idle cluster', () => {
     expect(cluster.deliveredCount - before).toBeGreaterThanOrEqual(2 * 2 * 9);
   });
 
-  it.each([3, 5])('of %i members elects a new leader for the first command if the leader is silently lost', (size) => {
+  it.each([3, 5])('of %i members replaces a silently lost leader as soon as a command is proposed', (size) => {
     for (let seed = 1; seed <= 10; seed += 1) {
       const cluster = idleCluster(abcde.slice(0, size), seed);
       cluster.isolate(A);
@@ -47,14 +47,14 @@ describe('An idle cluster', () => {
     }
   });
 
-  it('elects a new leader without a command too, soon after the first missing heartbeat', () => {
+  it('replaces a lost leader soon after the first missed heartbeat, even if nothing is proposed', () => {
     const cluster = idleCluster(abc);
     cluster.isolate(A);
     const isReplaced = (): boolean => cluster.leaders.some((id) => id !== A);
     expect(cluster.passUntil(isReplaced, idleHeartbeatMs + 5 * electionTimeoutMs)).toBe(true);
   });
 
-  it('replaces a leader whose connections close as fast as a busy cluster', () => {
+  it('replaces a leader whose connections have closed just as quickly as a busy cluster does', () => {
     const cluster = idleCluster(abc);
     cluster.crash(A);
     expect(cluster.passUntil(() => cluster.leaders.length === 1, 300)).toBe(true);
@@ -107,7 +107,7 @@ describe('An idle leader', () => {
     expect(leader.status.configuration).toMatchObject({ voters: [A, B], learners: [C] });
   });
 
-  it('cannot announce a pause that is longer than its own', () => {
+  it("cannot make a follower wait longer than the follower's own idle heartbeat interval", () => {
     const member = new TestMember({ log: [1, 1] });
     member.receive(B, { ...appendRequest({ term: 1, previous: [2, 1] }), nextMs: 2 ** 40 });
     member.pass(idleHeartbeatMs + 2 * electionTimeoutMs);

@@ -14,7 +14,7 @@ function replacing(): TestMember {
   return leader;
 }
 
-describe('A change of several voters', () => {
+describe('A change to several voters', () => {
   it('starts with a joint configuration, which applies immediately', () => {
     const leader = replacing();
     expect(leader.status.configuration).toEqual({
@@ -34,7 +34,7 @@ describe('A change of several voters', () => {
     expect(leader.status.commitIndex).toBe(4);
   });
 
-  it('ends with the new configuration as soon as the joint one is committed, and is reported after that commit', () => {
+  it('leaves joint consensus once committed, and reports completion when the new configuration commits', () => {
     const leader = replacing();
     leader.accept(B, 4);
     leader.accept(D, 4);
@@ -75,7 +75,7 @@ describe('A change of several voters', () => {
     ]);
   });
 
-  it('is finished by the next leader if the first one is lost before the end', () => {
+  it('is completed by the next leader if the first is lost during joint consensus', () => {
     const cluster = TestCluster.ledBy(A, [A, B, C, D, E]);
     cluster.of(A).requestChange(changesOf('demote', D, E));
     cluster.deliver(cluster.takeMessages());
@@ -108,7 +108,7 @@ describe('A change of several voters', () => {
 });
 
 describe('Learners', () => {
-  it('that have caught up get their votes in one step', () => {
+  it('that have caught up are promoted in a single change', () => {
     const leader = TestMember.settledLeader();
     leader.requestChange(changesOf('add-learner', D, E));
     leader.accept(D, 3);
@@ -117,7 +117,7 @@ describe('Learners', () => {
     expect(leader.status.configuration).toMatchObject({ voters: [A, B, C, D, E], votersOutgoing: [A, B, C] });
   });
 
-  it('that a person demoted are not promoted automatically', () => {
+  it('that were demoted manually are not promoted automatically', () => {
     const leader = TestMember.settledLeader();
     leader.requestChange(changesOf('demote', C));
     leader.accept(B, 3);

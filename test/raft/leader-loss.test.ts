@@ -79,7 +79,7 @@ describe('While a leader is live', () => {
     }
   });
 
-  it('a member is rejected by a voter that has not noticed the loss yet, and soon tries again', () => {
+  it("a member retries quickly if it is rejected by a voter that has not yet noticed the leader's loss", () => {
     const member = new TestMember();
     member.receive(B, heartbeat);
     member.step({ type: 'peer-disconnected', peer: B });
@@ -90,7 +90,7 @@ describe('While a leader is live', () => {
     expect(member.sentOf('pre-vote-request', C)).toHaveLength(2);
   });
 
-  it('two members that voted for themselves at the same moment soon try again', () => {
+  it('two members that split the vote retry quickly', () => {
     const member = new TestMember();
     member.receive(B, heartbeat);
     member.step({ type: 'peer-disconnected', peer: B });
@@ -159,7 +159,7 @@ describe('After the leader is lost', () => {
     expect(second.status.role).toBe('pre-candidate');
   });
 
-  it('a member that keeps asking without ever winning holds up the others for one election timeout only', () => {
+  it('a member that keeps requesting pre-votes without winning delays the others by only one election timeout', () => {
     const member = orphan(B);
     for (let passedMs = 0; passedMs < electionTimeoutMs + timing.giveWayMs + 60; passedMs += 20) {
       member.receive(A, preVoteRequest(2, 1, 1));
@@ -179,12 +179,12 @@ describe('When two members without a leader connect', () => {
     return member;
   }
 
-  it('only the one with the smaller ID asks at once, so that they do not split the vote', () => {
+  it('only the one with the smaller ID requests a pre-vote immediately, so that they do not split the vote', () => {
     expect(connecting(A, B).sent(B)).toMatchObject([{ type: 'pre-vote-request' }]);
     expect(connecting(B, A).sent(A)).toEqual([]);
   });
 
-  it('the other one asks soon if no election follows', () => {
+  it('the one with the greater ID requests a pre-vote shortly afterwards if no election follows', () => {
     const member = connecting(B, A);
     member.pass(timing.giveWayMs + 60);
     expect(member.sent(A)).toMatchObject([{ type: 'pre-vote-request' }]);
@@ -200,7 +200,7 @@ describe('CheckQuorum', () => {
     expect(leader.status).toMatchObject({ role: 'follower', term: 2, leader: null });
   });
 
-  it('responses from one of two followers are enough for a leader', () => {
+  it('a leader does not step down while one of its two followers responds', () => {
     const leader = TestMember.leader();
     for (let turn = 0; turn < 20; turn += 1) {
       leader.pass(100);
@@ -253,9 +253,9 @@ describe('A member that missed a term', () => {
 
 describe('A member in a newer term than its leader', () => {
   it.each([
-    ['whose log could win', [1]],
-    ['whose log could not', []],
-  ])('and %s causes the leader to be re-elected in a later term', (_, log) => {
+    ['its log could win an election', [1]],
+    ['its log could not win an election', []],
+  ])('causes the leader to be re-elected in a later term if %s', (_, log) => {
     const cluster = new TestCluster(abc, { [C]: { log, term: 7 } });
     cluster.isolate(C);
     cluster.campaign(A);

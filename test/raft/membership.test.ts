@@ -76,15 +76,15 @@ describe('A membership change', () => {
 
   it.each([
     [
-      'no entry of the term is committed',
+      'nothing has committed in this term',
       TestMember.leader(),
       add(D),
       { type: 'refused', reason: 'term-not-yet-committed' },
     ],
-    ['the member is present', TestMember.settledLeader(), add(B), { type: 'already' }],
-    ['the member is absent', TestMember.settledLeader(), remove(D), { type: 'already' }],
+    ['the member was already added', TestMember.settledLeader(), add(B), { type: 'already' }],
+    ['the member was already removed', TestMember.settledLeader(), remove(D), { type: 'already' }],
     [
-      'it is the last voter',
+      'it would remove the last voter',
       TestMember.settledLeader({ voters: [A], learners: [B] }),
       remove(A),
       { type: 'refused', reason: 'last-voter' },
@@ -114,7 +114,7 @@ describe('A membership change', () => {
     ]);
   });
 
-  it('requested by a follower ends with the response, or with the loss of the leader', () => {
+  it('requested by a follower settles when the leader responds or is lost', () => {
     const follower = new TestMember();
     follower.receive(B, appendRequest({ term: 1, previous: [1, 1] }));
     follower.requestChange(add(D), 5);
@@ -148,7 +148,7 @@ describe('A membership change', () => {
 });
 
 describe('A learner', () => {
-  it('does not count for commits, and gets its vote once it has caught up', () => {
+  it('does not count towards the commit quorum, and is promoted once it has caught up', () => {
     const leader = TestMember.settledLeader({ voters: [A], learners: [] });
     leader.requestChange(add(B));
     expect(leader.status.commitIndex, 'a single voter commits alone').toBe(3);
@@ -161,7 +161,7 @@ describe('A learner', () => {
     expect(leader.status.commitIndex).toBe(5);
   });
 
-  it('that needs longer than an election timeout to catch up gets another round first', () => {
+  it('that takes longer than an election timeout to catch up must complete another catch-up round before promotion', () => {
     const leader = TestMember.settledLeader({ voters: [A] });
     leader.requestChange(add(B));
     leader.pass(electionTimeoutMs + 1);
@@ -187,7 +187,7 @@ describe('A learner', () => {
 });
 
 describe('A removed member', () => {
-  it('learns of its removal and its commit, and then gets no more messages', () => {
+  it('is told that its removal has committed, and then gets no more messages', () => {
     const leader = TestMember.settledLeader();
     leader.requestChange(remove(C));
     leader.accept(B, 3);
@@ -241,7 +241,7 @@ describe('A removed member', () => {
 });
 
 describe('A removed leader', () => {
-  it('does not count itself for later entries, and its successor commits them', () => {
+  it('does not count itself towards the quorum for later entries, and its successor commits them', () => {
     const cluster = TestCluster.ledBy(A, abc);
     cluster.isLost = ({ from, to, message }) => from === C && to === A && message.type === 'append-accepted';
     cluster.of(A).requestChange(changesOf('remove', A));
@@ -277,7 +277,7 @@ describe('A removed leader', () => {
     expect(cluster.of(leader).status).toMatchObject({ role: 'leader', lastIndex, term });
   });
 
-  it('can transfer leadership to a new voter within the joint configuration, which that voter ends', () => {
+  it('can transfer leadership during joint consensus to a new voter, which completes the change', () => {
     const cluster = TestCluster.ledBy(A, [...abc, D], {
       [A]: { voters: abc, learners: [D] },
       [B]: { voters: abc, learners: [D] },
@@ -306,7 +306,7 @@ describe('A removed leader', () => {
 });
 
 describe('A configuration', () => {
-  it('that is joint is replaced by the old one when it is truncated', () => {
+  it('reverts to the old voters if a joint configuration entry is truncated', () => {
     const jointly = { ...configurationOf([A, D, E]), votersOutgoing: abc };
     const member = holding(configurationEntry(2, 1, jointly));
     expect(member.status.configuration).toEqual(jointly);
@@ -317,7 +317,7 @@ describe('A configuration', () => {
     expect(new Set(member.sends().map(({ to }) => to))).toEqual(new Set([B, C]));
   });
 
-  it('is replaced by the last remaining one if several are truncated together', () => {
+  it('reverts to the latest one left in the log if several are truncated together', () => {
     const member = holding(
       configurationEntry(2, 1, configurationOf([A, B, C, D])),
       configurationEntry(3, 1, configurationOf([A, B, C, D, E])),
@@ -347,7 +347,7 @@ describe('A configuration', () => {
     expect(member.status.configuration.voters).toEqual(abc);
   });
 
-  it('with fewer voters commits entries that waited for more votes', () => {
+  it('that shrinks the quorum commits entries that were waiting for more acknowledgements', () => {
     const leader = TestMember.leader({ voters: [A, B] });
     leader.accept(B, 2);
     leader.propose(1);
@@ -408,7 +408,7 @@ describe('A configuration', () => {
   });
 });
 
-describe('A change request that is forgotten', () => {
+describe('A change request that its caller has abandoned', () => {
   it('still takes effect, but is not reported, on the leader and on a follower', () => {
     const leader = TestMember.leader();
     for (const id of [B, C]) leader.accept(id, 2);

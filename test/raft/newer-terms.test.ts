@@ -27,7 +27,7 @@ const accepted = (term: number): MessageBody => ({
   round: 0,
 });
 
-describe('An impossible number is rejected', () => {
+describe('An implausibly large number is rejected', () => {
   it.each([2 ** 53 - 2, 2 ** 48, 2 ** 48 - 1, million + 2])('as the term %d', (term) => {
     const member = new TestMember({ log: [1, 1] });
     for (const message of [
@@ -93,9 +93,9 @@ describe('An impossible number is rejected', () => {
   });
 });
 
-describe('A member that missed many terms', () => {
+describe("A member whose term is far from the others'", () => {
   const far = 5 * million;
-  it('believes a majority of the voters, but never a single member', () => {
+  it('adopts a far newer term if a majority of voters report it, but never from a single member', () => {
     const member = new TestMember({ voters: [A, B, C, D, E] });
     for (let n = 0; n < 3; n += 1) member.receive(B, appendRequest({ term: far, previous: [1, 1] }));
     expect(member.status.term).toBe(1);
@@ -110,7 +110,7 @@ describe('A member that missed many terms', () => {
     expect(member.status.leader).toBe(B);
   });
 
-  it('that is too far ahead is followed by its leader', () => {
+  it('makes its leader catch up in steps if it is far ahead', () => {
     const leader = TestMember.leader();
     for (let round = 0; leader.status.term < far; round += 1) {
       expect(round).toBeLessThan(11);
@@ -123,7 +123,7 @@ describe('A member that missed many terms', () => {
     expect(leader.status.term).toBe(far);
   });
 
-  it('that joins starts near the term in which it joined', () => {
+  it("starts near the cluster's term if it has just joined", () => {
     const raft = new Raft({
       self: A,
       random: () => 0,
@@ -150,9 +150,9 @@ describe('A member that always sends newer terms', () => {
   });
 
   it.each([
-    ['refuses appends', (term: number) => appendRejected(term)],
-    ['campaigns', (term: number) => voteRequest(term, 0, 0)],
-  ])('and %s interrupts the others only briefly', (_, message) => {
+    ['rejecting appends', (term: number) => appendRejected(term)],
+    ['campaigning', (term: number) => voteRequest(term, 0, 0)],
+  ])('disrupts the others only briefly by %s', (_, message) => {
     const cluster = TestCluster.ledBy(A, [A, B, C, D]);
     cluster.crash(D);
     const members = [...cluster.members.values()];
@@ -168,8 +168,8 @@ describe('A member that always sends newer terms', () => {
   });
 });
 
-describe('A member that sends the highest credible term', () => {
-  it.each([3, 4])('cannot keep the other members of %d from electing a leader', (size) => {
+describe('A member that sends the highest acceptable term', () => {
+  it.each([3, 4])('cannot stop the others in a cluster of %d from electing a leader', (size) => {
     const ids = [A, B, C, D].slice(0, size);
     const hostile = ids.pop() ?? D;
     const cluster = TestCluster.ledBy(A, [...ids, hostile]);

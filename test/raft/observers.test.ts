@@ -31,7 +31,7 @@ describe('An observer', () => {
     expect(leader.status.configuration).toEqual(withObserver);
   });
 
-  it('does not count under the `keep` policy', () => {
+  it('does not count towards the number of voters required by the `keep` policy', () => {
     expect(spareVotes(withObserver)).toBe(spareVotes(configurationOf([A, B, C])));
     expect(spareVotes({ ...configurationOf([A, B], [D]), observers: [D] })).toBe(1);
   });
@@ -39,7 +39,7 @@ describe('An observer', () => {
   it.each<[string, ConfigurationChange[]]>([
     ['remove another member', changesOf('remove', C)],
     ['remove another member together with itself', changesOf('remove', D, C)],
-    ['choose the rule for votes', [{ type: 'set-votes', member: D, votes: 'keep' }]],
+    ['set the voting policy', [{ type: 'set-votes', member: D, votes: 'keep' }]],
   ])('cannot %s', (_what, changes) => {
     const leader = leaderWithObserver();
     expect(ask(leader, changes)).toMatchObject([{ outcome: refused }]);
@@ -61,7 +61,7 @@ describe('An observer', () => {
     expect(applyChanges(configuration, changesOf('add-learner', D))).toStrictEqual(configurationOf([A, B, C], [D]));
   });
 
-  it('is never a voter in an entry that a follower accepts', () => {
+  it('cannot also be a voter: followers reject such a configuration', () => {
     const follower = new TestMember();
     const configuration = { ...configurationOf([A, B, C, D]), observers: [D] };
     const position = { index: asLogIndex(2), term: asTerm(1) };

@@ -72,7 +72,7 @@ describe('§5.2 Leader election', () => {
     }
   });
 
-  it('a follower without a leader starts a new term, votes for itself and requests all other votes', () => {
+  it('a follower without a leader starts a new term, votes for itself and requests votes from all other members', () => {
     const member = new TestMember({ slowDisk: true });
     member.step({ type: 'tick' });
     member.pass(2 * electionTimeoutMs);
@@ -88,7 +88,7 @@ describe('§5.2 Leader election', () => {
       expect(after, 'the own vote must be durable first').toBe(member.persists[0]!.persistId);
   });
 
-  it('a candidate without a result starts a new election after another timeout', () => {
+  it('a candidate whose election is undecided starts a new one after another timeout', () => {
     const member = new TestMember();
     member.campaign();
     expect(member.status).toMatchObject({ role: 'candidate', term: 2 });
@@ -115,7 +115,7 @@ describe('§5.2 Leader election', () => {
     { size: 5, grants: 0, denials: 2, role: 'candidate' },
     { size: 5, grants: 0, denials: 0, role: 'candidate' },
   ] as const)(
-    'in a cluster of $size, a candidate with $grants votes and $denials rejections is $role',
+    'in a cluster of $size, a candidate with $grants votes and $denials rejections ends up as $role',
     ({ size, grants, denials, role }) => {
       const member = new TestMember({ voters: fives.slice(0, size) });
       member.campaign();
@@ -142,7 +142,7 @@ describe('§5.2 Leader election', () => {
     { votedFor: B, candidate: C, granted: false },
     { votedFor: C, candidate: B, granted: false },
   ])(
-    'a follower that voted for $votedFor answers $granted to $candidate in the same term',
+    'a follower that voted for $votedFor replies granted=$granted to $candidate in the same term',
     ({ votedFor, candidate, granted }) => {
       const member = new TestMember({ votedFor });
       member.receive(candidate, voteRequest(1, 1, 1));
@@ -171,7 +171,7 @@ describe('§5.2 Leader election', () => {
     expect(member.status).toMatchObject({ role: 'follower', term, leader: B });
   });
 
-  it.each(['follower', 'candidate'])('the election timeout of a %s is random between one and two timeouts', (role) => {
+  it.each(['follower', 'candidate'])("a %s's election timeout is randomised between one and two times the base timeout", (role) => {
     const waits = Array.from({ length: 400 }, (_, seed) => {
       const member = new TestMember({ random: seededRandom(seed) });
       if (role === 'candidate') member.campaign();
@@ -203,7 +203,7 @@ describe('§5.2 Leader election', () => {
 });
 
 describe('§5.3 Log replication', () => {
-  it('a leader appends a command to its log and sends it to all others, in parallel to its own disk write', () => {
+  it('a leader appends a command to its log and replicates it in parallel with its own disk write', () => {
     const leader = TestMember.leader({ slowDisk: true });
     leader.accept(B, 2);
     leader.accept(C, 2);
@@ -256,7 +256,7 @@ describe('§5.3 Log replication', () => {
   );
 
   it.each([{ log: [1] }, { log: [1, 2] }, { log: [1, 1, 2] }, { log: [1, 1, 1, 2, 3] }])(
-    'with an entry of its own term, a leader commits all earlier entries of any term ($log)',
+    "committing an entry from the leader's own term also commits all earlier entries (log terms: $log)",
     ({ log }) => {
       const leader = TestMember.leader({ log });
       expect(leader.status.commitIndex).toBe(0);
@@ -285,7 +285,7 @@ describe('§5.3 Log replication', () => {
     { previous: [2, 4], rejected: 2, hint: [2, 2] },
     { previous: [3, 3], rejected: 3, hint: [2, 2] },
     { previous: [9, 1], rejected: 9, hint: [1, 1] },
-  ] as const)('a follower with terms 1, 2 answers an append after $previous correctly', (expected) => {
+  ] as const)('a follower with log terms [1, 2] runs the consistency check on an append whose previous entry is $previous', (expected) => {
     const member = new TestMember({ log: [1, 2], commitIndex: 1 });
     member.receive(B, appendRequest({ term: 4, previous: expected.previous, round: 8 }));
     expect(member.sent(B)).toMatchObject([
@@ -308,7 +308,7 @@ describe('§5.3 Log replication', () => {
     { previous: [1, 1], entries: [entry(2, 3)], result: [1, 3], written: [2], cut: 2 },
     { previous: [1, 1], entries: [entry(2, 1), entry(3, 2), entry(4, 2)], result: [1, 1, 2, 2], written: [4] },
   ] as const)(
-    'a follower with terms 1, 1, 2 that receives entries after $previous has the terms $result',
+    'a follower with log terms [1, 1, 2] that receives entries after $previous ends up with $result',
     ({ previous, entries, result, written, ...rest }) => {
       const member = new TestMember({ log: [1, 1, 2] });
       member.receive(B, appendRequest({ term: 4, previous, entries }));
@@ -344,7 +344,7 @@ describe('§5.3 Log replication', () => {
 
 describe('§5.4 Safety', () => {
   it.each([{ log: [1] }, { log: [1, 2] }, { log: [1, 1, 3] }])(
-    'a vote request contains the end of the log ($log)',
+    'a vote request includes the index and term of the last log entry (log terms: $log)',
     ({ log }) => {
       const member = new TestMember({ log });
       member.campaign();
@@ -363,7 +363,7 @@ describe('§5.4 Safety', () => {
     { log: [2], last: [1, 1], granted: false },
     { log: [2], last: [2, 1], granted: false },
     { log: [1, 2], last: [3, 1], granted: false },
-  ] as const)('a voter with $log answers $granted to a candidate whose log ends at $last', ({ log, last, granted }) => {
+  ] as const)('a voter with log terms $log replies granted=$granted to a candidate whose last entry is $last', ({ log, last, granted }) => {
     const member = new TestMember({ log });
     member.receive(B, voteRequest(5, last[0], last[1]));
     expect(member.sent(B)).toMatchObject([{ type: 'vote-response', term: 5, granted }]);
@@ -374,7 +374,7 @@ describe('§5.4 Safety', () => {
     { matchIndex: 2, committed: 0 },
     { matchIndex: 3, committed: 3 },
   ])(
-    'a majority up to $matchIndex of terms 1, 2, 3 commits up to $committed in term 3 (figure 8)',
+    'with log terms [1, 2, 3], replicating index $matchIndex to a majority in term 3 commits up to $committed (figure 8)',
     ({ matchIndex, committed }) => {
       const leader = TestMember.leader({ log: [1, 2] });
       expect(leader.status.term).toBe(3);

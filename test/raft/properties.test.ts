@@ -52,7 +52,7 @@ describe('A majority', () => {
     );
   });
 
-  it('without members agrees to everything, so that a joint quorum is the minimum of two majorities', () => {
+  it('of an empty set agrees to everything, so that a joint quorum is the minimum of two majorities', () => {
     expect(majority([]).agreed(() => 0)).toBe(Infinity);
     expect(majority([]).outcome(() => undefined)).toBe('won');
   });
@@ -314,8 +314,8 @@ describe('A configuration change', () => {
   });
 });
 
-describe('Progress', () => {
-  it('has exactly the unacknowledged appends in flight, like a plain list', () => {
+describe("A follower's replication progress", () => {
+  it('tracks exactly the unacknowledged appends as in flight, matching a plain list', () => {
     const happening = fc.oneof(
       fc.record({ send: fc.integer({ min: 1, max: 4 }), bytes: fc.integer({ min: 1, max: limits.inFlightBytes / 4 }) }),
       fc.record({ accept: fc.nat(6) }),
@@ -383,7 +383,7 @@ describe('Progress', () => {
     );
   });
 
-  it('allows one append while probing, and many within the limit afterwards', () => {
+  it('allows one append in flight while probing, and pipelines up to the limit afterwards', () => {
     const progress = new Progress(asLogIndex(5), 1, 0);
     progress.sentEntries(asLogIndex(9), 10);
     expect(progress.canSendEntries).toBe(false);

@@ -46,7 +46,7 @@ describe("A follower's commands", () => {
     expect(member.status.waitingProposals).toBe(3);
   });
 
-  it('wait without a leader, need no timer, and are sent to the next leader', () => {
+  it('are queued without a timer while there is no leader, and sent to the next one', () => {
     const member = new TestMember({ log: [] });
     member.propose(1);
     expect(member.sent()).toEqual([]);
@@ -55,7 +55,7 @@ describe("A follower's commands", () => {
     expect(numbers(member, B)).toEqual([[1]]);
   });
 
-  it('keep their numbers but lose their payloads when they are withdrawn', () => {
+  it('keep their sequence numbers but lose their payloads when they are withdrawn', () => {
     const member = new TestMember({ log: [] });
     member.propose(1, 2);
     member.step({ type: 'withdraw', sequence: asSequence(2 ** 32 + 1) });
@@ -86,7 +86,7 @@ describe("A follower's commands", () => {
     expect(numbers(member, B)).toEqual([[1]]);
   });
 
-  it('get more time before they are sent again if they are large', () => {
+  it('have a longer retry timeout if they are large', () => {
     const member = follower();
     member.step({ type: 'propose', commands: [{ ...command(1), payload: new Uint8Array(64 * 1024) }] });
     const sentAfter = (durationMs: number): number[][] => {
@@ -101,7 +101,7 @@ describe("A follower's commands", () => {
     expect(sentAfter(3 * electionTimeoutMs)).toEqual([[1]]);
   });
 
-  it('wait until they are applied', () => {
+  it('remain pending until they are applied', () => {
     const member = follower();
     member.propose(1, 2);
     const entries = [own(2, 1), own(3, 2)];
@@ -111,7 +111,7 @@ describe("A follower's commands", () => {
     expect(member.status.waitingProposals).toBe(0);
   });
 
-  it('are sent again, once, if some of them are applied after a gap', () => {
+  it('are resent once if some of them reach the log after a gap in the sequence', () => {
     const member = follower();
     member.propose(1, 2, 3);
     member.clear();
@@ -161,7 +161,7 @@ describe("A follower's commands", () => {
 });
 
 describe('A leader', () => {
-  it('appends each command of a member once, and no command after a gap', () => {
+  it("appends each of a member's commands once, and none after a gap in the sequence", () => {
     const leader = TestMember.leader();
     const propose = (...sequences: number[]): void =>
       leader.receive(B, { type: 'propose', term: asTerm(2), commands: sequences.map((sequence) => command(sequence)) });

@@ -53,7 +53,7 @@ describe('A read on the leader', () => {
     expect(leader.settled.length).toBe(50);
   });
 
-  it('waits for the commit of an entry of the current term', () => {
+  it('waits until an entry from the current term has committed', () => {
     const leader = TestMember.leader();
     leader.read(1);
     leader.accept(B, 1);
@@ -71,7 +71,7 @@ describe('A read on the leader', () => {
     expect(leader.settled).toEqual([{ type: 'read-ready', request: 1 }]);
   });
 
-  it('is sent to the next leader after the loss of leadership, and other members have to retry', () => {
+  it("is forwarded to the next leader if leadership is lost, while followers' reads must be retried", () => {
     const leader = TestMember.settledLeader();
     leader.read(1);
     leader.receive(C, { type: 'read-request', term: asTerm(2), request: asRequestId(9) });
@@ -136,7 +136,7 @@ describe('A read on a follower', () => {
     expect(member.settled).toEqual([]);
   });
 
-  it('is never ready after it was forgotten', () => {
+  it('never completes once it is cancelled', () => {
     const { member, wireRequest } = asking();
     member.step({ type: 'forget', request: asRequestId(1) });
     answer(member, wireRequest, 1);
@@ -180,7 +180,7 @@ describe('A read', () => {
     expect(leader.sentOf('read-response')).toEqual([]);
   });
 
-  it('on a member that does not lead is rejected, and an unanswered read is sent to the next leader', () => {
+  it('sent to a non-leader is rejected, and an unanswered one is resent to the next leader', () => {
     const follower = new TestMember();
     follower.receive(C, { type: 'read-request', term: asTerm(1), request: asRequestId(3) });
     expect(follower.sentOf('read-response', C)).toMatchObject([{ request: 3, readIndex: null }]);
@@ -254,7 +254,7 @@ describe('A read', () => {
     expect(leader.sentOf('read-response')).toEqual([]);
   });
 
-  it('that is forgotten on the leader is not answered', () => {
+  it('that is cancelled on the leader is not answered', () => {
     const leader = TestMember.settledLeader({ learners: [D] });
     leader.read(1);
     leader.read(2);

@@ -85,7 +85,7 @@ describe('Recovery from a lost majority', () => {
     expect(raft.status().role).toBe('candidate');
   });
 
-  it('accepts its own commands in a new session, but none from the old session after a lost command', () => {
+  it('lets the member propose in a new session, but not in an old session that has lost a command', () => {
     const applied: LogEntry = { kind: 'command', index: asLogIndex(3), term: asTerm(3), member: A, ...command(1, 1) };
     const entries = [...lost.entries.slice(0, 2), applied];
     const { hardState, entry: recovered } = recoverFromLostMajority(A, { ...lost, entries }, () => 0);
@@ -107,8 +107,8 @@ describe('Recovery from a lost majority', () => {
   });
 });
 
-describe('Another epoch', () => {
-  it('is ignored and reported, whether it is older or newer', () => {
+describe('A different epoch', () => {
+  it('causes a message to be ignored and reported, whether it is older or newer', () => {
     const member = new TestMember();
     for (const epoch of [1, 7]) {
       member.receive(B, appendRequest({ term: 9, previous: [1, 1] }), epoch);

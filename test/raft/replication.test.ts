@@ -33,7 +33,7 @@ const entriesSent = (leader: TestMember, to: typeof A) =>
   leader.sentOf('append-request', to).filter(({ entries }) => entries.length > 0);
 
 describe('A leader', () => {
-  it('sends appends without waiting for answers once the logs match', () => {
+  it("pipelines appends once the follower's log matches its own", () => {
     const leader = TestMember.leader();
     leader.accept(B, 2);
     leader.clear();
@@ -70,7 +70,7 @@ describe('A leader', () => {
     expect(leader.sentOf('append-request', C)).toMatchObject([{ entries: [], leaderCommit: 6 }]);
   });
 
-  it('waits for a moment before it announces the last commit, because the next command may announce it', () => {
+  it('briefly delays announcing a commit, in case it can piggyback on the next append', () => {
     const commitNoticeMs = 2;
     const leader = TestMember.leader({ commitNoticeMs });
     for (const follower of [B, C]) leader.accept(follower, 2);
@@ -171,7 +171,7 @@ describe('A leader', () => {
 });
 
 describe('A follower whose log may not match', () => {
-  it('gets a single append until it answers, or until it answers a heartbeat', () => {
+  it('is sent only one append until it responds to that or to a heartbeat', () => {
     const leader = TestMember.leader();
     leader.accept(B, 2);
     leader.step({ type: 'peer-disconnected', peer: B });
@@ -191,7 +191,7 @@ describe('A follower whose log may not match', () => {
     expect(entriesSent(leader, B)).toMatchObject([{ entries: [{ index: 3 }, { index: 4 }, { index: 5 }] }]);
   });
 
-  it('and that returns with an older copy of its log is probed again', () => {
+  it('is probed again if it reconnects with an older copy of its log', () => {
     const leader = TestMember.leader();
     leader.accept(B, 2);
     leader.step({ type: 'peer-disconnected', peer: B });
@@ -202,7 +202,7 @@ describe('A follower whose log may not match', () => {
     expect(entriesSent(leader, B).flatMap(({ entries }) => entries.map(({ index }) => index))).toContain(2);
   });
 
-  it('but has all entries is found to match by a heartbeat', () => {
+  it('is confirmed as matching by a heartbeat if it already has every entry', () => {
     const leader = TestMember.leader();
     leader.accept(B, 2);
     leader.step({ type: 'peer-disconnected', peer: B });
@@ -285,7 +285,7 @@ describe('Appends in flight', () => {
 });
 
 describe('A commit', () => {
-  it('reaches a follower with lost acknowledgements with the next heartbeat', () => {
+  it('is announced by the next heartbeat to a follower whose acknowledgements were lost', () => {
     const cluster = TestCluster.ledBy(A, abc);
     cluster.isLost = ({ from, to, message }) =>
       (from === C && to === A) || (to === C && message.type === 'append-request' && message.leaderCommit > 2);
@@ -325,7 +325,7 @@ describe('A commit', () => {
     for (const id of [B, C]) expect(cluster.of(id).status).toMatchObject({ lastIndex: 4, commitIndex: 4 });
   });
 
-  it('does not count the answers of learners and strangers', () => {
+  it('does not count acknowledgements from learners or non-members', () => {
     const leader = TestMember.leader({ learners: [D] });
     leader.accept(D, 2);
     leader.accept(E, 2);

@@ -49,7 +49,7 @@ describe('A follower that is offered a snapshot', () => {
     { of: 'another leader', earlier: B, earlierTerm: 3, later: C, laterTerm: 4 },
     { of: 'the same leader in an earlier term', earlier: B, earlierTerm: 3, later: B, laterTerm: 5 },
   ])(
-    'distinguishes a late snapshot of $of from the expected one, even if the session numbers are equal',
+    'does not mistake a late snapshot from $of for the expected one, even if the session numbers match',
     (attempts) => {
       const { earlier, earlierTerm, later, laterTerm } = attempts;
       const follower = new TestMember();
@@ -67,7 +67,7 @@ describe('A follower that is offered a snapshot', () => {
     },
   );
 
-  it('replies that it has already committed those entries, if it has', () => {
+  it('declines it if it has already committed those entries', () => {
     const follower = new TestMember({ log: [1, 1, 1], commitIndex: 3 });
     follower.receive(B, snapshotOffer(3, snapshotAt(2, 1)));
     expect(follower.effectsOf('receive-snapshot')).toEqual([]);
@@ -118,7 +118,7 @@ describe('A follower that is offered a snapshot', () => {
   });
 
   it.each([
-    ['of a future term', snapshotAt(20, 9)],
+    ['from a future term', snapshotAt(20, 9)],
     ['at index 0', snapshotAt(0, 0)],
     ['without voters', snapshotAt(20, 2, configurationOf([]))],
     ['with a future configuration', { ...snapshotAt(20, 2), configurationIndex: asLogIndex(21) }],
@@ -129,7 +129,7 @@ describe('A follower that is offered a snapshot', () => {
   });
 });
 
-describe('A restart', () => {
+describe('A restarted member', () => {
   const restart = (snapshot: SnapshotMetadata, entries: ReturnType<typeof logOf>) => {
     const hardState = { epoch: 0, term: asTerm(3), votedFor: null, commitIndex: asLogIndex(0) };
     const restored = { hardState, snapshot, entries };
@@ -152,7 +152,7 @@ describe('A restart', () => {
     expect(resets, 'a log that does not fit is also deleted on disk').toEqual(lastIndex === 5 ? [5] : []);
   });
 
-  it('fails if entries are missing between snapshot and log', () => {
+  it('fails to start if there is a gap between its snapshot and its log', () => {
     expect(() => restart(snapshotAt(3, 1), log.slice(5))).toThrow('no entries are missing after the snapshot');
   });
 });
@@ -203,15 +203,15 @@ describe('A received snapshot', () => {
   });
 
   it.each([
-    ['as a voter lets it campaign', configurationOf([A, B, C]), true],
-    ['as a learner prevents a campaign, even of a former voter', configurationOf([B, C], [A]), false],
+    ['lets its receiver campaign if it is listed as a voter', configurationOf([A, B, C]), true],
+    ['stops a former voter from campaigning if it is listed as a learner', configurationOf([B, C], [A]), false],
     [
-      'only as a voter of the old side lets it campaign',
+      'lets its receiver campaign if it is listed only as an outgoing voter',
       { ...configurationOf([B, C, D]), votersOutgoing: [A, B, C] },
       true,
     ],
-    ['not at all prevents a campaign', configurationOf([B, C]), false],
-  ])('that lists its receiver %s', (_, configuration, campaigns) => {
+    ['stops its receiver from campaigning if it is not listed', configurationOf([B, C]), false],
+  ])('%s', (_, configuration, campaigns) => {
     const member = new TestMember(campaigns ? { voters: [B], learners: [A] } : {});
     member.receive(B, snapshotOffer(3, snapshotAt(20, 2, configuration)));
     member.step(snapshotReceived(snapshotAt(20, 2, configuration)));

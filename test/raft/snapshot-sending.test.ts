@@ -81,7 +81,7 @@ function settleWithData(cluster: TestCluster, isDataLost = (): boolean => false)
 }
 
 describe('A durable snapshot', () => {
-  it('allows the compaction of the log, except for trailing entries', () => {
+  it('lets the log be compacted, apart from the trailing entries', () => {
     const leader = TestMember.leader({ trailingEntries: 3 });
     for (let n = 1; n <= 10; n += 1) leader.propose(n);
     leader.accept(B, 12);
@@ -103,7 +103,7 @@ describe('A durable snapshot', () => {
     expect(leader.effectsOf('compact')).toEqual([{ type: 'compact', through: 1_202 - kept }]);
   });
 
-  it('contains the configuration and the client table of its own index', () => {
+  it('contains the configuration and client sessions as of its own index', () => {
     const leader = TestMember.leader();
     leader.propose(1);
     leader.accept(B, 3);
@@ -112,7 +112,7 @@ describe('A durable snapshot', () => {
     expect(snapshot).toEqual({ ...snapshotAt(3, 2), sessions: [[A, 2 ** 32 + 1]] });
   });
 
-  it('is not taken before epoch and term are durable, because a restart would return to an older epoch', () => {
+  it('is not taken until the epoch and term are durable, because a restart would otherwise revert to an older epoch', () => {
     const newcomer = new TestMember({ self: B, log: [], slowDisk: true });
     newcomer.receive(A, appendRequest({ term: 2, entries: logOf([2], configurationOf([A, B])), leaderCommit: 1 }), 7);
     expect(newcomer.status).toMatchObject({ epoch: 7, appliedIndex: 1 });
@@ -182,7 +182,7 @@ describe('A follower that needs compacted entries', () => {
     expect(leader.status.firstIndex).toBe(23);
   });
 
-  it('counts as present if it answers during the transfer, and gets nothing twice', () => {
+  it('counts as live if it responds during the transfer, and is sent nothing twice', () => {
     const leader = compactedLeader();
     rejectFromC(leader);
     leader.clear();
@@ -236,7 +236,7 @@ describe('A follower that was away during a compaction', () => {
     expect(cluster.of(C).status.commitIndex).toBe(12);
   });
 
-  it('and restarts during the transfer gets the snapshot in a new session', () => {
+  it('gets the snapshot in a new session if it restarts during the transfer', () => {
     const cluster = cutAhead();
     cluster.heal();
     beginTransfer(cluster);
@@ -281,7 +281,7 @@ describe('A follower that was away during a compaction', () => {
     expect(cluster.of(C).status.commitIndex).toBe(14);
   });
 
-  it('but has all entries ends the transfer, and a late failure has no effect', () => {
+  it('ends the transfer if it turns out to have every entry, and a late failure has no effect', () => {
     const cluster = cutAhead();
     cluster.heal();
     beginTransfer(cluster);
@@ -292,7 +292,7 @@ describe('A follower that was away during a compaction', () => {
     expect(cluster.of(A).peer(C)).toMatchObject({ state: 'replicating', matchIndex: 12 });
   });
 
-  it('and acknowledges an older snapshot than the offered one still catches up', () => {
+  it('still catches up if it acknowledges an older snapshot than the one offered', () => {
     const cluster = cutAhead();
     // C received the snapshot at 12 from another member, while A compacted its log again.
     cluster.of(A).propose(11, 12);
@@ -327,7 +327,7 @@ describe('A removed follower that needs compacted entries', () => {
 });
 
 describe('A learner', () => {
-  it('receives a snapshot like a voter, and then gets its vote', () => {
+  it('receives a snapshot just like a voter, and is then promoted', () => {
     const leader = TestMember.leader({ voters: [A, B], learners: [D], trailingEntries: 0 });
     leader.accept(B, 2);
     for (let n = 1; n <= 5; n += 1) leader.propose(n);

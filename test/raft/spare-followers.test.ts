@@ -34,12 +34,12 @@ describe('A commit notice', () => {
     expect(commitNext(leader)).toEqual([4]);
   });
 
-  it('waits for the next append while commits follow each other closely', () => {
+  it('is piggybacked on the next append while commits are frequent', () => {
     expect(commitNext(leaderWithSpare())).toEqual([]);
   });
 });
 
-describe('A follower that the last commit did not need', () => {
+describe("A follower that was not needed for the last commit's quorum", () => {
   it('gets back-to-back commands in one batch, instead of a commit notice', () => {
     const leader = leaderWithSpare();
     for (const sequence of [2, 3, 4]) {
@@ -62,7 +62,7 @@ describe('A follower that the last commit did not need', () => {
     expect(batches(leader, C)).toEqual([1]);
   });
 
-  it('takes the place of a follower that stalls', () => {
+  it("takes a stalled follower's place in the quorum", () => {
     const leader = leaderWithSpare();
     leader.propose(2);
     leader.pass(commitNoticeMs);
@@ -84,13 +84,13 @@ describe('A follower that the last commit did not need', () => {
 
   it.each<[string, (leader: TestMember) => void]>([
     [
-      'a command of its own',
+      'its own proposal',
       (leader) => leader.receive(C, { type: 'propose', term: leader.status.term, commands: [command(1)] }),
     ],
-    ['a new configuration', (leader) => leader.requestChange([{ type: 'add-learner', member: D }])],
-    ['a transfer of leadership', (leader) => leader.transfer(C)],
+    ['a configuration change', (leader) => leader.requestChange([{ type: 'add-learner', member: D }])],
+    ['a leadership transfer', (leader) => leader.transfer(C)],
     ['a read', (leader) => leader.step({ type: 'read', request: asRequestId(1) })],
-  ])('gets all entries at once for %s', (_, act) => {
+  ])('is sent all pending entries immediately after %s', (_, act) => {
     const leader = leaderWithSpare();
     leader.propose(2);
     expect(batches(leader, C)).toEqual([]);

@@ -34,7 +34,7 @@ describe('A leadership transfer', () => {
     expect(leader.sentOf('timeout-now', B).length).toBe(1);
   });
 
-  it('to a silent voter is rejected immediately, and holds no commands', () => {
+  it('to an unresponsive voter is rejected immediately, without holding back commands', () => {
     const leader = TestMember.leader();
     leader.pass(electionTimeoutMs - 1);
     leader.accept(B, leader.status.lastIndex);
@@ -45,7 +45,7 @@ describe('A leadership transfer', () => {
     expect(leader.status.transferTarget).toBe(null);
   });
 
-  it('may go to a voter that had no time to answer a new leader yet', () => {
+  it('may target a voter that has not yet had time to respond to a new leader', () => {
     const leader = TestMember.leader();
     leader.step({ type: 'transfer', request: asRequestId(1), to: C });
     expect(leader.status.transferTarget).toBe(C);
@@ -61,7 +61,7 @@ describe('A leadership transfer', () => {
     expect(leader.status.transferTarget).toBe(C);
   });
 
-  it('holds commands, informs their proposers, and accepts them again after a failure', () => {
+  it('holds back commands, tells their proposers, and accepts them again if it fails', () => {
     const leader = TestMember.settledLeader();
     leader.transfer(B);
     leader.propose(1);
@@ -99,7 +99,7 @@ describe('A leadership transfer', () => {
     ['a learner', { learners: [D] }, D, { type: 'refused', reason: 'not-a-voter' }],
     ['a stranger', {}, D, { type: 'refused', reason: 'not-a-voter' }],
     ['the leader itself', {}, A, { type: 'already' }],
-    ['any voter, without another voter', { voters: [A] }, null, { type: 'refused', reason: 'no-voter-present' }],
+    ['an unspecified target in a single-voter cluster', { voters: [A] }, null, { type: 'refused', reason: 'no-voter-present' }],
   ] as const)('to %s does not start', (_, options, to, outcome) => {
     const leader = TestMember.settledLeader(options);
     leader.transfer(to);
@@ -190,8 +190,8 @@ describe('A member that is told to campaign', () => {
   });
 });
 
-describe('Leadership ends', () => {
-  it('when the leader is removed, with a successor within 50 ms', () => {
+describe('A leader steps down', () => {
+  it('when it is removed, and has a successor within 50 ms', () => {
     for (let seed = 1; seed <= 20; seed += 1) {
       const cluster = TestCluster.ledBy(A, abc, {}, { seed });
       cluster.of(A).requestChange(changesOf('remove', A));
@@ -200,7 +200,7 @@ describe('Leadership ends', () => {
     }
   });
 
-  it("when the leader's disk stalls for an election timeout, and it does not campaign during the stall", () => {
+  it('when its disk stalls for an election timeout, and does not campaign during the stall', () => {
     const leader = TestMember.leader({ slowDisk: true });
     leader.propose(1);
     for (let turn = 0; turn < 5; turn += 1) {
@@ -219,7 +219,7 @@ describe('Leadership ends', () => {
     expect(leader.sentOf('pre-vote-request').length).toBeGreaterThan(0);
   });
 
-  it('only when the disk finishes no write at all, not when each write is slow', () => {
+  it('only if its disk completes no writes at all, not if each write is merely slow', () => {
     const leader = TestMember.leader({ slowDisk: true });
     leader.clear();
     for (let number = 1; number <= 6; number += 1) leader.propose(number);
@@ -320,7 +320,7 @@ describe('A requested transfer', () => {
     expect(leader.status).toMatchObject({ role: 'follower', leader: C, transferTarget: null });
   });
 
-  it('that is forgotten still takes effect, but is not reported', () => {
+  it('still takes effect if its caller abandons it, but is not reported', () => {
     const follower = new TestMember();
     follower.receive(B, appendRequest({ term: 1, previous: [1, 1] }));
     follower.transfer(C);

@@ -35,7 +35,7 @@ describe('Under the `keep` policy', () => {
     }
   });
 
-  it('a follower in a cluster of three can close immediately, and never loses its vote', () => {
+  it('a follower in a cluster of three can shut down immediately, and never loses its vote', () => {
     const cluster = keeping([A, B, C]);
     cluster.of(C).step({ type: 'rest', resting: true });
     expect(cluster.of(C).status.rest).toBe('keeping');
@@ -45,7 +45,7 @@ describe('Under the `keep` policy', () => {
     expect(votersOf(cluster)).toEqual([A, B, C]);
   });
 
-  it('a leader transfers its leadership before it closes', () => {
+  it('a leader transfers leadership before it shuts down', () => {
     const cluster = keeping([A, B, C]);
     cluster.of(A).step({ type: 'rest', resting: true });
     expect(cluster.of(A).status.rest).toBe('waiting');
@@ -53,7 +53,7 @@ describe('Under the `keep` policy', () => {
     expect([cluster.of(A).status.rest, cluster.leaders.length]).toEqual(['keeping', 1]);
   });
 
-  it('only one of four gives up its vote, so the other two still commit', () => {
+  it('if two of four voters shut down, only one gives up its vote, so that the other two can still commit', () => {
     const cluster = keeping([A, B, C, D]);
     for (const id of [C, D]) cluster.of(id).step({ type: 'rest', resting: true });
     cluster.pass(aWhile);
@@ -83,7 +83,7 @@ describe('Under the `keep` policy', () => {
     expect(votersOf(cluster)).toEqual([A, B, D]);
   });
 
-  it('one of three present members can leave a cluster of five', () => {
+  it('a member can leave a cluster of five while only three are online', () => {
     const cluster = keeping([A, B, C], [D, E]);
     cluster.of(C).requestChange(changesOf('remove', C));
     cluster.pass(aWhile);

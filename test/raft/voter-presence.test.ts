@@ -32,8 +32,8 @@ function passWith(leader: TestMember, ms: number, ...present: MemberId[]): void 
 
 const votersOf = (member: TestMember): readonly MemberId[] => member.status.configuration.voters;
 
-describe('A resting voter', () => {
-  it('is demoted once the other voters have shown that they are present, and stays a learner while it rests', () => {
+describe('A voter that is resting (about to shut down)', () => {
+  it('is demoted once the other voters have responded, and remains a learner while it rests', () => {
     const leader = settledLeader();
     answer(leader, C, true);
     expect(votersOf(leader)).toEqual([A, B, C]); // the leader first checks that B is online
@@ -85,7 +85,7 @@ describe('A resting voter', () => {
     });
   });
 
-  it('is demoted together with a silent voter even if the others are enough, so that one more may be lost', () => {
+  it('is demoted together with a silent voter even if the rest form a quorum, so that another failure can be tolerated', () => {
     const cluster = TestCluster.ledBy(A, [A, B, C, D, E], {}, { awayMs });
     cluster.crash(C);
     cluster.of(B).step({ type: 'rest', resting: true });
@@ -97,7 +97,7 @@ describe('A resting voter', () => {
     expect(cluster.passUntil(() => cluster.of(E).status.waitingProposals === 0, electionTimeoutMs)).toBe(true);
   });
 
-  it('informs its leader immediately, and each new leader in its answers', () => {
+  it('tells its leader immediately, and tells any new leader in its responses', () => {
     const member = new TestMember({ self: B });
     member.receive(A, appendRequest({ term: 1, previous: [1, 1], leaderCommit: 1 }));
     member.clear();
@@ -110,7 +110,7 @@ describe('A resting voter', () => {
     expect(member.sentOf('append-accepted', C)).not.toMatchObject([{ resting: true }]);
   });
 
-  it('may close once its demotion is committed', () => {
+  it('may shut down once its demotion is committed', () => {
     const cluster = TestCluster.ledBy(A, [A, B, C]);
     cluster.of(B).step({ type: 'rest', resting: true });
     expect(cluster.of(B).status.rest).toBe('waiting');
@@ -120,7 +120,7 @@ describe('A resting voter', () => {
     expect(configurationIndex).toBeLessThanOrEqual(commitIndex);
   });
 
-  it('may close with its vote if all others rest too', () => {
+  it('may shut down without giving up its vote if all the others are resting too', () => {
     const leader = settledLeader();
     leader.step({ type: 'rest', resting: true });
     expect(leader.status).toMatchObject({ rest: 'waiting', transferTarget: B });
@@ -144,8 +144,8 @@ describe('A resting voter', () => {
   });
 });
 
-describe('A resting leader', () => {
-  it('transfers its leadership to a voter that does not rest', () => {
+describe('A leader that is resting (about to shut down)', () => {
+  it('transfers leadership to a voter that is not resting', () => {
     const leader = settledLeader();
     answer(leader, B, true);
     answer(leader, C);
@@ -155,7 +155,7 @@ describe('A resting leader', () => {
     for (const peer of [B, C]) expect(leader.sentOf('timeout-now', peer)).toMatchObject([{ successor: C }]);
   });
 
-  it('accepts commands between two attempts', () => {
+  it('accepts commands between transfer attempts', () => {
     const leader = settledLeader();
     leader.step({ type: 'rest', resting: true });
     leader.propose(1);
@@ -165,7 +165,7 @@ describe('A resting leader', () => {
     expect(leader.status.transferTarget).not.toBe(null);
   });
 
-  it('may close immediately if it is the only voter', () => {
+  it('may shut down immediately if it is the only voter', () => {
     const leader = TestMember.leader({ voters: [A], learners: [B] });
     leader.step({ type: 'rest', resting: true });
     expect(leader.status.rest).toBe('last');
@@ -173,7 +173,7 @@ describe('A resting leader', () => {
 });
 
 describe('A silent voter', () => {
-  it('becomes a learner after some time, with a reason', () => {
+  it('is demoted to a learner after a timeout, with the reason recorded', () => {
     const leader = settledLeader();
     passWith(leader, awayMs - heartbeatMs, B);
     expect(votersOf(leader)).toEqual([A, B, C]);
@@ -188,7 +188,7 @@ describe('A silent voter', () => {
     expect(votersOf(leader)).toEqual([A, B]);
   });
 
-  it('is counted as silent from the start of the leadership', () => {
+  it('that has never responded is timed from when the leader was elected', () => {
     const leader = TestMember.leader({ awayMs }); // C has never answered
     passWith(leader, awayMs - heartbeatMs, B);
     expect(votersOf(leader)).toEqual([A, B, C]);
