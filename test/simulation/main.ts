@@ -91,7 +91,7 @@ async function replaySeed(seed: number): Promise<number> {
   return failure === null ? 0 : 1;
 }
 
-/** Shortens the run of a failed seed, and prints the remaining actions and the end of the trace. */
+/** Shrinks a failing seed's run, and prints the remaining actions and the end of the trace. */
 function explain(core: CoreModule, seed: number, options: SimulationOptions): number {
   const failed = simulate(core, seed, options);
   if (failed.failure === null) {

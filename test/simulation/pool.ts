@@ -10,10 +10,10 @@ export interface SeedsRequest {
   /** Option overrides. Each seed runs once per variant, or just once by default. */
   readonly variants?: WorkerTask['variants'];
   readonly workers: number;
-  /** Default: the real core. */
+  /** The module to load as the Raft core. Defaults to the real one. */
   readonly coreUrl?: string;
   readonly stopAtFailure?: boolean;
-  /** A worker that takes longer for one seed counts as hanging. Default: 120 s. Usually, a seed takes less than a second. */
+  /** How long one seed may take before its worker is considered hung. Defaults to 120 s; most seeds take under a second. */
   readonly seedTimeoutMs?: number;
   readonly onProgress?: (seedsDone: number, failures: number) => void;
 }

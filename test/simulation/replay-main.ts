@@ -1,4 +1,4 @@
-/** The same as `--seeds SEED` of `main.ts`, but with a static import of the core. Can be bundled for other runtimes. */
+/** Replays one seed like `main.ts` does, but imports the core statically, so that it can be bundled for other runtimes. */
 import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import { replay } from './replay.ts';
 import { defaultOptions } from './simulation.ts';

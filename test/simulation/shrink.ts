@@ -4,8 +4,8 @@ import type { CoreModule } from '../../src/simulation/shared/core-module.ts';
 import type { SimulationOptions, SimulationResult } from './simulation.ts';
 
 /**
- * Finds a shorter list of actions that breaks the same guarantee. Removes parts of the list, smaller and smaller ones, and
- * runs the seed again each time (delta debugging, Zeller 1999).
+ * Finds a shorter list of actions that violates the same invariant. Repeatedly removes ever smaller chunks of the list
+ * and reruns the seed (delta debugging, Zeller 1999).
  */
 export function shrink(
   core: CoreModule,

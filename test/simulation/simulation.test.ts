@@ -46,10 +46,10 @@ const formerFailures = [
   3295, // As 2793.
   6353, // A member stopped because of a removal that was not committed.
   101_120, // A member became a voter after it had lost contact.
-  101_737, // A crash right after a snapshot arrived that contained waiting commands of the member.
+  101_737, // A member crashed just after receiving a snapshot that contained its own pending commands.
   105_223, // As 101120.
   106_416, // Many small writes looked like a stalled disk.
-  106_545, // Late news about an older snapshot.
+  106_545, // A notification about an older snapshot arrived late.
   113_231, // A recovered member had applied its own command, which was only on the disks of the lost members.
   115_728, // As 113231.
   116_946, // Two members that had lost their disks elected one of them.

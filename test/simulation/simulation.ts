@@ -22,7 +22,7 @@ export interface SimulationOptions extends DrawOptions {
   readonly largeEvery?: number;
   /** Default: true. See `WorldSettings`. */
   readonly detectsRestoredDirectory?: boolean;
-  /** The rule for the votes of absent members. Default: `shrink`. */
+  /** The voting policy for offline members. Defaults to `shrink`. */
   readonly votes?: VoteRule;
   /** If false, the core runs as in the paper. Default: true. */
   readonly hasExtensions?: boolean;
@@ -65,11 +65,11 @@ export function simulate(
   const root = new Random(seed);
   const { detectsRestoredDirectory = true, hasExtensions = true } = options;
   const keepsVotes = options.votes === 'keep';
-  // Every fourth seed chooses the rule only after the faults, like a cluster of an earlier release.
+  // Every fourth seed sets the voting policy only after the faults, like a cluster upgraded from an earlier release.
   const votes = keepsVotes && seed % 4 !== 0 ? ({ votes: 'keep' } as const) : {};
   const extensions = hasExtensions ? {} : { extensions: noExtensions };
   const drawn = drawSettings(root.fork(), { ...options, ...sizesOf(seed, options) });
-  // The other seeds run like earlier releases, and have more split votes.
+  // Odd seeds omit these delays, as earlier releases did, and so have more split votes.
   const pauses =
     hasExtensions && seed % 2 === 0
       ? { giveWayMs: drawn.electionTimeoutMs / 6, spareBatchMs: drawn.heartbeatMs / 3 }
@@ -114,7 +114,7 @@ export function simulate(
   };
 }
 
-/** Half of the large clusters are full, because that size has the most messages and reaches the limit. */
+/** Half of the large clusters have the maximum size, which produces the most messages and exercises the member limit. */
 function sizesOf(seed: number, { largeEvery }: SimulationOptions): Partial<DrawOptions> {
   if (largeEvery === undefined || seed % largeEvery !== 0) return {};
   return seed % (2 * largeEvery) === 0 ? { ...largeCluster, minMembers: largeCluster.maxMembers } : largeCluster;

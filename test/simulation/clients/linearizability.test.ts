@@ -101,7 +101,7 @@ describe('The history of a register', () => {
   });
 });
 
-/** The definition itself, fast enough for a few operations. */
+/** Checks the definition of linearizability by brute force, which is fast enough for a few operations. */
 function isLinearizableByTryingAll(rest: readonly Operation[], value: string | null): boolean {
   if (rest.every(({ returnedAt }) => returnedAt === never)) return true;
   const firstReturn = Math.min(...rest.map(({ returnedAt }) => returnedAt));

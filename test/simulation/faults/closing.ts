@@ -3,7 +3,7 @@ import type { SimulatedCluster } from '../../../src/simulation/members/cluster.t
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 import type { CloseLaptop } from '../../../src/simulation/faults/actions.ts';
 
-/** The interval at which a closing laptop checks if it may stop. */
+/** How often a laptop that is shutting down checks whether it may stop. */
 export const checkEveryMs = 5;
 
 /** A user closes a laptop, and opens it again after a while. */
@@ -31,7 +31,7 @@ export function closeLaptop(
   check();
 }
 
-/** True if the member has given up its vote, or is the last one, or keeps its vote anyway. */
+/** Whether the member may stop: it has given up its vote, is the last voter, or keeps its vote under the `keep` policy. */
 export function mayStop(cluster: SimulatedCluster, { id, status }: SimulatedMember): boolean {
   if (status === null) return false;
   if (status.rest === 'resting' && status.configurationIndex > cluster.invariants.commitIndexFor(id))

@@ -26,7 +26,7 @@ export function* drawActions(random: Random, settings: WorldSettings): Generator
   }
 }
 
-/** Lets observers join now and then. They have their own random numbers, so the other actions stay the same. */
+/** Adds occasional observer joins. They use a separate random stream, so the other actions are unaffected. */
 export function* withObservers(
   actions: Iterable<TimedAction>,
   random: Random,
@@ -56,7 +56,7 @@ function drawClientAction(random: Random, settings: WorldSettings): Action {
 
 type Draw = (random: Random, settings: WorldSettings) => Action;
 
-/** The other kinds of fault are rates in `WorldSettings`. */
+/** A generator for each kind of discrete fault. The remaining kinds are configured as rates in `WorldSettings`. */
 const drawFault: { readonly [Kind in FaultKind]?: Draw } = {
   partition: (random, settings) => ({
     type: 'partition',
@@ -180,7 +180,7 @@ const drawFault: { readonly [Kind in FaultKind]?: Draw } = {
   }),
 };
 
-/** Prefers the leader, because faults of the leader have the largest effect. */
+/** Picks a member, with a bias towards the leader, because leader faults have the most impact. */
 function drawTarget(random: Random): MemberTarget {
   const number = random.below(anyNumber);
   return random.chance(0.3) ? 'leader' : number;

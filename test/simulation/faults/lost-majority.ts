@@ -62,7 +62,7 @@ function mayRecover(cluster: SimulatedCluster, { id, disk, isGone }: SimulatedMe
   return cluster.invariants.configurationsInForce().some((configuration) => membersOf(configuration).includes(id));
 }
 
-/** Requests several times that newcomers are added, in the new epoch and perhaps in the old one too. */
+/** Repeatedly asks for newcomers to be added to the new epoch, and sometimes to the old one too. */
 function inviteMembers(cluster: SimulatedCluster, lost: readonly SimulatedMember[], action: LoseMajority): void {
   const newcomers: SimulatedMember[] = [];
   while (newcomers.length < action.newcomers && !cluster.isFull) newcomers.push(cluster.addNewcomer());

@@ -2,7 +2,7 @@ import { burst } from '../../../src/simulation/faults/client-operations.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 
-/** Cuts all directions for which the condition is true, and restores them after a while. */
+/** Cuts every one-way link that matches the condition, and restores them after `durationMs`. */
 export function cutFor(
   cluster: SimulatedCluster,
   durationMs: number,

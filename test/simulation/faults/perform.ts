@@ -10,7 +10,7 @@ import type { SimulatedCluster } from '../../../src/simulation/members/cluster.t
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 import type { Action } from '../../../src/simulation/faults/actions.ts';
 
-/** Performs an action now. Longer faults end by themselves later. */
+/** Performs an action now. Faults that have a duration schedule their own end. */
 export function perform(cluster: SimulatedCluster, action: Action): void {
   const { coverage } = cluster;
   switch (action.type) {

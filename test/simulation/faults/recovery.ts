@@ -10,7 +10,7 @@ import type { SimulatedMember } from '../../../src/simulation/members/member.ts'
 export function recoverFromLostMajority(cluster: SimulatedCluster, survivor: SimulatedMember): void {
   const { id, disk } = survivor;
   survivor.crashAnywhere();
-  // With these random numbers, each epoch is the previous one plus 1. At most one member recovers from each epoch.
+  // With `random` fixed at 0, epochs are numbered consecutively. At most one member recovers from each epoch.
   const recovery = cluster.core.recoverFromLostMajority(id, disk.restored(), () => 0);
   const { epoch } = recovery.hardState;
   cluster.trace(`${id} recovers into epoch ${epoch} with entry ${recovery.entry.index}`);
@@ -47,7 +47,7 @@ function renumberOutbox(survivor: SimulatedMember): void {
     }));
 }
 
-/** Returns the state after all entries in the log of a member, and the last of its own commands in the log. */
+/** Replays a member's log. Returns the resulting state, and the sequence number of the member's own last command. */
 function replayLog({ id, disk }: SimulatedMember): {
   readonly notes: SimulatedNotes;
   readonly lastOwnSequence: number;

@@ -6,7 +6,7 @@ import { coreWithBug, correctCore } from './cores.ts';
 import type { LabBugId } from '../../../src/simulation/lab/bugs.ts';
 import type { MemberView } from '../../../src/simulation/lab/view/view.ts';
 
-/** The role, the terms of the log with a bar after the commit index, and the state machine. */
+/** Summarises a member: its role, its log's terms with `|` after the commit index, and its applied commands. */
 function picture({ role, term, log, commitIndex, applied }: MemberView): string {
   const boxes = log.map((entry) => `${entry.term}${entry.text}${entry.index === commitIndex ? ' |' : ''}`);
   return `${role} ${term}: ${boxes.join(' ')} → ${applied!.join(' ')}`.trim();
@@ -57,7 +57,7 @@ describe.each(labBugIds)('The bug %s', (bug) => {
     expect(broken?.harm?.kind).toBe(labBugs[bug].harm);
     expect(members.map(picture)).toMatchObject(Object.assign(members.map(picture), shown[bug]));
     expect(new Lab(core, decodeMoment(encodeMoment(lab.moment()))!).view()).toEqual(lab.view());
-    // Time has stopped there, and the recording before is intact.
+    // The simulation has stopped at that moment, but its earlier history can still be viewed.
     expect(lab.act({ type: 'heal-all' })).toBe(false);
     expect(lab.view(0)).toMatchObject({ broken: null, harms: [] });
   });

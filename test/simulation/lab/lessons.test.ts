@@ -31,7 +31,7 @@ describe.each(tasks)('The task $task.id of $lesson.id', (each) => {
     expect(doneAfter(each, []) === task.statements.length).toBe(needsNoAction);
   });
 
-  // Anybody may write, and the first election has no favourite.
+  // Find an action that must target a specific laptop. Any laptop may write, or win the first election.
   const named = solution.find((action) => action.type !== 'write' && ('member' in action || 'from' in action));
   if (named === undefined || needsNoAction) return;
   it('ticks nothing if the same actions are applied to another laptop', () => {

@@ -3,7 +3,7 @@ import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import type { LabView } from '../../../src/simulation/lab/view/view.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 
-/** Draws any action, possible or not. */
+/** Picks a random action, which may not be valid in the current state. */
 export function drawAction(random: Random, { members, messages }: LabView): LabAction {
   const member = random.below(members.length);
   const drawn = random.next();

@@ -6,8 +6,8 @@ import type { SimulatedMember } from '../../../src/simulation/members/member.ts'
 import type { Random } from '../../../src/simulation/shared/random.ts';
 
 /**
- * Users close all laptops but one, sometimes after another one was lost. No laptop has to wait long, the last one can still
- * write, and all vote again after they return.
+ * Shuts down all laptops but one, sometimes after another has crashed. Checks that no shutdown has to wait long, that
+ * the last laptop can still write, and that all become voters again when they return.
  */
 export function closeAllLaptops(cluster: SimulatedCluster, random: Random): void {
   const { electionTimeoutMs, awayMs } = cluster.settings;
@@ -42,7 +42,7 @@ export function closeAllLaptops(cluster: SimulatedCluster, random: Random): void
     violated('graceful-shutdown', 'not all members vote again after they returned');
 }
 
-/** Loses a member without warning. The others must notice this before the next laptop closes. */
+/** Crashes a member without warning. The others must notice before the next laptop shuts down. */
 function loseMember(cluster: SimulatedCluster, random: Random, lost: SimulatedMember, writer: SimulatedMember): void {
   const { electionTimeoutMs, awayMs } = cluster.settings;
   lost.crash(0);

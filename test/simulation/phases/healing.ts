@@ -7,7 +7,7 @@ import type { SimulatedCluster } from '../../../src/simulation/members/cluster.t
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 
-/** All faults end. The members must reach the same state, and serve clients, even after one more loss of the leader. */
+/** Ends all faults, and checks that the members converge and serve clients, even after the leader crashes once more. */
 export function checkRecoveryFromFaults(cluster: SimulatedCluster, random: Random): void {
   restartAll(cluster);
   if (!isQuorumWithout(cluster, null)) return;
@@ -18,7 +18,8 @@ export function checkRecoveryFromFaults(cluster: SimulatedCluster, random: Rando
   checkRead(cluster, random, 'after the faults');
   checkStates(cluster);
   if (random.chance(0.5)) {
-    // No command is waiting. The new leader must be able to commit and to answer reads without one.
+    // Crash the leader with no commands pending. Its successor must be able to commit and serve reads without needing
+    // one.
     const leader = cluster.leader();
     if (leader !== null && isQuorumWithout(cluster, leader)) {
       leader.crash(0);
@@ -27,7 +28,7 @@ export function checkRecoveryFromFaults(cluster: SimulatedCluster, random: Rando
     }
   }
   if (random.chance(0.3)) {
-    // The end of the faults has closed all connections. A transfer needs the new ones.
+    // Ending the faults closed all connections, and a leadership transfer needs them to be re-established.
     cluster.runFor(electionTimeoutMs);
     if (cluster.runUntil(() => hasConverged(cluster), convergenceMs)) checkUnderLoad(cluster, random);
   }
@@ -42,8 +43,8 @@ export function checkRecoveryFromFaults(cluster: SimulatedCluster, random: Rando
 }
 
 /**
- * The paper promises less: a removed member that still runs may depose every leader (dissertation §4.2.3), and a command may get
- * lost. So removed members are switched off, and the client writes again.
+ * A weaker liveness check for Raft without extensions. There, a removed member that is still running can depose every
+ * leader (dissertation §4.2.3), and commands can be lost. So this stops removed members, and has the client retry.
  */
 export function checkRecoveryWithoutExtensions(cluster: SimulatedCluster, random: Random): void {
   restartAll(cluster);
@@ -85,7 +86,7 @@ function checkRead(cluster: SimulatedCluster, random: Random, when: string): voi
   const { counts } = cluster.coverage;
   const before = counts['reads completed'];
   const isDone = (): boolean => counts['reads completed'] > before;
-  // A read is lost with its leader. Clients retry.
+  // A pending read is lost if the leader changes, so retry as a client would.
   for (let turn = 0; turn < 10 && !isDone(); turn += 1) {
     read(cluster, reader, cluster.history(reader.epoch).register(0));
     cluster.runUntil(isDone, 4 * cluster.settings.electionTimeoutMs);
@@ -103,8 +104,8 @@ function checkStates(cluster: SimulatedCluster): void {
 }
 
 /**
- * True for a newcomer that waits for a snapshot of an older epoch. It joins no newer epoch meanwhile, because the snapshot may
- * become its log at any moment. If the old leader is gone, only a restart by the user helps.
+ * Whether a newcomer is stuck waiting for a snapshot from an older epoch. It cannot join a newer epoch meanwhile,
+ * because the snapshot could replace its log at any moment. If the old leader is gone, only a restart gets it unstuck.
  */
 function needsRestart(cluster: SimulatedCluster, { run }: SimulatedMember): boolean {
   if (run === null || run.epoch === cluster.invariants.newestEpoch) return false;

@@ -15,7 +15,8 @@ export function checkNextMorning(cluster: SimulatedCluster, random: Random): voi
   const { electionTimeoutMs } = cluster.settings;
   const isSound = ({ id }: SimulatedMember): boolean => !isUnreachable(cluster, id);
   if (!hasConverged(cluster) || !members(cluster).every(isSound)) return;
-  // A seed may draw more founders than its limit allows. Such a cluster rejects every request.
+  // A seed may start with more members than its own member limit allows. Such a cluster rejects every membership
+  // change.
   if ((cluster.leader()?.status?.peers.length ?? 0) >= cluster.settings.limits.members) return;
   const early = shuffled(members(cluster), random).slice(0, random.below(Math.ceil(members(cluster).length / 2)));
   for (const member of early) close(cluster, member);
@@ -56,7 +57,7 @@ function changeMembers(cluster: SimulatedCluster, random: Random, leader: Simula
   }
 }
 
-/** Gives the leader the time to move votes, and checks that the present members can write. */
+/** Gives the leader time to promote and demote members, then checks that those online can write. */
 function settle(cluster: SimulatedCluster, when: string): SimulatedMember {
   const { electionTimeoutMs } = cluster.settings;
   const isSettled = (): boolean => {
@@ -75,7 +76,7 @@ function settle(cluster: SimulatedCluster, when: string): SimulatedMember {
   return leader !== null && isSettled() ? leader : violated('majority-commits', `nothing is committed ${when}`);
 }
 
-/** A laptop closes as soon as it may. Without a leader, it gives up waiting. */
+/** Shuts a laptop down as soon as it is allowed to stop, or once there is no leader to wait for. */
 function close(cluster: SimulatedCluster, member: SimulatedMember): void {
   member.setResting(true);
   const mayClose = (): boolean => mayStop(cluster, member) || cluster.leader() === null;

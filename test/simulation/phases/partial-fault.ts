@@ -7,8 +7,8 @@ import type { SimulatedMember } from '../../../src/simulation/members/member.ts'
 import type { Random } from '../../../src/simulation/shared/random.ts';
 
 /**
- * A quorum is healthy and connected, and each other member has a fault. The quorum must still commit commands. Its leader must
- * stay the leader, during the faults and when the other members return.
+ * Keeps a quorum healthy and connected, and injects a fault into every other member. The quorum must keep committing,
+ * and must keep its leader both during the faults and when the others return.
  */
 export function checkPartialFault(cluster: SimulatedCluster, random: Random): void {
   const faulty = chooseFaulty(cluster, random);
@@ -22,7 +22,7 @@ export function checkPartialFault(cluster: SimulatedCluster, random: Random): vo
 
   // The leader may be a faulty member that still reaches a quorum. Then it does not reach all healthy members.
   const writers = healthy.filter((member) => isVoterSomewhere(cluster, member));
-  // The only member that hears a bridged one may be in another epoch.
+  // A `bridged` member's only contact may be in another epoch.
   const isHeard = (member: SimulatedMember): boolean =>
     cluster.invariants.newestEpoch === 0 ? !unheard.has(member) && !member.isGone : healthy.includes(member);
   if (writers.length === 0 || !isQuorumEverywhere(cluster, isHeard)) return;
@@ -69,18 +69,18 @@ function checkLeaderUndisturbed(cluster: SimulatedCluster, random: Random, healt
 }
 
 /**
- * Waits until the cut-off members have sent their last answers. An answer from before the cut may wait for a slow disk, and may
- * make its sender a voter. Then the quorum would depend on a member that nobody hears.
+ * Waits until the partitioned members have sent their last responses. A response from before the partition can be held
+ * up by a slow disk, and then get its sender promoted. The quorum would then depend on an unreachable member.
  */
 function awaitLateAnswers(cluster: SimulatedCluster, unheard: ReadonlySet<SimulatedMember>): void {
   const { electionTimeoutMs } = cluster.settings;
   const isSilent = ({ run, isPaused }: SimulatedMember): boolean => run === null || isPaused || run.held.length === 0;
   cluster.runUntil(() => [...unheard].every(isSilent), 20 * electionTimeoutMs);
-  // Enough time for the last answer to arrive. Afterwards, a leader does not promote a member that is silent for so long.
+  // Let the last response arrive. After that, the member has been silent for too long to be promoted.
   cluster.runFor(2 * electionTimeoutMs);
 }
 
-/** Gives a fault to a healthy follower that could win an election, because its log is complete. */
+/** Injects a fault into a healthy follower whose log is complete, so that it could win an election. */
 function disturbPossibleWinner(
   cluster: SimulatedCluster,
   random: Random,
@@ -94,7 +94,7 @@ function disturbPossibleWinner(
     disturb(cluster, random, follower, random.chance(0.5) ? others.filter((member) => member !== leader) : others);
 }
 
-/** Returns members without which each configuration in force still has a quorum. */
+/** Picks members to make faulty, such that every active configuration still has a quorum without them. */
 function chooseFaulty(cluster: SimulatedCluster, random: Random): Set<SimulatedMember> | null {
   for (let attempt = 0; attempt < 8; attempt += 1) {
     const share = random.between(0.15, 0.6);
@@ -106,7 +106,10 @@ function chooseFaulty(cluster: SimulatedCluster, random: Random): Set<SimulatedM
   return null;
 }
 
-/** `deaf` hears nobody, `mute` is heard by nobody, and `bridged` is connected with one healthy member only. */
+/**
+ * A `deaf` member cannot receive, a `mute` one cannot send, and a `bridged` one is connected to only one healthy
+ * member.
+ */
 const memberFaults = ['down', 'cut off', 'deaf', 'mute', 'bridged', 'bridged', 'asleep'] as const;
 type MemberFault = (typeof memberFaults)[number];
 
@@ -136,7 +139,10 @@ function disturb(
   return fault;
 }
 
-/** True if a configuration in force gives the member a vote. Members with an older configuration may not know this vote. */
+/**
+ * Whether the member is a voter in any active configuration. Members with an older configuration may not know that it
+ * is.
+ */
 function isVoterSomewhere(cluster: SimulatedCluster, { id, epoch }: SimulatedMember): boolean {
   const { invariants } = cluster;
   if (epoch !== invariants.newestEpoch) return false;

@@ -21,7 +21,7 @@ export function isQuorumWithout(cluster: SimulatedCluster, member: SimulatedMemb
   return isQuorumEverywhere(cluster, (other) => other !== member && !other.isGone);
 }
 
-/** True if the matching members are a quorum of each configuration in force. */
+/** Whether the matching members form a quorum in every active configuration. */
 export function isQuorumEverywhere(cluster: SimulatedCluster, matches: (member: SimulatedMember) => boolean): boolean {
   const { invariants } = cluster;
   // A member of an older epoch may be in a configuration of the newest epoch, but ignores its messages.
@@ -51,7 +51,7 @@ export function isVoterEverywhere(cluster: SimulatedCluster, { id }: SimulatedMe
     );
 }
 
-/** True if all members have the same log, committed, and no change of the membership is left to do. */
+/** Whether all members have the same fully committed log, and no membership change is outstanding. */
 export function hasConverged(cluster: SimulatedCluster): boolean {
   const leader = cluster.leader();
   const status = leader?.status ?? null;
@@ -73,7 +73,7 @@ export function hasConverged(cluster: SimulatedCluster): boolean {
   });
 }
 
-/** True if the member never returns, or was added with its log of an older epoch, which keeps it out. */
+/** Whether the member is permanently lost, or cannot take part because it still has a log from an older epoch. */
 export function isUnreachable(cluster: SimulatedCluster, id: MemberId): boolean {
   const { isGone, epoch, status } = cluster.member(id);
   return isGone || (epoch < cluster.invariants.newestEpoch && (status?.lastIndex ?? 0) > 0);

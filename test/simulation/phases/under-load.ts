@@ -5,13 +5,13 @@ import type { SimulatedCluster } from '../../../src/simulation/members/cluster.t
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 
-/** Slow enough that entries are always under way, and fast enough for the shortest election timeout. */
+/** Network latency: high enough that entries are always in flight, but low enough for the shortest election timeout. */
 const delayMs = [12, 16] as const;
 const writeEveryMs = 5;
 /** The shortest time in which an answer can arrive. */
 const checkEveryMs = 0.3;
 
-/** While clients write all the time, a leadership transfer succeeds, or a newcomer becomes a voter. */
+/** Checks that a leadership transfer or a newcomer's promotion succeeds under continuous writes. */
 export function checkUnderLoad(cluster: SimulatedCluster, random: Random): void {
   const leader = cluster.leader();
   const status = leader?.status ?? null;
@@ -22,8 +22,8 @@ export function checkUnderLoad(cluster: SimulatedCluster, random: Random): void 
     .filter((member) => member !== leader && member.run !== null && member.epoch === status.epoch);
   if (successors.length > 0 && random.chance(0.5))
     return checkTransferAndBack(cluster, leader, random.pick(successors));
-  // A newcomer cannot catch up if fewer entries fit on its connection than are written in a round trip. The same is true if it
-  // needs a snapshot: some simulated drivers delete the old snapshot as soon as a newer one exists.
+  // A newcomer cannot catch up if its in-flight window holds fewer entries than are written per round trip. Nor can it
+  // if it needs a snapshot, because some simulated drivers delete a snapshot as soon as a newer one exists.
   const canCatchUp = limits.inFlightAppends * limits.messageEntries >= 20 && status.firstIndex === 1;
   if (cluster.isFull || membersOf(status.configuration).length >= limits.members || !canCatchUp) return;
   checkPromotion(cluster, leader, status.lastIndex);
@@ -48,7 +48,7 @@ function checkPromotion(cluster: SimulatedCluster, leader: SimulatedMember, last
   const newcomer = cluster.addNewcomer();
   leader.changeMembership([{ type: 'add-learner', member: newcomer.id }]);
   const isPromoted = (): boolean => leader.status?.configuration.voters.includes(newcomer.id) === true;
-  // A long log takes longer, and grows meanwhile.
+  // Allow extra time for a long log, which keeps growing while the newcomer catches up.
   const withinMs = 20 * cluster.settings.electionTimeoutMs + 2 * lastIndex * writeEveryMs;
   if (!runUnderLoad(cluster, leader, isPromoted, withinMs))
     violated('promoted-under-load', `${newcomer.id} does not become a voter while ${leader.id} writes`);
