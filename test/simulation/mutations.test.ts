@@ -8,7 +8,7 @@ import { mutate } from '../../src/simulation/mutations/mutation.ts';
 
 const source = (file: string): string => readFileSync(new URL(`../../src/raft/${file}`, import.meta.url), 'utf8');
 
-describe('The mutations of the core', () => {
+describe('The planted bugs for the Raft core', () => {
   it('all match the current source code in exactly one place', () => {
     expect(allMutations.length).toBeGreaterThanOrEqual(20);
     expect(new Set(allMutations.map(({ name }) => name)).size).toBe(allMutations.length);
@@ -22,7 +22,7 @@ describe('The mutations of the core', () => {
   });
 
   // `npm run mutate` runs all of them, which takes minutes.
-  it('are found by the simulation (a sample)', async () => {
+  it('are caught by the simulation (only a sample is tested)', async () => {
     const sample = [
       'without waiting for the disk sync',
       'entries of older terms by counting',

@@ -12,7 +12,7 @@ const configuration = (voters: MemberId[], votersOutgoing: MemberId[] = []): Con
   demoted: [],
 });
 
-describe('The check that the quorums of two configurations intersect', () => {
+describe('The quorum intersection check', () => {
   it('has the same result as trying every subset of the members', () => {
     const random = new Random(1);
     const some = (): MemberId[] => first(6).filter(() => random.chance(0.7));
@@ -28,7 +28,7 @@ describe('The check that the quorums of two configurations intersect', () => {
     }
   });
 
-  it('allows 40 voters to lose one in a step, and more only through a joint configuration', () => {
+  it('lets 40 voters drop one in a single step, but requires a joint configuration to drop many', () => {
     const all = configuration(first(40));
     expect(quorumsIntersect(all, configuration(first(39)))).toBe(true);
     expect(quorumsIntersect(all, configuration(first(20)))).toBe(false);

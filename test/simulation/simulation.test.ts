@@ -62,30 +62,30 @@ const formerFailures = [
 ];
 
 describe('A simulated cluster with all kinds of faults', () => {
-  it('keeps all guarantees with a fixed set of seeds, which covers nearly all situations', () => {
+  it('upholds every invariant on a fixed set of seeds that covers nearly all situations', () => {
     const coverage = new Coverage();
     for (const seed of seedsUpTo(sampleSize(120))) coverage.add(run(seed).coverage);
     for (const seed of seedsUpTo(sampleSize(30))) coverage.add(run(seed, 'keep').coverage);
     if (isThorough) expect(coverage.missing().filter((name) => !rare.includes(name))).toEqual([]);
   });
 
-  it('keeps all guarantees with seeds that once failed', () => {
+  it('upholds every invariant on seeds that used to fail', () => {
     for (const seed of formerFailures) run(seed);
   });
 
-  it("reaches the core's member limit with some seeds, and keeps all guarantees", () => {
+  it("reaches the core's member limit on some seeds, and still upholds every invariant", () => {
     const trace = new Trace();
     expect(simulate(core, 400, { ...defaultOptions, steps: 500 }, { trace }).failure).toBe(null);
     expect(trace.lines[0]).toContain(` ${memberLimit} members;`);
   });
 
-  it('keeps all guarantees with the seeds of this run', () => {
+  it("upholds every invariant on this run's seeds", () => {
     const first = 1_000_000 + oneSeed();
     console.log(`seeds: ${first} to ${first + 29}`);
     for (let seed = first; seed < first + 30; seed += 1) run(seed);
   });
 
-  it('breaks a guarantee if no member detects that an older data directory was restored', () => {
+  it('violates an invariant if detection of restored data directories is disabled', () => {
     const fails = (seed: number): boolean =>
       simulate(core, seed, { ...defaultOptions, detectsRestoredDirectory: false }).failure !== null;
     expect(seedsUpTo(60).some(fails)).toBe(true);

@@ -50,7 +50,7 @@ const shown: Record<LabBugId, Record<number, string>> = {
 describe.each(labBugIds)('The bug %s', (bug) => {
   const moment = { ...decodeMoment(labBugs[bug].moment)!, bug };
 
-  it('runs until its harm is visible, and its link leads to that moment', async () => {
+  it('causes visible damage, and its link opens the lab at that moment', async () => {
     const core = await coreWithBug(bug);
     const lab = new Lab(core, moment);
     const { broken, members } = lab.view();
@@ -62,7 +62,7 @@ describe.each(labBugIds)('The bug %s', (bug) => {
     expect(lab.view(0)).toMatchObject({ broken: null, harms: [] });
   });
 
-  it('is needed for the harm', () => {
+  it('is the cause: the correct core survives the same actions', () => {
     // If the moment names a bug, the lab looks for harm. Otherwise it checks the invariants.
     expect(new Lab(correctCore, moment).view().harms).toEqual([]);
     expect(new Lab(correctCore, decodeMoment(labBugs[bug].moment)!).view().broken).toBe(null);

@@ -159,7 +159,7 @@ describe('The lab', () => {
   });
 });
 
-describe('A shared moment', () => {
+describe('A link to a lab moment', () => {
   it.each([
     '',
     '5;7',
@@ -176,7 +176,7 @@ describe('A shared moment', () => {
     '5;7;99999999999',
     'paper,magic;5;7;100',
     'figure-7;5;7;100',
-  ])('is rejected if it is impossible: %s', (text) => {
+  ])('is rejected if it is invalid: %s', (text) => {
     expect(decodeMoment(text)).toBe(null);
   });
 
@@ -188,7 +188,7 @@ describe('A shared moment', () => {
     expect(times).toEqual([63.04151061455719, 476.3284207356535, 1213.1329860165715]);
   });
 
-  it('keeps its options', () => {
+  it("preserves the lab's options", () => {
     const extensions = { ...allExtensions, preVote: false };
     const moment = {
       bug: 'old-commit',
@@ -209,7 +209,7 @@ describe('A shared moment', () => {
     expect(decodeMoment(ofActions(10_001))).toBe(null);
   });
 
-  it('keeps texts in any language', () => {
+  it('preserves text in any language', () => {
     const action = { type: 'write', member: 1, text: '带上帐篷; 2@3,4' } as const;
     const moment = { seed: 7, members: 5, actions: [{ atMs: 50, action }], atMs: 100 };
     expect(decodeMoment(encodeMoment(moment))).toEqual(moment);

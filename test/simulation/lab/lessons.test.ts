@@ -20,13 +20,13 @@ function doneAfter({ lesson, position }: (typeof tasks)[number], actions: readon
   return progress.done;
 }
 
-describe.each(tasks)('The task $task.id of $lesson.id', (each) => {
+describe.each(tasks)('Task $task.id in lesson $lesson.id', (each) => {
   const { lesson, task, position } = each;
   const solution = task.solution?.(labForTask(cores, lesson, position).view()) ?? [];
   // In figure 8, Eli times out even without help.
   const needsNoAction = task.id.startsWith('watch') || task.id === 'replace-entry';
 
-  it('is solved by its solution, and by doing nothing only if it just asks the user to watch', () => {
+  it('is completed by its solution, and by doing nothing only if it just asks the user to watch', () => {
     expect(doneAfter(each, solution)).toBe(task.statements.length);
     expect(doneAfter(each, []) === task.statements.length).toBe(needsNoAction);
   });
@@ -34,7 +34,7 @@ describe.each(tasks)('The task $task.id of $lesson.id', (each) => {
   // Find an action that must target a specific laptop. Any laptop may write, or win the first election.
   const named = solution.find((action) => action.type !== 'write' && ('member' in action || 'from' in action));
   if (named === undefined || needsNoAction) return;
-  it('ticks nothing if the same actions are applied to another laptop', () => {
+  it('makes no progress if the same actions are applied to the wrong laptop', () => {
     const own = 'member' in named ? named.member : 'from' in named ? named.from : 0;
     const other = own === 3 ? 2 : 3;
     const swap = (member: number): number => (member === own ? other : member === other ? own : member);
@@ -46,11 +46,11 @@ describe.each(tasks)('The task $task.id of $lesson.id', (each) => {
   });
 });
 
-describe("The Raft paper's figures", () => {
+describe('The lessons based on the Raft paper', () => {
   const terms = ({ members }: LabView): string[] => members.map(({ log }) => log.map(({ term }) => term).join(''));
   const lessonNamed = (name: string) => lessons.find(({ id }) => id === name)!;
 
-  it('figure 7 has its terms and lengths, and the leader wins term 8', () => {
+  it('reproduce the logs in figure 7, and the leader wins term 8', () => {
     const lesson = lessonNamed('different-logs');
     const lab = labForTask(cores, lesson, 1);
     expect(terms(lab.view())).toEqual([
@@ -70,7 +70,7 @@ describe("The Raft paper's figures", () => {
     expect(lab.view().event).toMatchObject({ type: 'answered', text: 'tent' });
   });
 
-  it('figure 8 has its parts (c), (d) and (e)', () => {
+  it('reproduce parts (c), (d) and (e) of figure 8', () => {
     const lesson = lessonNamed('older-term');
     const [replaced, committed] = [0, 1].map((position) => {
       const lab = labForTask(cores, lesson, position);
