@@ -197,7 +197,7 @@ describe('the lock', () => {
       Object.defineProperty(process, 'platform', { value: platform });
       vi.unstubAllEnvs();
     });
-    // Linux ignores the flag for an exclusive open, so the open succeeds.
+    // Linux ignores macOS's exclusive-lock flag, so the open succeeds.
     Object.defineProperty(process, 'platform', { value: 'darwin' });
     writeFileSync(join(root, 'ioreg'), `#!/bin/sh\necho '"IOPlatformUUID" = "'$MACHINE'"'`, { mode: 0o755 });
     vi.stubEnv('PATH', root);

@@ -17,7 +17,7 @@ import {
 import { ProcessDied, SimulatedDisk } from '../support/simulated-disk.ts';
 import { seededRandom } from '../../support/seeded-random.ts';
 
-/** Small sizes, so that a short run includes new segments, reserved space and frames of many sectors. */
+/** Small sizes, so that a short run covers segment rollover, preallocation and multi-sector frames. */
 const options = { segmentBytes: 3000, spareBytes: 2048, sealAfterMs: 0 };
 const payload = (index: number, size: number): string => `${index}:`.padEnd(size, 'x');
 const entry = (index: number, term: number, size = 40): ReturnType<typeof command> =>
@@ -28,7 +28,7 @@ const hint = (term: number, vote: string | null, commitIndex: number): LogWrite 
   mustSync: false,
 });
 
-/** `together`: in one turn of the event loop. `pause`: lets timers run, for example for seals. */
+/** `together` issues its writes in one event loop turn. `pause` lets timers fire, such as the one that writes the seal. */
 type Step = { readonly together: readonly LogWrite[] } | { readonly compact: number } | { readonly pause: true };
 
 /** Exercises every log operation. */
@@ -131,8 +131,8 @@ async function openOrDie(disk: SimulatedDisk): Promise<OpenedLog | null> {
 }
 
 /**
- * Crashes at operation `at`, opens the log again (perhaps with more crashes) and checks its content. Returns false
- * without a crash.
+ * Crashes at disk operation `at`, reopens the log (possibly crashing again) and checks its contents. Returns false if
+ * the script finished before that operation.
  */
 async function dieAt(at: number, end: 'power-cut' | 'killed', seed: number): Promise<boolean> {
   const random = seededRandom(seed);

@@ -56,7 +56,10 @@ function damaged(files: Files, damages: readonly Damage[]): Map<string, Uint8Arr
   return result;
 }
 
-/** Opens the log, which must be complete, or rejected without changes. Returns the result. */
+/**
+ * Opens the log, and checks that it is either intact, or rejected without being modified. Returns which of the two
+ * happened.
+ */
 async function outcome(files: Files, whole: unknown): Promise<'recovered' | 'refused'> {
   const disk = await diskWith(files);
   try {
@@ -183,7 +186,7 @@ describe('salvaging a log', () => {
     await store.close();
     const contents = new Map(disk.paths().map((path) => [path, disk.contentOf(path)]));
     const bytes = new Uint8Array(contents.get('/log/00000001.log')!);
-    const third = 96 + 2 * 650; // inside of the third frame or near it
+    const third = 96 + 2 * 650; // in or near the third frame
     bytes.fill(0, third, third + 100);
     const torn = await diskWith(new Map([...contents, ['/log/00000001.log', bytes]]));
     await expect(openLogStore('/log', { files: torn })).rejects.toThrow(LogDamagedError);

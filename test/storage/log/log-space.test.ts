@@ -54,7 +54,7 @@ describe('a full disk', () => {
       acknowledged += 1;
     });
     await expect.poll(() => store.space).toBe('full');
-    await new Promise((resolve) => setTimeout(resolve, 20)); // several attempts
+    await new Promise((resolve) => setTimeout(resolve, 20)); // let the store retry several times
     expect(acknowledged).toBeLessThan(100);
     disk.spaceBytes = 1e6;
     await Promise.all(writes);

@@ -158,7 +158,7 @@ describe('a reopened log', () => {
     }
     await Promise.all(writes);
     await store.close();
-    const start = process.cpuUsage(); // independent of the load of the machine
+    const start = process.cpuUsage(); // CPU time is unaffected by machine load
     const again = await openLogStore(log);
     stores.push(again.store);
     const { user, system } = process.cpuUsage(start);

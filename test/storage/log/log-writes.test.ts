@@ -105,7 +105,7 @@ describe('a disk that fails', () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk, sealAfterMs: 1 });
     await store.write(append(command(1, 1, 'safe')));
-    disk.failOn('writeDurably', failure('EIO')); // the write of the seal
+    disk.failOn('writeDurably', failure('EIO')); // fail the seal write
     await expect
       .poll(() =>
         store.write(vote(1, null)).then(
@@ -119,7 +119,7 @@ describe('a disk that fails', () => {
   it('is not used again after it failed to reserve space, even for writes that do not need the space', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk, spareBytes: 4096 });
-    disk.failOn('writeDurably', failure('EIO'), 1); // the reservation after the frame
+    disk.failOn('writeDurably', failure('EIO'), 1); // fail the preallocation that follows the frame
     disk.operations = [];
     await store.write(append(command(1, 1, 'x'.repeat(2500))));
     await expect.poll(() => disk.operations).toEqual(['writeDurably', 'writeDurably']);

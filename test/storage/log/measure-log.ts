@@ -79,7 +79,7 @@ try {
   rmSync(directory, { recursive: true });
 }
 
-/** Returns text similar to notes. */
+/** Measures snapshot performance, using text that resembles real notes. */
 async function measureSnapshot(): Promise<void> {
   const words = Array.from({ length: 5000 }, (_, i) => (i * 7919).toString(36));
   const piece = (): Buffer =>

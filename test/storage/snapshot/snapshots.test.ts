@@ -36,7 +36,7 @@ async function contentOf(store: SnapshotStore, { id }: StoredSnapshot): Promise<
   for await (const piece of store.read(id)) pieces.push(Buffer.from(piece));
   return Buffer.concat(pieces);
 }
-/** Copies a snapshot like the network. `upTo` interrupts the transfer. */
+/** Transfers a snapshot between stores, as the network would. `upTo` interrupts the transfer. */
 async function send(
   from: SnapshotStore,
   to: SnapshotStore,

@@ -13,8 +13,8 @@ interface NameChange {
 }
 
 /**
- * A disk in memory that guarantees no more than POSIX does. A power cut keeps or loses each unsynced sector and each
- * unsynced name independently. The process can crash at a chosen operation.
+ * An in-memory disk that guarantees no more than POSIX does. A power cut independently keeps or loses each unsynced
+ * sector and directory entry. The process can be made to crash at a chosen operation.
  */
 export class SimulatedDisk implements FileLayer {
   readonly #random: () => number;
@@ -28,7 +28,7 @@ export class SimulatedDisk implements FileLayer {
   #spaceBytes = Infinity;
   /** True if overwriting needs new disk space. */
   copiesOnWrite = false;
-  /** True if the disk changes bits of written data. */
+  /** Whether the disk silently flips bits in written data. */
   flipsWrites = false;
   operations: string[] = [];
 
@@ -36,7 +36,7 @@ export class SimulatedDisk implements FileLayer {
 
   /**
    * @param random decides which unsynced sectors survive a power cut
-   * @param sectorBytes small by default, so that small writes often lose a part
+   * @param sectorBytes small by default, so that even small writes are often torn
    */
   constructor(random: () => number = () => 0.5, sectorBytes = 16) {
     this.#random = random;
@@ -112,14 +112,14 @@ export class SimulatedDisk implements FileLayer {
     };
   }
 
-  /** Starts a new process after a crash. All writes are kept, because the system has not crashed. */
+  /** Starts a new process after a crash. Unsynced writes survive, because the OS itself has not crashed. */
   restartProcess(): void {
     this.#generation += 1;
     this.#isDead = false;
     this.#operationsLeft = Infinity;
   }
 
-  /** Loses a random part of the unsynced changes and starts a new process. */
+  /** Discards a random subset of the unsynced changes, and starts a new process. */
   cutPower(): void {
     const names = new Map(this.#durableNames);
     const stopped = new Set<string>(); // the file system journal keeps the changes of one directory in order
@@ -205,8 +205,8 @@ export class SimulatedDisk implements FileLayer {
   }
 
   /**
-   * Renames a directory with its content. After a power cut during a move between directories, both names may exist,
-   * but never none.
+   * Renames a directory and its contents. After a power cut during a move between directories, at least one of the two
+   * names exists, and possibly both.
    */
   #renameDirectory(from: string, to: string): void {
     const within = (names: ReadonlyMap<string, unknown>, path: string): string[] =>
@@ -316,7 +316,7 @@ export class SimulatedDisk implements FileLayer {
             write(bytes, position);
             inode.syncLastWrite(bytes, position);
           },
-          // A killed process may have written a part of the bytes.
+          // A killed process may have written only some of the bytes.
           () =>
             write(bytes.subarray(0, someSectors(bytes.length, position, this.#random, this.#sectorBytes)), position),
         ),

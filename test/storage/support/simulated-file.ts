@@ -37,7 +37,7 @@ export class SimulatedFile {
     this.#unsynced = this.#unsynced.slice(0, -1).map((earlier) => overwritten(earlier, change));
   }
 
-  /** Loses a random part of the unsynced changes. */
+  /** Discards a random subset of the unsynced changes. */
   cutPower(random: () => number, sectorBytes: number): void {
     let content = this.#durable;
     const style = random();
@@ -91,7 +91,7 @@ function sectorsOf(
   return parts;
 }
 
-/** Returns an earlier write without the effect on bytes that a later one has replaced. */
+/** Adjusts an earlier write so that it no longer affects the bytes that a later one has overwritten. */
 function overwritten(earlier: DataChange, later: { bytes: Uint8Array; position: number }): DataChange {
   if (earlier.type === 'truncate') return earlier;
   const from = Math.max(earlier.position, later.position);
