@@ -117,7 +117,7 @@ describe('archiving damaged files', () => {
   });
 });
 
-it('the free disk space is known', async () => {
+it('freeSpace reports the free and total disk space', async () => {
   const { freeBytes, totalBytes } = await nodeFiles.freeSpace(root);
   expect(freeBytes).toBeGreaterThan(0);
   expect(totalBytes).toBeGreaterThanOrEqual(freeBytes);

@@ -73,8 +73,8 @@ describe('a data directory', () => {
   });
 });
 
-describe('the lock', () => {
-  it('names its holder', async () => {
+describe('the data directory lock', () => {
+  it('records which process holds it', async () => {
     const before = Date.now();
     const directory = await openDataDirectory(path);
     const holder = JSON.parse(readFileSync(lockFile(), 'utf8'));
@@ -83,7 +83,7 @@ describe('the lock', () => {
     await directory.release();
   });
 
-  it('rejects a second open in the same process until the release', async () => {
+  it('rejects a second open in the same process until it is released', async () => {
     const first = await openDataDirectory(path);
     await expect(openDataDirectory(path)).rejects.toThrow(DataDirectoryInUseError);
     await first.release();
@@ -119,7 +119,7 @@ describe('the lock', () => {
     await (await waiting).release();
   });
 
-  it('is invalid in a copy of the directory', async () => {
+  it('does not apply to a copy of the directory', async () => {
     const running = await openDataDirectory(path);
     const copy = `${path}-copy`;
     await cp(path, copy, { recursive: true, filter: isCopyable });

@@ -24,7 +24,7 @@ const shown = (outbox: EditOutbox): [string, string][] =>
   [...outbox.entries()].map(([key, value]) => [key, Buffer.from(value).toString()]);
 
 describe('the outbox', () => {
-  it('erases replaced values in a rewrite, and reports a disk that is too full for one', async () => {
+  it('erases overwritten values when it rewrites its journal, and reports if the disk is too full for that', async () => {
     const disk = new SimulatedDisk();
     const outbox = await openOutbox('/outbox', { files: disk });
     await outbox.put('a', text('secret'));
@@ -65,7 +65,7 @@ describe('the outbox', () => {
     expect(statSync(directory).mode & 0o777).toBe(0o700);
   });
 
-  it('removes an unfinished write and continues', async () => {
+  it('discards a torn write, and keeps working', async () => {
     const outbox = await openOutbox(directory);
     await outbox.put('kept', text('1'));
     const keptBytes = statSync(journal).size;

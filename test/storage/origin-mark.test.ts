@@ -40,7 +40,7 @@ function replaceTool(error: Error | null): string[][] {
 describe.each([
   ['A saved file', '', () => replaceFile(join(root, name), content, { isFromOthers: true })],
   [
-    'A file of an export or a mirror',
+    'An exported or mirrored file',
     'attachments',
     () => copyImages(`[a](attachments/${name})`, { read: () => Promise.resolve(content) }, root),
   ],

@@ -38,7 +38,7 @@ async function expectRefused(message: RegExp): Promise<void> {
   expect(readdirSync(root)).toContain('identity.key');
 }
 
-describe('the identity of a laptop', () => {
+describe("a laptop's identity file", () => {
   it('is created once, and readable only by its owner', { tags: 'posix' }, async () => {
     expect(await loadIdentity(path, generate, anyKey)).toEqual(key);
     expect(statSync(path).mode & 0o777).toBe(0o600);
@@ -75,7 +75,7 @@ describe('the identity of a laptop', () => {
   });
 
   it.each(['', 'garbage', 'raftpad identity 1\n', `raftpad identity 1\n\n${'0'.repeat(64)}\n`])(
-    '%j is refused',
+    'containing %j is rejected',
     async (content) => {
       writeFileSync(path, content, { mode: 0o600 });
       await expectRefused(content === '' ? /the file is empty/ : /checksum/);
@@ -114,7 +114,7 @@ describe('the identity of a laptop', () => {
     expect(statSync(path).mode & 0o777).toBe(0o644);
   });
 
-  it('that is a broken link is not treated as missing', { tags: 'posix' }, async () => {
+  it('that is a dangling symlink is not treated as missing', { tags: 'posix' }, async () => {
     symlinkSync(join(root, 'elsewhere'), path);
     await expect(loadIdentity(path, mustNotGenerate, anyKey)).rejects.toThrow(IdentityDamagedError);
   });

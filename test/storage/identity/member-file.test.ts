@@ -34,7 +34,7 @@ describe('member.json', () => {
     expect(await readMemberFile(path)).toBeNull();
   });
 
-  it('is read as written, and readable only by its owner', { tags: 'posix' }, async () => {
+  it('round-trips, and is readable only by its owner', { tags: 'posix' }, async () => {
     await writeMemberFile(path, member);
     expect(await readMemberFile(path)).toEqual(member);
     expect(statSync(path).mode & 0o777).toBe(0o600);
@@ -62,8 +62,8 @@ describe('member.json', () => {
 
   it.each([
     ['empty', ''],
-    ['cut short', '{"formatVersion": 1,'],
-    ['of another shape', '{"formatVersion": 1, "name": 3}'],
+    ['truncated', '{"formatVersion": 1,'],
+    ['JSON of the wrong shape', '{"formatVersion": 1, "name": 3}'],
     ['not an object', '[]'],
   ])('that is %s is rejected and not changed', async (_what, content) => {
     writeFileSync(path, content);
@@ -72,7 +72,7 @@ describe('member.json', () => {
     expect(readFileSync(path, 'utf8')).toBe(content);
   });
 
-  it('is rejected if a flipped bit has decreased the session', async () => {
+  it('is rejected if a flipped bit has lowered the session number', async () => {
     await writeMemberFile(path, member);
     writeFileSync(path, readFileSync(path, 'utf8').replace('"session": 7', '"session": 3'));
     await expect(readMemberFile(path)).rejects.toThrow(/checksum/);

@@ -78,13 +78,13 @@ const whole = plainContents((await openLogStore('/log', { files: await diskWith(
 const all = [...files].map(([file, { length }]) => ({ file, length }));
 
 describe('a closed log', () => {
-  it('is complete without damage', () => {
+  it('reopens with all its contents if it is undamaged', () => {
     expect(whole.entries.length).toBeGreaterThan(2);
     expect(whole.hardState).toMatchObject({ term: 3, votedFor: 'C' });
     expect(files.size).toBeGreaterThan(3);
   });
 
-  it('is complete or rejected after any flipped bit', async () => {
+  it('either opens intact or is rejected, whichever bit is flipped', async () => {
     const seen = { recovered: 0, refused: 0 };
     for (const { file, length } of all) {
       for (let from = 0; from < length; from += 1) {
@@ -96,7 +96,7 @@ describe('a closed log', () => {
     expect(seen.refused).toBeGreaterThan(2000);
   });
 
-  it.each(['zero', 'truncate'] as const)('is complete or rejected if we %s any range', async (kind) => {
+  it.each(['zero', 'truncate'] as const)('either opens intact or is rejected if we %s any byte range', async (kind) => {
     const seen = { recovered: 0, refused: 0 };
     for (const { file, length } of all) {
       for (let from = 0; from < length; from += file.endsWith('seal') ? 61 : 4) {
@@ -108,7 +108,7 @@ describe('a closed log', () => {
     expect(seen.refused).toBeGreaterThan(100);
   });
 
-  it('is complete or rejected after any two kinds of damage', async () => {
+  it('either opens intact or is rejected after two corruptions at once', async () => {
     const seed = oneSeed();
     const random = seededRandom(seed);
     for (let round = 0; round < 1500; round += 1) {
@@ -126,7 +126,7 @@ describe('a closed log', () => {
   });
 });
 
-it('an I/O error is not reported as damage', async () => {
+it('is not reported as corrupt because of an I/O error', async () => {
   for (let nth = 0; nth < 2; nth += 1) {
     const disk = await diskWith(files);
     disk.failOn('read', failure('EIO'), nth);
@@ -154,7 +154,7 @@ describe('a log after a crash', () => {
     }
   });
 
-  it('removes a last write with missing sectors, and continues', async () => {
+  it('discards a torn final write, and keeps working', async () => {
     const disk = new SimulatedDisk(() => 0.5, 512);
     const { store } = await openLogStore('/log', { files: disk, spareBytes: 256 });
     await store.write(append(command(1, 1, 'a')));

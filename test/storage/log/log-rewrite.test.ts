@@ -11,7 +11,7 @@ const entries = Array.from({ length: 40 }, (_, position) => command(position + 1
 const base = { index: asLogIndex(38), term: asTerm(1) };
 const tail = entries.slice(base.index);
 
-it('keeps the vote and all later entries if the power fails while a rewrite overtakes a compaction', async () => {
+it('the log keeps its vote and all later entries if the power fails while a rewrite overtakes a compaction', async () => {
   for (let operations = 0, isInterrupted = true; isInterrupted; operations += 1) {
     const disk = new SimulatedDisk(seededRandom(operations), 512);
     const store = await filledLog(disk);
@@ -24,7 +24,7 @@ it('keeps the vote and all later entries if the power fails while a rewrite over
   }
 });
 
-it('refuses a rewrite on a full disk, and still saves the vote that is queued after it', async () => {
+it('the log refuses a rewrite on a full disk, but still saves a vote queued after it', async () => {
   const disk = new SimulatedDisk();
   const store = await filledLog(disk, 1e6);
   disk.spaceBytes = 0;

@@ -89,7 +89,7 @@ describe('a full disk', () => {
     expect(await entriesAfterPowerCut(disk)).toEqual([71]);
   });
 
-  it('leaves no partial frame if the file system needs space to overwrite', async () => {
+  it('leaves no partial frame on a copy-on-write file system', async () => {
     const disk = new SimulatedDisk();
     const { store } = await open(disk);
     await store.write(append(entry(1)));

@@ -106,7 +106,7 @@ describe('a reopened log', () => {
     expect((await restored()).entries).toEqual([command(1, 1, 'a'), command(2, 2, 'B'), command(3, 2, 'C')]);
   });
 
-  it('continues over many segments with consecutive names', async () => {
+  it('can span many consecutively numbered segments', async () => {
     const entries = Array.from({ length: 30 }, (_, i) => command(i + 1, 1, `entry ${i}`));
     await writeAndClose(
       entries.map((entry) => append(entry)),
@@ -133,14 +133,14 @@ describe('a reopened log', () => {
     for (const name of readdirSync(log)) expect(statSync(path(name)).mode & 0o777).toBe(0o600);
   });
 
-  it('removes the file of an interrupted new segment', async () => {
+  it('deletes the temporary file left by an interrupted segment creation', async () => {
     await writeAndClose([append(command(1, 1, 'kept'))]);
     writeFileSync(path('00000002.log.0123456789ab.tmp'), 'half');
     expect((await restored()).entries).toHaveLength(1);
     expect(readdirSync(log).sort()).toEqual(['00000001.log', 'seal']);
   });
 
-  it('writes nothing without a change', async () => {
+  it('writes nothing to disk if nothing has changed', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk });
     await store.write(vote(1, 'A'));
@@ -173,7 +173,7 @@ describe('a reopened log', () => {
     await expect(store.write(vote(1, null))).rejects.toThrow(/closed/);
   });
 
-  it('returns commands as views with the same fields', async () => {
+  it('returns commands as views into their segment, with the original fields', async () => {
     await writeAndClose([append(command(1, 7, 'text'))]);
     const opened = await openLogStore(log);
     stores.push(opened.store);
@@ -242,8 +242,8 @@ describe('a compacted log', () => {
   });
 });
 
-describe('a damaged log is rejected', () => {
-  it('but a newer format is not damage', async () => {
+describe('opening a log', () => {
+  it('reports a segment in a newer format as newer, not as corrupt', async () => {
     await writeAndClose([vote(1, null)]);
     const bytes = readFileSync(path('00000001.log'));
     bytes.writeUInt32LE(2, 8);
@@ -253,7 +253,7 @@ describe('a damaged log is rejected', () => {
     await expect(open()).rejects.toThrow(/Update Raftpad/);
   });
 
-  it('and neither is a seal of a newer format', async () => {
+  it('reports a seal in a newer format as newer, not as corrupt', async () => {
     await writeAndClose([vote(1, null)]);
     const bytes = readFileSync(path('seal'));
     for (const at of [0, 4096]) {
@@ -268,7 +268,7 @@ describe('a damaged log is rejected', () => {
     ['the first', (names) => names[0]!],
     ['one in the middle', (names) => names[1]!],
     ['the last', (names) => names[names.length - 1]!],
-  ])('if a segment is missing: %s', async (_name, choose) => {
+  ])('fails if a segment is missing: %s', async (_name, choose) => {
     await writeAndClose(
       [1, 2, 3, 4].map((index) => append(command(index, 1, 'a'.repeat(100)))),
       100,
@@ -281,13 +281,13 @@ describe('a damaged log is rejected', () => {
     expect((error as LogDamagedError).file).toBe(path(missing));
   });
 
-  it('if the seal is missing', async () => {
+  it('fails if the seal is missing', async () => {
     await writeAndClose([vote(1, null)]);
     rmSync(path('seal'));
     await expect(open()).rejects.toThrow(/seal is missing/);
   });
 
-  it('if a segment has the name of another', async () => {
+  it("fails if a segment has another segment's file name", async () => {
     await writeAndClose(
       [1, 2, 3].map((index) => append(command(index, 1, 'a'.repeat(100)))),
       100,
@@ -296,7 +296,7 @@ describe('a damaged log is rejected', () => {
     await expect(open()).rejects.toThrow(/the header says number 1/);
   });
 
-  it('and reports the readable part', async () => {
+  it('reports how much of a corrupt log is readable', async () => {
     await writeAndClose(
       [append(command(1, 1, 'a'), command(2, 1, 'b')), vote(5, 'C'), append(command(3, 5, 'c'.repeat(300)))],
       120,
@@ -312,7 +312,7 @@ describe('a damaged log is rejected', () => {
 });
 
 describe('reserved disk space', () => {
-  it('is created before it is needed, and released when a segment is complete', async () => {
+  it('is preallocated, and released when a segment is complete', async () => {
     const store = await open(20_000);
     for (let index = 1; index <= 40; index += 1) await store.write(append(command(index, 1, 'x'.repeat(1000))));
     await store.close();

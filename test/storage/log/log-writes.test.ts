@@ -30,7 +30,7 @@ describe('queued writes', () => {
     expect(disk.operations).toEqual(['writeDurably', 'writeDurably']);
   });
 
-  it('need no second sync of a commit index that is durable', async () => {
+  it('do not sync a commit index again if it is already durable', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk, sealAfterMs: 600_000 });
     await store.write(append(command(1, 1, 'a')));
@@ -83,8 +83,8 @@ describe('queued writes', () => {
   });
 });
 
-describe('a disk that fails', () => {
-  it('is not used again after a failed sync: all waiting and later writes are rejected', async () => {
+describe('the log store', () => {
+  it('rejects all queued and later writes after a failed sync', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk });
     await store.write(append(command(1, 1, 'safe')));
@@ -101,7 +101,7 @@ describe('a disk that fails', () => {
     await store.close();
   });
 
-  it('is not used again after a failed seal', async () => {
+  it('rejects further writes after failing to write the seal', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk, sealAfterMs: 1 });
     await store.write(append(command(1, 1, 'safe')));
@@ -116,7 +116,7 @@ describe('a disk that fails', () => {
       .toBe('StorageFailedError');
   });
 
-  it('is not used again after it failed to reserve space, even for writes that do not need the space', async () => {
+  it('rejects further writes after an I/O error during preallocation, even those that need no new space', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk, spareBytes: 4096 });
     disk.failOn('writeDurably', failure('EIO'), 1); // fail the preallocation that follows the frame
@@ -129,7 +129,7 @@ describe('a disk that fails', () => {
     expect((await openLogStore('/log', { files: disk })).restored.entries).toHaveLength(1);
   });
 
-  it('is not used again after a new segment failed', async () => {
+  it('rejects further writes after failing to create a segment', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk, segmentBytes: 50 });
     disk.failOn('syncDirectory', failure('EIO'));
@@ -137,7 +137,7 @@ describe('a disk that fails', () => {
     await expect(store.write(append(command(2, 1, 'never')))).rejects.toThrow(StorageFailedError);
   });
 
-  it('has the name of a new segment synced before any write to the segment is acknowledged', async () => {
+  it("syncs a new segment's directory entry before acknowledging any write to it", async () => {
     const disk = new SimulatedDisk(() => 0); // a power cut loses all unsynced changes
     const { store } = await openLogStore('/log', { files: disk, segmentBytes: 50 });
     await store.write(append(command(1, 1, 'second segment')));
@@ -151,7 +151,7 @@ describe('a disk that fails', () => {
     expect((await openLogStore('/log', { files: disk })).restored.entries).toHaveLength(found + 1);
   });
 
-  it('never receives an invalid write', async () => {
+  it('rejects an invalid write before it reaches the disk', async () => {
     const disk = new SimulatedDisk();
     const { store } = await openLogStore('/log', { files: disk });
     disk.operations = [];
@@ -161,13 +161,13 @@ describe('a disk that fails', () => {
   });
 
   it.each<[string, LogWrite[], RegExp]>([
-    ['a term that goes back', [append(command(1, 2, 'a')), append(command(2, 1, 'b'))], /of term 1 follows one of/],
-    ['a term of the hard state that goes back', [vote(2, null), vote(1, null)], /goes back from 2 to 1/],
+    ['a decreasing term', [append(command(1, 2, 'a')), append(command(2, 1, 'b'))], /of term 1 follows one of/],
+    ['a decreasing term in the hard state', [vote(2, null), vote(1, null)], /goes back from 2 to 1/],
     ['a second vote in one term', [vote(2, 'A'), vote(2, 'B')], /vote of term 2 changes/],
-    ['a cut beyond the end', [append(command(1, 1, 'a')), truncateThenAppend(3)], /a truncation at 3/],
-    ['a cut before the base', [reset(5, 1, command(6, 1, 'a')), truncateThenAppend(5)], /a truncation at 5/],
+    ['a truncation beyond the end', [append(command(1, 1, 'a')), truncateThenAppend(3)], /a truncation at 3/],
+    ['a truncation before the base', [reset(5, 1, command(6, 1, 'a')), truncateThenAppend(5)], /a truncation at 5/],
     ['a commit index beyond the end', [{ ...vote(1, null), hardState: hardState(1, null, 5) }], /entry 5 is committed/],
-  ])('never receives this invalid write either: %s', async (_name, writes, message) => {
+  ])('rejects an invalid write: %s', async (_name, writes, message) => {
     const { store } = await openLogStore('/log', { files: new SimulatedDisk() });
     for (const write of writes.slice(0, -1)) await store.write(write);
     await expect(store.write(writes[writes.length - 1]!)).rejects.toThrow(message);

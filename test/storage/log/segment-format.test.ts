@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mask, padByte, padOf } from '../../../src/storage/log/segment-format.ts';
 
-it('masking combines each byte with the pad at its file offset, and changes no byte around them', () => {
+it('masking XORs each byte with the pad byte for its file offset, and leaves the surrounding bytes unchanged', () => {
   const contents = fc.uint8Array({ maxLength: 1_100, size: 'max' });
   fc.assert(
     fc.property(contents, fc.nat(1_000), fc.integer(), (content, offsetWords, salt) => {

@@ -46,7 +46,7 @@ function middleOfThree(): { part: StoredEntries; images: WeakRef<SegmentImage>[]
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-describe('entries that remain in their segments', () => {
+describe('log entries backed by their segments', () => {
   it('behave like an array of entries after any operations', () => {
     const seed = oneSeed();
     const random = seededRandom(seed);

@@ -113,7 +113,7 @@ describe('an invalid backup', () => {
   });
 
   it.each(['', 'RAFTSNAP and more of it', 'a letter to a friend'])(
-    'with the content %j is reported as another type of file',
+    'with the content %j is reported as not being a backup',
     async (text) => {
       const files = await disk();
       await writeBackup(path, asLogIndex(7), metadata, data('x', 10), [], { files });

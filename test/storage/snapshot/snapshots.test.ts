@@ -66,7 +66,7 @@ describe('a new snapshot', () => {
     expect((await contentOf(store, written)).equals(stateBytes(1, bytes))).toBe(true);
   });
 
-  it('replaces the second newest one', async () => {
+  it('replaces the older of the two that are kept', async () => {
     const disk = new SimulatedDisk();
     const store = await open(disk);
     for (const index of [10, 20, 30]) await store.write(at(index), metadata, state(index, 100));
@@ -87,7 +87,7 @@ describe('a new snapshot', () => {
     expect(disk.paths()).not.toContain('/snapshots/1-1.snapshot');
   });
 
-  it('leaves no file if the state throws an error', async () => {
+  it('leaves no file behind if serialising the state throws', async () => {
     const disk = new SimulatedDisk();
     const store = await open(disk);
     const broken = (function* (): Generator<Uint8Array> {
@@ -174,7 +174,7 @@ describe('a received snapshot', () => {
     expect((await contentOf(follower, written)).equals(stateBytes(3, 50_000))).toBe(true);
   });
 
-  it('replaces the partial file of another one', async () => {
+  it("replaces the partial file left by a different snapshot's transfer", async () => {
     const disk = new SimulatedDisk();
     const [leader, follower] = [await open(new SimulatedDisk()), await open(disk)];
     const first = await leader.write(at(9), metadata, state(3, 50_000));
@@ -241,7 +241,7 @@ describe('a received snapshot', () => {
     expect((await send(leader, follower, id))?.id).toEqual(id);
   });
 
-  it('with any wrong bit stops its reader, is not installed, and is removed', async () => {
+  it('with any flipped bit fails its reader, and is deleted instead of installed', async () => {
     const disk = new SimulatedDisk();
     const [leader, follower] = [await open(new SimulatedDisk()), await open(disk)];
     const { id } = await leader.write(at(9), metadata, state(3, 900));
@@ -328,8 +328,8 @@ describe('snapshots after a crash at any disk operation', () => {
   );
 });
 
-describe('memory released after reading', () => {
-  it('does not include parts of a larger buffer', () => {
+describe('releasing snapshot buffers', () => {
+  it('leaves a view into a larger buffer untouched', () => {
     const whole = Buffer.from('a pool that others have parts of');
     const part = new Uint8Array(whole.buffer, whole.byteOffset, 6);
     release(part);
@@ -337,7 +337,7 @@ describe('memory released after reading', () => {
     expect(whole.toString()).toContain('others');
   });
 
-  it('includes each chunk when the next one is requested', async () => {
+  it('frees each chunk when the next one is requested', async () => {
     const store = await open(new SimulatedDisk());
     const written = await store.write(at(7), metadata, state(1, 2_500_000));
     const data = store.read(written.id)[Symbol.asyncIterator]();
