@@ -26,7 +26,7 @@ const payloads = [
   `[x](&#106;avascript:${run}) &lt;script&gt;${run}&lt;/script&gt;`,
   `\u202e${run}\u2066\u0000`,
 ];
-/** Ways to place a payload. */
+/** Markdown contexts in which to embed a payload. */
 const places: readonly ((payload: string) => string)[] = [
   (payload) => payload,
   (payload) => `# ${payload}`,

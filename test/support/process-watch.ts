@@ -18,7 +18,7 @@ const lastOutputMs = 2_000;
 const endLines = [
   // A failing member shuts down first, and the test may kill it meanwhile (src/member/main.ts).
   /^raftpad: the member stops because of this error/,
-  // The app reports its window, its members and Chromium's helpers (electron/diagnostics/crashes.ts).
+  // The app logs crashes of its window, its members and Chromium's helper processes (electron/diagnostics/crashes.ts).
   /^(\S+ error )?The process .* \(exit code -?\d+\)/,
 ];
 

@@ -18,7 +18,10 @@ export function oneSeed(): number {
   return seeds(1)[0]!;
 }
 
-/** Returns `usual` unless seeds are listed, for a test that keeps its seed in the thorough run too. */
+/**
+ * Returns `usual` unless RAFTPAD_SEED lists specific seeds. For tests whose seed must stay fixed even in the thorough
+ * run.
+ */
 export function fixedSeeds(usual: number): number[] {
   return (process.env['RAFTPAD_SEED'] ?? '..').endsWith('..') ? [usual] : seeds(1);
 }

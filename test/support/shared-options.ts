@@ -10,7 +10,7 @@ import { reportSkipped } from '../../build/test-runs/skipped.ts';
 
 const isLinux = process.platform === 'linux';
 const isOnPath = (program: string): boolean => onPath(program).length > 0;
-/** An ordinary account is root in the user namespace of the LAN tests, but has only one user ID there. */
+/** An unprivileged user also appears as root inside the LAN tests' user namespace, but has only one UID mapped there. */
 const isRoot = isLinux && process.getuid?.() === 0 && !/ 1\n$/.test(readFileSync('/proc/self/uid_map', 'utf8'));
 
 function mayUseTun(): boolean {
@@ -23,8 +23,8 @@ function mayUseTun(): boolean {
 }
 
 /**
- * A test names its needs as tags: `it('…', { tags: 'posix' }, …)`, or in a comment at the top of its file. It is skipped on a
- * machine that does not meet them.
+ * A test declares its requirements as tags, either with `it('…', { tags: 'posix' }, …)` or in a comment at the top of
+ * its file. It is skipped on machines that do not meet them.
  */
 const needs = [
   { name: 'posix', isMet: process.platform !== 'win32', what: 'the signals, permissions or file names of POSIX' },

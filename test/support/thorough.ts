@@ -6,7 +6,7 @@ export function sampleSize(count: number): number {
   return isThorough ? count : Math.ceil(count / 3);
 }
 
-/** Leaves named cases to the thorough run: `[inEveryRun, ...thoroughOnly(slowCase, otherSlowCase)]`. */
+/** Includes these cases only in the thorough run: `[inEveryRun, ...thoroughOnly(slowCase, otherSlowCase)]`. */
 export function thoroughOnly<const Case>(...cases: readonly Case[]): readonly Case[] {
   return isThorough ? cases : [];
 }
