@@ -40,7 +40,7 @@ it.each([
   ['Data', 'data'],
   ['data', 'Data'],
   ['data', 'DATA'],
-])('on Windows, the member in %s is found under %s', async (started, asked) => {
+])('on Windows, a member started in %s can be reached through the path %s', async (started, asked) => {
   await startMember(started);
   expect(await RunningMember.connect(asked)).not.toBeNull();
 });
