@@ -46,7 +46,7 @@ const member = fc
   .uint8Array({ minLength: 32, maxLength: 32 })
   .map((key) => asMemberId(peerIdFromPublicKey(publicKeyFromRaw(key)).toString()));
 
-/** Valid Unicode of at most `maxLength` code units, sometimes long enough for the encoder's second path. */
+/** Valid Unicode of at most `maxLength` code units, which also exercises the encoder's slow path for strings. */
 const text = (maxLength: number) =>
   fc.string({ unit: 'grapheme', maxLength }).map((value) => {
     const cut = value.slice(0, maxLength);

@@ -229,6 +229,6 @@ test.each(['1111111111', '12D3KooWBoBoBoBoBoBoBoBo', ''])('a request to add %j a
     return frames.encodePeerFrame({ type: 'raft', message: { type: 'change-request', ...header, changes } });
   };
   expect(() => frames.decodePeerFrame(encode('add-learner'))).toThrow(DecodeError);
-  // A log can contain such a member.
+  // Removal is still allowed, because an existing log may contain such a member.
   if (id !== '') expect(frames.decodePeerFrame(encode('remove'))).toMatchObject({ type: 'raft' });
 });
