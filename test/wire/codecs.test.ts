@@ -37,7 +37,7 @@ const subjects = [
     decode: frames.decodeJoinReveal,
   }),
   subject({
-    name: 'a reply to an asker',
+    name: 'a join handshake reply',
     values: arbitrary.joinReply,
     encode: frames.encodeJoinReply,
     decode: frames.decodeJoinReply,
@@ -74,7 +74,7 @@ function attempt(decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array): unk
 }
 
 describe.each(subjects)('$name', ({ values, encode, decode }) => {
-  test('is the same after encoding and decoding', () => {
+  test('round-trips through its encoding', () => {
     fc.assert(
       fc.property(values, (value) => {
         expect(comparable(decode(encode(value)))).toEqual(comparable(value));
@@ -82,14 +82,14 @@ describe.each(subjects)('$name', ({ values, encode, decode }) => {
     );
   });
 
-  test('made of random bytes is decoded or rejected with a DecodeError', () => {
+  test('either decodes or throws DecodeError, given random bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => void attempt(decode, bytes)),
       { numRuns: 500 },
     );
   });
 
-  test('with missing bytes or flipped bits is decoded or rejected with a DecodeError', () => {
+  test('either decodes or throws DecodeError if it is truncated or has flipped bits', () => {
     const damage = fc.record({
       keep: fc.double({ min: 0, max: 1, noNaN: true }),
       flips: fc.array(fc.nat(), { maxLength: 4 }),
@@ -114,7 +114,7 @@ test('a raft frame without a term is rejected with the reason', () => {
   expect(() => frames.decodePeerFrame(bytes)).toThrow(new DecodeError('term is missing'));
 });
 
-test('a zero is different from a missing field', () => {
+test('a field set to zero is distinguished from a missing field', () => {
   const message = {
     type: 'vote-request',
     term: asTerm(0),
@@ -171,7 +171,7 @@ test('an append request with more than 65,536 log entries is rejected', () => {
   ).toThrow('too many elements');
 });
 
-test('groups nested a million deep are rejected', () => {
+test('protobuf groups nested a million levels deep are rejected', () => {
   expect(() => frames.decodePeerFrame(new Uint8Array(1_000_000).fill(0x9b))).toThrow(DecodeError);
   expect(() => decodeCommand(new Uint8Array(1_000_000).fill(0x9b))).toThrow(DecodeError);
 });

@@ -27,7 +27,7 @@ test('messages encode to the same bytes as with protons, and are not overwritten
   );
 });
 
-test('an encoder that throws leaves nothing in the next message', () => {
+test('an encoder that throws leaves no stray bytes in the next message', () => {
   const before = raftpad.Command.encode({ nameCluster: { name: 'Camp' } });
   expect(() => raftpad.Command.encode({ emptyBin: { upTo: 2 ** 60 } })).toThrow(RangeError);
   expect(raftpad.Command.encode({ nameCluster: { name: 'Camp' } })).toEqual(before);
