@@ -9,7 +9,7 @@ import { fixedSeed } from '../support/seeded-random.ts';
 const otherSpellings =
   '\n\n* * *\n\n+ a\n+\n\n~~~\na\n~~~\n\n```a``` b\n\n$$a$$\n\n#tag\n\na | b\n:-|-\n[[c|d]] | e\\|f\n\\\\| g';
 
-it('a merge finds the same markers, headings, fences and cells in a line as the grammar', () => {
+it("the merge's line scanner agrees with the Markdown parser on list markers, headings, fences and cells", () => {
   const seed = fixedSeed(1);
   fc.assert(
     fc.property(randomNote, ({ source }) => {
