@@ -34,7 +34,7 @@ it("the merge's line scanner agrees with the Markdown parser on list markers, he
           fence,
           ruler,
         ]);
-        // A heading in a quote or in an item does not divide the note.
+        // A heading inside a quote or list item does not start a section.
         if (!line.startsWith(' ')) expect(isHeading(line), line).toBe(heading);
         if (cells === undefined) continue;
         const row = rowOf(line)!;
@@ -55,7 +55,7 @@ interface LineFacts {
   readonly isInComment?: boolean;
 }
 
-/** Keyed by each line's start offset. */
+/** Returns what the parser finds in each line, keyed by the line's start offset. */
 function linesByGrammar(text: string): Map<number, LineFacts> {
   const note = ParsedNote.of(text);
   const lines = new Map<number, LineFacts>();
