@@ -49,7 +49,9 @@ describe('While a leader is live', () => {
     leader.receive(C, preVoteRequest(9, 9, 8));
     expect(leader.status).toMatchObject({ role: 'leader', term: 2 });
   });
+});
 
+describe('When the connection to the leader closes', () => {
   it('a follower campaigns within 60 ms of losing its connection to the leader', () => {
     const member = new TestMember();
     member.receive(B, heartbeat);
@@ -59,7 +61,7 @@ describe('While a leader is live', () => {
     expect(member.sentOf('pre-vote-response')).toMatchObject([{ granted: true }]);
   });
 
-  it('it remains leader if only one follower loses its connection to it', () => {
+  it('the leader stays in office if only one follower loses its connection to it', () => {
     const cluster = TestCluster.ledBy(A, abc);
     cluster.disconnect(A, B);
     cluster.pass(25 * electionTimeoutMs);

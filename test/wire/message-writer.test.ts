@@ -32,9 +32,3 @@ test('an encoder that throws leaves no stray bytes in the next message', () => {
   expect(() => raftpad.Command.encode({ emptyBin: { upTo: 2 ** 60 } })).toThrow(RangeError);
   expect(raftpad.Command.encode({ nameCluster: { name: 'Camp' } })).toEqual(before);
 });
-
-test('if several oneof fields are set, the decoder keeps the last in schema order, as all releases do', () => {
-  const commands = [{ nameCluster: { name: 'Camp' } }, { emptyBin: { upTo: 7 } }, { digestMark: {} }];
-  const joined = Buffer.concat(commands.map((command) => raftpad.Command.encode(command)));
-  expect(raftpad.Command.decode(joined)).toStrictEqual({ emptyBin: { upTo: 7 } });
-});

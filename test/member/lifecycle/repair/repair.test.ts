@@ -343,21 +343,24 @@ describe('A damaged member', () => {
       { type: 'edit-lost', note, title: 'Camp', reason: 'damaged', text: ' and what waits' },
       { type: 'set-aside', what: 'outbox' },
     ]);
-    expect(await back.call('notes.edit', { note, splices: [{ from: 3, to: 3, insert: ' two' }], committed: true }));
+    await back.call('notes.edit', { note, splices: [{ from: 3, to: 3, insert: ' two' }], committed: true });
     expect(await back.call('notes.read', { note })).toMatchObject({ text: 'one two' });
   });
 
-  it.each(['member.json', 'identity.key'])('refuses to start if %s is corrupt, and explains what to do', async (file) => {
-    const [, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
-    await bo.end('SIGTERM');
-    damage(
-      bo,
-      file,
-      flip(() => 40),
-    );
-    const refused = await laptops.restart(bo).catch(String);
-    expect(refused).toContain(join(bo.dataDirectory, file));
-    expect(refused).toMatch(/move the whole data directory away/i);
-    expect(existsSync(join(bo.dataDirectory, 'log', 'seal'))).toBe(true);
-  });
+  it.each(['member.json', 'identity.key'])(
+    'refuses to start if %s is corrupt, and explains what to do',
+    async (file) => {
+      const [, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+      await bo.end('SIGTERM');
+      damage(
+        bo,
+        file,
+        flip(() => 40),
+      );
+      const refused = await laptops.restart(bo).catch(String);
+      expect(refused).toContain(join(bo.dataDirectory, file));
+      expect(refused).toMatch(/move the whole data directory away/i);
+      expect(existsSync(join(bo.dataDirectory, 'log', 'seal'))).toBe(true);
+    },
+  );
 });
