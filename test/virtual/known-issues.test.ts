@@ -3,11 +3,9 @@
  * expected failure. After fixing a bug, make its test an ordinary one and remove it from that page.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { wasLeftBehind } from '../../src/api/cluster/left-behind.ts';
 import { threadSplices, threadsOf } from '../../src/notes/text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
-import { GreetingEndpoint } from './support/greeting-endpoint.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 import { commitUnconfirmed } from './support/unconfirmed-change.ts';
@@ -120,23 +118,3 @@ knownIssue(
   },
   (text) => expect(text).toBe('- tents'),
 );
-
-describe('a known issue of recoveries', () => {
-  let isOffered: boolean;
-  beforeAll(async () => {
-    const office = await Office.open({ laptops: 2, endpoint: GreetingEndpoint });
-    const { time } = office;
-    const [ana, chen] = [office.laptops[0]!, await office.addLaptop(GreetingEndpoint)];
-    const { link } = await time.finish(ana.call('createInvite', {}));
-    await time.finish(chen.call('joinByInvite', { link }));
-    office.arrange();
-    await time.pass(15_000);
-    expect(chen.member.status().cluster).toMatchObject({ lastIndex: 0 });
-    await time.finish(ana.call('recover', { clusterName: 'Office' }));
-    office.arrange('AC');
-    await time.pass(60_000);
-    isOffered = wasLeftBehind(chen.member.status());
-    await office.close();
-  });
-  it.fails('a newcomer that has not received any notes is asked to rejoin', () => expect(isOffered).toBe(true));
-});

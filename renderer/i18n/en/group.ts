@@ -293,6 +293,7 @@ export const groupEn = {
       apart: (by: string): string => `${by} continued separately`,
       original: (): string => 'Your original group is still active',
     },
+    elsewhereUndated: (laptops: readonly string[]): string => `Rejoin to write with ${list(laptops)}.`,
     elsewhereText: {
       behind: (laptops: readonly string[], time: string): string =>
         `${verb(laptops, 'has', 'have')} had newer notes since ${time}. Rejoin to get them.`,

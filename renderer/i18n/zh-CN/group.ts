@@ -244,6 +244,7 @@ export const groupZhCN: typeof groupEn = {
       apart: (by) => `${by}已另行恢复小组`,
       original: () => '你原来的小组仍在使用',
     },
+    elsewhereUndated: (laptops) => `重新加入即可与${list(laptops)}协作。`,
     elsewhereText: {
       behind: (laptops, time) => `自${time}起，${list(laptops)}上的笔记已有更新。重新加入即可同步。`,
       apart: (laptops, time) => `从${time}起有两个小组。${list(laptops)}在另一个小组里。`,

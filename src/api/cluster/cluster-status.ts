@@ -129,6 +129,7 @@ export interface RecoveredElsewhere {
   readonly epoch: number;
   /** The name of the laptop on which the cluster was recovered. For `original`: of one of the `laptops`. */
   readonly by: string;
+  /** The time of the recovery, or 0 if this laptop never received its record. */
   readonly atMs: number;
   /** The members of that epoch that are nearby now. */
   readonly laptops: readonly { readonly member: string; readonly name: string; readonly fingerprint: string }[];

@@ -48,6 +48,46 @@ it('a laptop returns to its notes if the side that it asks has lost its majority
   expect(textsOn(bo)).toEqual(['Bo']);
 });
 
+describe('A newcomer that is cut off before it has received any notes', () => {
+  async function joinAndLoseContact(group: SplitGroup, inviter: Laptop): Promise<Laptop> {
+    const newcomer = await group.addLaptop();
+    group.office.arrange('ABCD');
+    const { link } = await group.call(inviter, 'createInvite', {});
+    await group.call(newcomer, 'joinByInvite', { link });
+    await group.arrange();
+    expect(clusterOf(newcomer).lastIndex).toBe(0);
+    return newcomer;
+  }
+
+  it('can rejoin after the group has continued without it', async () => {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana] = group.laptops;
+    await group.office.createNote('Plan');
+    const dee = await joinAndLoseContact(group, ana);
+    await group.recover(ana);
+    await group.arrange('AD');
+    await group.rejoin(dee);
+    expect(textsOn(dee)).toEqual(['Plan']);
+  });
+
+  it('can follow its inviter back to the original epoch, with an approval', async () => {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, , chen] = group.laptops;
+    await group.office.createNote('Plan');
+    await group.arrange('AB');
+    await group.recover(chen);
+    const dee = await joinAndLoseContact(group, chen);
+    await group.arrange('ABC');
+    await group.rejoin(chen);
+    await group.arrange('ABCD');
+    await group.beginRejoin(dee);
+    await group.until('Ana is asked', () => ana.member.status().joinRequests.length > 0);
+    await group.call(ana, 'approve', { members: [dee.member.self] });
+    await group.rejoined(dee);
+    expect(textsOn(dee)).toEqual(['Plan']);
+  });
+});
+
 describe('When Ana loses the connection while following Eva', () => {
   async function interrupted(when: 'before' | 'after') {
     const group = await SplitGroup.open({ laptops: 5 });

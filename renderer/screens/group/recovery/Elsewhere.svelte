@@ -27,7 +27,11 @@
       <p class="lead">{words.update.elsewhereText}</p>
     {:else}
       <h1 class="title">{words.elsewhere[elsewhere.type](elsewhere.by)}</h1>
-      <p class="lead">{words.elsewhereText[elsewhere.type](names, i18n.shortTime(elsewhere.atMs))}</p>
+      <p class="lead">
+        {elsewhere.atMs === 0
+          ? words.elsewhereUndated(names)
+          : words.elsewhereText[elsewhere.type](names, i18n.shortTime(elsewhere.atMs))}
+      </p>
     {/if}
     <p class="lead">{words.goOverText}</p>
     {#if cluster.leader !== null && elsewhere.type !== 'original'}<p class="warn" data-testid="still-works">

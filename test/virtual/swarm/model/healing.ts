@@ -1,5 +1,6 @@
 /** Ends a round: all faults stop, people answer the app's questions, and the group must come to rest. */
 import type { Method, Params } from '../../../../src/api/contract.ts';
+import { quorumOf } from '../../../../src/raft/configuration.ts';
 import type { Laptop } from '../../support/laptop.ts';
 import { canManage, clusterOf, epochOf, offersTo, partsOf, rejoinStepOf } from './member-state.ts';
 import type { Problem, World } from './world.ts';
@@ -26,7 +27,7 @@ export async function heal(world: World): Promise<boolean> {
     if (second % 2 === 0 && world.laptops.every(({ isAwake }) => isAwake)) {
       decideRequests(world);
       rejoinOneLaptop(world);
-      if (second % patienceSeconds === 0 && world.ledger.recoveries.length > 0) takeLastResorts(world);
+      if (second % patienceSeconds === 0 && world.ledger.recoveries.length > 0) recoverIfNoQuorumRemains(world);
     }
   }
   return true;
@@ -87,18 +88,36 @@ function rejoinOneLaptop(world: World): void {
   if (traveller !== undefined) click(world, traveller, 'rejoin', { epoch, merge: true });
 }
 
-/** Recoveries can strand laptops in ways that only a person can end. */
-function takeLastResorts(world: World): void {
+/**
+ * A laptop that rejoins remains a voter in the epoch that it abandons, so rejoins in different directions can leave every
+ * epoch without a quorum. Only then may people have to recover again.
+ */
+function recoverIfNoQuorumRemains(world: World): void {
   const { group, ledger } = world;
-  // A known issue: a newcomer that has received nothing from its epoch is not offered another one.
-  const empty = group.filter((laptop) => partsOf(laptop).consensus.status().lastIndex === 0);
-  for (const laptop of empty) {
-    ledger.departs(laptop);
-    click(world, laptop, 'leave', { force: true });
-  }
-  // Laptops that rejoin different epochs can leave every one of them without a majority.
-  const voter = group.find((laptop) => !empty.includes(laptop) && !ledger.departures.has(laptop));
-  if (voter !== undefined && !group.some(canManage)) click(world, voter, 'recover', { clusterName: 'Office' });
+  if (group.some((laptop) => canReachQuorum(world, laptop))) return;
+  const voter = group.find((laptop) => hasReachedJoinEntry(laptop) && !ledger.departures.has(laptop));
+  if (voter !== undefined) click(world, voter, 'recover', { clusterName: 'Office' });
+}
+
+/** Counts every voter that still has this epoch's log, or could get its log back by cancelling a rejoin. */
+function canReachQuorum(world: World, laptop: Laptop): boolean {
+  const { epoch, configuration } = partsOf(laptop).consensus.status();
+  const hasLog = (other: Laptop): boolean =>
+    other.member.lifecycle.cluster === null
+      ? canCancelRejoin(other)
+      : epochOf(other) === epoch && hasReachedJoinEntry(other);
+  const present = world.laptops.filter(hasLog).map((other) => world.ids.get(other));
+  return hasReachedJoinEntry(laptop) && quorumOf(configuration).outcome((voter) => present.includes(voter)) === 'won';
+}
+
+function canCancelRejoin(laptop: Laptop): boolean {
+  const phase = laptop.member.lifecycle.phase();
+  return phase.type === 'rejoining' && phase.copy === undefined;
+}
+
+function hasReachedJoinEntry(laptop: Laptop): boolean {
+  const { lastIndex, admittedIndex = 0 } = clusterOf(laptop);
+  return lastIndex >= admittedIndex;
 }
 
 function click<M extends Method>(world: World, laptop: Laptop, method: M, params: Params<M>): void {

@@ -210,6 +210,10 @@ export class TrustedPeers {
     return peers;
   }
 
+  isIntroduced(member: MemberId): boolean {
+    return this.#introduced.has(member);
+  }
+
   introducedName(member: string): string | null {
     return [...this.#introduced.values()].find((known) => known.member === member)?.name ?? null;
   }

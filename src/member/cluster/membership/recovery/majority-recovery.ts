@@ -13,6 +13,7 @@ import type { Absences } from './absences.ts';
 import type { NeighboursWithLeader } from './neighbours-with-leader.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
+import type { TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import { fingerprint } from '../../../shared/names.ts';
 import { decodeFacts, encodeFacts, type RecoveryPlan } from './recovery-facts.ts';
@@ -24,6 +25,7 @@ export interface MajorityRecoveryOptions {
   readonly notes: Pick<NotesState, 'register'>;
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
   readonly connected: ConnectedPeers;
+  readonly trusted: Pick<TrustedPeers, 'isIntroduced' | 'isObserver'>;
   readonly absences: Absences;
   readonly neighboursWithLeader: Pick<NeighboursWithLeader, 'any'>;
   readonly directory: MemberDirectory;
@@ -186,13 +188,12 @@ export class MajorityRecovery {
 
   /** The other epochs of this cluster, as announced by known laptops nearby. */
   elsewhere(): readonly RecoveredElsewhere[] {
-    const { configuration } = this.#options.consensus.status();
     return recoveredElsewhere(this.#options.network.nearby(), {
       clusterId: this.#options.identity.id,
       epoch: this.claim().epoch ?? null,
       facts: this.facts(),
       hasMajority: this.#hasMajority() || this.#options.neighboursWithLeader.any() !== null,
-      isKnown: (peer) => this.#isKnown(peer) && !isObserver(configuration, peer),
+      isKnown: (peer) => this.#isKnown(peer) && !this.#options.trusted.isObserver(peer),
     });
   }
 
@@ -216,8 +217,11 @@ export class MajorityRecovery {
     return isMember(this.#options.consensus.status().configuration, peer);
   }
 
+  /** Until its log arrives, a newcomer knows the members only from their introductions. */
   #isKnown(peer: MemberId): boolean {
-    return this.#isMember(peer) || this.facts()?.former.includes(peer) === true;
+    return (
+      this.#isMember(peer) || this.#options.trusted.isIntroduced(peer) || this.facts()?.former.includes(peer) === true
+    );
   }
 }
 
@@ -253,9 +257,9 @@ function relationTo(
   name: string,
   own: OwnEpoch,
 ): Omit<RecoveredElsewhere, 'epoch' | 'laptops'> | null {
-  if (own.facts?.forks.some(({ from }) => from === theirs.epoch) === true) {
+  if (descendsFrom(own, theirs.epoch)) {
     const canAdmit = theirs.hasMajority === true && theirs.isObserver !== true;
-    return canAdmit ? { type: 'original', by: name, atMs: own.facts.atMs } : null;
+    return canAdmit ? { type: 'original', by: name, atMs: own.facts?.atMs ?? 0 } : null;
   }
   if (theirs.recovery === undefined) return null;
   const { by, atMs, before } = theirs.recovery;
@@ -264,4 +268,10 @@ function relationTo(
   // Up to release 0.6, the recovered side has no way back.
   const isReturning = own.hasMajority && theirs.hasMajority !== undefined;
   return { type: 'behind', ...recovery, ...(isReturning && { returning: true }) };
+}
+
+function descendsFrom({ epoch, facts, hasMajority }: OwnEpoch, ancestor: number | undefined): boolean {
+  if (facts !== null) return facts.forks.some(({ from }) => from === ancestor);
+  // Without a majority, the record of the recovery may never arrive. Every epoch descends from the first one.
+  return ancestor === 0 && epoch !== null && !hasMajority;
 }
