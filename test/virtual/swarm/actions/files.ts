@@ -70,6 +70,7 @@ export const leftovers = {
     turn.say(`${method} ${short(note)}`);
     if (method === 'found.add') turn.ledger.record(note, 'copied');
     else for (const item of turn.ledger.itemsOf(text)) item.mayBeGone = true;
+    turn.ledger.recoveredTextDecidedMs.set(note, turn.world.time.nowMs);
     await turn.call(method, { id });
   },
   async deleteArchivedCopy(turn) {

@@ -43,7 +43,7 @@ function checkLinks(world: World, { notes, targets, recovered }: Outcome): void 
     const meant = notes.find(({ note }) => note === ledger.items.get(word!)?.linksTo)?.note;
     if (meant === undefined || ledger.had(meant, 'copied') || recovered.some(({ note }) => note === meant)) continue;
     const naming = ledger.assignments.find(({ value }) => value === title);
-    if (naming !== undefined && !ledger.isBinding(naming.attempt)) continue;
+    if (naming !== undefined && !ledger.bindsNote(naming.attempt)) continue;
     if (targets.find((target) => target.title === title!.toLowerCase())?.note !== meant)
       world.fail('link broken', `${link} to ${short(meant)}`);
   }

@@ -75,7 +75,7 @@ function checkNothingUndone(world: World, { note, text }: NoteView): void {
   const { ledger } = world;
   for (const item of ledger.itemsOf(text)) {
     const { key, written, erasures, touchedBy, mayReturn, tick } = item;
-    const isErased = erasures.some((attempt) => attempt.note === note && ledger.isBinding(attempt));
+    const isErased = erasures.some((attempt) => attempt.note === note && ledger.bindsNote(attempt));
     // An edit wins over a concurrent deletion of its line.
     if (isErased && !mayReturn && touchedBy.size <= 1) {
       // A known issue: a laptop that missed the commit of its edit repeats it, even if a colleague has deleted that line since.
@@ -86,7 +86,7 @@ function checkNothingUndone(world: World, { note, text }: NoteView): void {
         world.repeatedWords.add(key);
       else world.fail(`erased ${kindOf(item)} returns`, describeItem(item));
     }
-    if (tick?.note === note && ledger.isBinding(tick) && text.includes(`[ ] ${key}`) && !text.includes(`[x] ${key}`))
+    if (tick?.note === note && ledger.bindsNote(tick) && text.includes(`[ ] ${key}`) && !text.includes(`[x] ${key}`))
       world.fail('tick lost', describeItem(item));
   }
 }

@@ -83,6 +83,8 @@ export class Ledger {
   readonly removals = new Map<Laptop, Attempt>();
   readonly recoveries: Attempt[] = [];
   readonly faultTimesMs: number[] = [];
+  /** When someone last discarded each note's recovered text, or added it as a separate note. */
+  readonly recoveredTextDecidedMs = new Map<string, number>();
   readonly #originals = new Map<string, string>();
   readonly #events = new Set<string>();
 
@@ -94,6 +96,11 @@ export class Ledger {
   /** True if a fault began so soon after the attempt that its laptop may not have recorded the commit. */
   wasInterrupted({ atMs }: Attempt): boolean {
     return this.faultTimesMs.some((faultMs) => faultMs >= atMs && faultMs <= atMs + 1_000);
+  }
+
+  /** Like `isBinding`, but false if the attempt may have ended up in recovered text that someone chose not to merge. */
+  bindsNote(attempt: Attempt): boolean {
+    return this.isBinding(attempt) && attempt.atMs > (this.recoveredTextDecidedMs.get(attempt.note) ?? -Infinity);
   }
 
   departs(laptop: Laptop): void {
@@ -169,9 +176,9 @@ export class Ledger {
   /** True if someone chose this value, and nobody who must have known that has replaced it. */
   permits(note: string, field: Field, value: string | boolean): boolean {
     const all = this.assignmentsTo(note, field);
-    if (!all.some(({ attempt }) => this.isBinding(attempt))) return true;
+    if (!all.some(({ attempt }) => this.bindsNote(attempt))) return true;
     const replaces = (later: Attempt, earlier: Attempt): boolean =>
-      this.isBinding(later) && (later.by === earlier.by || later.round > earlier.round);
+      this.bindsNote(later) && (later.by === earlier.by || later.round > earlier.round);
     return all.some(
       (each, i) => each.value === value && !all.slice(i + 1).some((later) => replaces(later.attempt, each.attempt)),
     );
