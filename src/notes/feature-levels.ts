@@ -55,6 +55,8 @@ export interface LevelRules {
   readonly pairsWithoutComments: boolean;
   /** A merge brings along the titles that only its draft has had, so that links to them keep working. */
   readonly carriesFormerTitles: boolean;
+  /** A note records when it was last restored from the bin (`NoteCapture.restoredIndex`). */
+  readonly recordsRestores: boolean;
   /** A deletion goes back to its author if another edit has commented on the deleted text (text/added-comments.ts). */
   readonly returnsDeletionsOfNewComments: boolean;
   /** Comment markup neither starts a revision nor counts as deleted text (revisions/grouping.ts). */
@@ -117,6 +119,7 @@ const level1: LevelRules = {
   keepsClosedThreads: false,
   pairsWithoutComments: false,
   carriesFormerTitles: false,
+  recordsRestores: false,
   returnsDeletionsOfNewComments: false,
   versionsIgnoreComments: false,
   continuesVisitorRevisions: false,
@@ -201,6 +204,7 @@ const level7: LevelRules = {
   ...level6,
   snapshotFormat: 7,
   carriesFormerTitles: true,
+  recordsRestores: true,
   returnsDeletionsOfNewComments: true,
   versionsIgnoreComments: true,
   continuesVisitorRevisions: true,

@@ -43,10 +43,12 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
     note.beforeRetag !== null,
     hasOtherEdits,
     note.closedThreads.length > 0,
+    note.restoredIndex > 0,
   ];
   block.number(flags.reduce((sum, isSet, bit) => sum + Number(isSet) * 2 ** bit, 0));
   writeChange(block, note);
   if (note.beforeRetag !== null) writeChange(block, note.beforeRetag);
+  if (note.restoredIndex > 0) block.number(note.restoredIndex);
   block.number(note.text.length);
   block.number(version);
   block.number(weights.length);

@@ -39,6 +39,8 @@ export interface NoteCapture extends HeldChange {
   readonly beforeRetag: HeldChange | null;
   /** See `NoteSummary.dated`. */
   readonly isDated: boolean;
+  /** From feature level 7 on: the log index of the last restore from the bin, or 0. A restore leaves no stamp. */
+  readonly restoredIndex: number;
   /** Sorted by number. */
   readonly editors: ReadonlyMap<EditorId, EditorProgress>;
   readonly history: PackedEdits;

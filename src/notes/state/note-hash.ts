@@ -31,6 +31,7 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
   if (capture.closedThreads.length > 0) hasher.bytes(encodeClosedThreads(capture.closedThreads));
   if (beforeRetag !== null)
     hasher.number(beforeRetag.changedIndex).text(beforeRetag.changedBy).number(beforeRetag.changedAtMs);
+  if (capture.restoredIndex > 0) hasher.number(capture.restoredIndex);
   // Hash lines, because the structure of CodeMirror's tree depends on earlier edits.
   hasher.number(text.lines);
   let unitsInStep = 0;

@@ -228,13 +228,14 @@ export class Notebook {
     return applied({ type: 'note-deleted', note: id }, ...this.#purged(left, rules));
   }
 
-  restore(command: RestoreCommand, context: ApplyContext): Applied {
+  restore(command: RestoreCommand, context: ApplyContext, rules: LevelRules): Applied {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const refusal = note.count(command, context);
     if (refusal !== null) return noEffect(refusal);
     if (this.#notes.has(note.id)) return noEffect('note-exists');
     this.#takeOut(note);
+    if (rules.recordsRestores) note.recordRestore(context.index);
     return applied({ type: 'note-restored', note: note.id });
   }
 

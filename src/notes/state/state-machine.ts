@@ -132,7 +132,7 @@ export class NotesState {
       case 'delete-note':
         return this.#notebook.delete(command, context, this.rules, isObserver);
       case 'restore-note':
-        return this.#notebook.restore(command, context);
+        return this.#notebook.restore(command, context, this.rules);
       case 'empty-bin':
         return this.#notebook.emptyBin(this.rules.purgesById ? command : { upTo: command.upTo }, this.rules);
       case 'set-register':

@@ -240,6 +240,8 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const hasFlag = (flag: number): boolean => (flags & flag) !== 0;
   const lastChange = readChange(head);
   const beforeRetag = hasFlag(8) ? readChange(head) : null;
+  const restoredIndex = hasFlag(64) ? head.number() : 0;
+  if (hasFlag(64) && restoredIndex === 0) throw damaged('a note lacks the restore that its flags announce');
   const units = head.number(limits.noteLength);
   const version = head.number();
   const edits = head.number(Math.min(limits.historyLength, version));
@@ -261,6 +263,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     text,
     ...lastChange,
     beforeRetag,
+    restoredIndex,
     editors,
     history: history.finish(text.length),
     revisions,
@@ -271,7 +274,8 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   };
 }
 
-function allNoteFlags({ keepsTombstones, storesDoubts }: LevelRules): number {
+function allNoteFlags({ recordsRestores, keepsTombstones, storesDoubts }: LevelRules): number {
+  if (recordsRestores) return 127;
   if (keepsTombstones) return 63;
   return storesDoubts ? 15 : 3;
 }

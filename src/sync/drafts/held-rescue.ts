@@ -1,7 +1,7 @@
 /** A rejoin rescues a permanently deleted note into a held note, which no existing visitor link shares until someone decides so. */
 import { derivedId } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { hasSeen, type Stamp } from '../../notes/stamps/version-vector.ts';
+import { hasSeen, type Stamp, type VersionVector } from '../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
 import { withForkedWriter } from './abandoned-version.ts';
@@ -12,6 +12,18 @@ export const heldPrefix = 'de1e7ed0';
 /** @param rescueId the ID that an ordinary rescue would use */
 export function asHeldId(rescueId: NoteId): NoteId {
   return heldPrefix + rescueId.slice(heldPrefix.length);
+}
+
+/** A writer that never writes. It marks a note whose ID lacks the prefix, and also reaches each host with the text. */
+const holdMark = 'held';
+
+export function withHoldMark(version: StampedNote): StampedNote {
+  // The newest step must remain the last one.
+  return { ...version, clock: new Map([[holdMark, 1], ...version.clock]) };
+}
+
+export function hasHoldMark(clock: VersionVector | null | undefined): boolean {
+  return clock?.has(holdMark) === true;
 }
 
 /** Returns a version of `former` as a draft of `held`, in which the log never made the same steps. */

@@ -1,6 +1,6 @@
 import { changedBy } from '../drafts/changed-by.ts';
 import { deletionTest } from '../drafts/deleted-lines.ts';
-import { asHeldId, heldVersion } from '../drafts/held-rescue.ts';
+import { asHeldId, hasHoldMark, heldPrefix, heldVersion, withHoldMark } from '../drafts/held-rescue.ts';
 import { OwnWriter } from '../drafts/own-writer.ts';
 import { rescuedVersion } from '../drafts/rescued-version.ts';
 import { rulesOf } from '../../notes/feature-levels.ts';
@@ -311,7 +311,9 @@ export class DraftKeeper {
     const successor = host.derivedId(note);
     const held = asHeldId(successor);
     if (notes.clock(held) !== null) return [held, heldVersion(version, { former: note, held }, notes)];
-    return [successor, rescuedVersion(version, notes.tombstone(note).clock)];
+    const rescued = rescuedVersion(version, notes.tombstone(note).clock);
+    const wasHeld = note.startsWith(heldPrefix) || hasHoldMark(version.clock);
+    return [successor, wasHeld ? withHoldMark(rescued) : rescued];
   }
 
   /** The log doesn't record who deleted a line, so such a deletion is attributed to the note's last author. */

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Laptop } from '../support/laptop.ts';
 import { Reader } from '../visitors/reader.ts';
-import { notesOn, SplitGroup } from './split-group.ts';
+import { notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 describe.each([
   { deleter: 'Chen', rejoining: 'Chen', base: 'kept' },
@@ -76,6 +76,58 @@ it.each(['before', 'after'])(
     expect((await group.office.gather()).map(({ text }) => text)).toEqual(['Friday\n\nTrain\n']);
   },
 );
+
+it.each([{ type: 'all' }, { type: 'tag', tag: 'trip' }] as const)(
+  'a link to $type notes loses a note that an offline laptop rescued once a rejoin adds to it, until someone shares it',
+  async (scope) => {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, , , dee, eva] = group.laptops;
+    const note = await group.office.createNote('Monday\n\nBus\n\n#trip\n', 'Plan');
+    const { visit } = await group.call(ana, 'visits.create', { scope, access: 'read' });
+    const mia = new Reader(ana, visit);
+    await group.office.time.finish(mia.connect());
+    await group.arrange('ABC');
+    await group.recover(eva);
+    await group.purge(ana, note);
+    await group.replace(eva, note, 'Monday', 'Friday');
+    await group.replace(dee, note, 'Bus', 'Train');
+    await group.arrange('ABCDE');
+    await group.until('Mia sees the rescued note', () => mia.hasSeen('Train'));
+
+    await group.rejoin(eva);
+    await group.office.time.pass(30_000);
+    expect(textsOn(ana)).toEqual(['Friday\n\nTrain\n\n#trip\n']);
+    expect([mia.titles, mia.hasSeen('Fri')]).toEqual([[], false]);
+
+    await group.call(eva, 'visits.shareNow', { notes: [notesOn(eva).notes()[0]!.note] });
+    await group.office.time.pass(5_000);
+    await group.restart(ana);
+    await group.office.time.finish(mia.connect());
+    expect(mia.titles).toEqual(['Plan']);
+  },
+);
+
+it('a hidden note stays hidden when it is purged in turn, and an offline laptop rescues it', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('Monday');
+  const { visit } = await group.call(ana, 'visits.create', { scope: { type: 'all' }, access: 'read' });
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.purge(ana, note);
+  await group.replace(chen, note, 'Monday', 'Friday');
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+
+  const held = notesOn(ana).notes()[0]!.note;
+  await group.arrange('AB');
+  await group.purge(ana, held);
+  await group.replace(chen, held, 'Friday', 'Sunday');
+  await group.arrange('ABC');
+  const mia = new Reader(ana, visit);
+  await group.office.time.finish(mia.connect());
+  expect([textsOn(ana), mia.titles]).toEqual([['Sunday'], []]);
+});
 
 function rescuesToldTo({ notices }: Laptop): string[] {
   return notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : [])).sort();

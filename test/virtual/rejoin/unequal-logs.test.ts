@@ -115,6 +115,26 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
     expect(await reunite()).toEqual([]);
   });
 
+  it.each(['Ana', 'Chen'])('a line that %s deletes without Bo’s knowledge rescues the note', async (writer) => {
+    const { group, note, reunite } = await split();
+    const [ana, bo, chen] = group.laptops;
+    await group.replace(ana, note, '10', '15');
+    await group.arrange('BDE');
+    await group.purge(bo, note);
+    await group.replace(writer === 'Ana' ? ana : chen, note, 'We leave on Monday.\n', '');
+    expect(await reunite()).toEqual([`\nThe bus costs ${writer === 'Ana' || first === 'Ana' ? 15 : 10} euros.\n`]);
+  });
+
+  it('a line that Bo deleted before the whole note does not bring it back', async () => {
+    const { group, note, reunite } = await split();
+    const [, bo] = group.laptops;
+    await group.replace(bo, note, 'We leave on Monday.\n', '');
+    await group.arrange('BDE');
+    await group.replace(bo, note, '10', '15');
+    await group.purge(bo, note);
+    expect(await reunite()).toEqual([]);
+  });
+
   describe('and Bo has permanently deleted a note with a change whose confirmation Ana missed,', () => {
     async function purgeUnconfirmed(kind: ChangeKind, hasRivalEntry = false) {
       const { group, note, reunite } = await split(5, hasRivalEntry);
@@ -154,3 +174,23 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
     });
   });
 });
+
+it.each(['online', 'offline'])(
+  'a line deleted %s between two rejoins rescues a note that the second purges',
+  async (state) => {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote(plan);
+    await group.arrange('ABDE');
+    await group.recover(chen);
+    await group.replace(ana, note, '10', '15');
+    await group.arrange('AC', 'BDE');
+    await group.purge(bo, note);
+    await group.rejoin(ana);
+    if (state === 'offline') await group.arrange('BDE');
+    await group.replace(chen, note, 'We leave on Monday.\n', '');
+    await group.arrange('ABC');
+    await group.rejoin(bo);
+    expect(textsOn(bo)).toEqual(['\nThe bus costs 15 euros.\n']);
+  },
+);

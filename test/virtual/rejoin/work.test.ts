@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { identifyFile } from '../../../src/member/cluster/images/identify-image.ts';
 import { Reader } from '../visitors/reader.ts';
 import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
@@ -235,4 +236,39 @@ it.each(['committed', 'unsent'])('a merge warning stays reviewed if that decisio
   await group.arrange('AB');
   await group.rejoin(bo);
   expect(group.office.doubtsIn(note)).toEqual([]);
+});
+
+it('a rejoin brings an attachment that only the archived epoch still has', async () => {
+  const content = Buffer.from('Tents: 120 euros');
+  const file = await identifyFile(content, 'Offer.pdf');
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('Offer');
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.office.time.finish(chen.member.lifecycle.requireCluster().parts.attachments.add(content, file));
+  await group.replace(chen, note, 'Offer', `[Offer](attachments/${file.name})`);
+  await group.arrange('ABC');
+  await group.beginRejoin(chen);
+  await group.arrange('AB');
+  await chen.disk.remove(`/data/attachments/${file.name}`);
+
+  await group.arrange('ABC');
+  await group.rejoined(chen);
+  expect(await group.read(ana, note)).toContain(file.name);
+  expect(await group.call(chen, 'files.check', { name: file.name })).toEqual({ intact: true });
+});
+
+it('a thread that was opened and closed on one side is kept with a note that the other side deleted', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('Hut');
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.call(ana, 'notes.delete', { note });
+  await group.replace(chen, note, 'Hut', '{==Hut==}{>>Where?<<}');
+  await group.replace(chen, note, '{==Hut==}{>>Where?<<}', 'Hut');
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+  expect(notesOn(ana).closedThreadsOf(note)).toMatchObject([{ comments: ['{>>Where?<<}'] }]);
 });

@@ -1,5 +1,5 @@
 import { rulesOf } from '../../../notes/feature-levels.ts';
-import { asHeldId, heldPrefix } from '../../../sync/drafts/held-rescue.ts';
+import { asHeldId, hasHoldMark, heldPrefix } from '../../../sync/drafts/held-rescue.ts';
 import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -14,8 +14,8 @@ import type { TaggedNotes } from './tagged-notes.ts';
 
 export interface HeldNotesOptions {
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'deletedNotes' | 'purgedNotes' | 'featureLevel'>;
-  readonly documents: Pick<Documents, 'deletedNotes'>;
+  readonly notes: Pick<NotesState, 'deletedNotes' | 'purgedNotes' | 'featureLevel' | 'clock'>;
+  readonly documents: Pick<Documents, 'deletedNotes' | 'local'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
   readonly earlier: Pick<EarlierLinks, 'foundBefore'>;
@@ -30,6 +30,8 @@ export interface SavedHolds {
   readonly binned: readonly { readonly visit: string; readonly notes: readonly NoteId[] }[];
   /** Links that were active while the group had an older laptop, whose drafts can still arrive after it updates. */
   readonly mixed: readonly string[];
+  /** Notes with a hold mark that have already been withdrawn from this laptop's links. */
+  readonly withdrawn: readonly NoteId[];
 }
 
 /** Returns a note ID that existing links do not share automatically. */
@@ -44,7 +46,7 @@ export function heldNoteId(seed: string): NoteId {
  * - The note was deleted before the link was created, and a colleague's late change has restored it, perhaps as a new
  *   note.
  * - One side of a recovery deleted the note permanently, and the rejoin rescued a change from the other side
- *   (`heldNoteId`).
+ *   (`heldNoteId`). If an offline laptop had already rescued the note, it gets a hold mark instead (`withHoldMark`).
  * - An older laptop does not see the tag, because it reads `tags: client complaints` as `#client-complaints`.
  */
 export class HeldNotes {
@@ -53,11 +55,13 @@ export class HeldNotes {
   readonly #options: HeldNotesOptions;
   readonly #binned: Map<string, Set<NoteId>>;
   readonly #mixed: Set<string>;
+  readonly #withdrawn: Set<NoteId>;
 
   constructor(options: HeldNotesOptions, saved: SavedHolds | undefined) {
     this.#options = options;
     this.#binned = new Map(saved?.binned.map(({ visit, notes }) => [visit, new Set(notes)]));
     this.#mixed = new Set(saved?.mixed);
+    this.#withdrawn = new Set(saved?.withdrawn);
     options.decisions.made.listen(({ decisions }) => {
       for (const { visit, note, isShared } of decisions) if (isShared) this.#release(visit, note);
     });
@@ -65,6 +69,7 @@ export class HeldNotes {
 
   linkMade(visit: string): void {
     const { notes, documents, tagged, links, decisions } = this.#options;
+    this.#withdrawMarked();
     const inBin = [...notes.deletedNotes().map(({ note }) => note), ...documents.deletedNotes()];
     const rescued = [...inBin, ...notes.purgedNotes()].map(derivedNoteId);
     const absent = [...inBin, ...rescued].filter((note) => tagged.textsOf([note]).length === 0);
@@ -84,8 +89,16 @@ export class HeldNotes {
     if (binned === undefined) return false;
     return (
       binned.has(note) ||
+      this.isNewlyMarked(note) ||
       (note.startsWith(heldPrefix) && !this.#options.decisions.isShared({ visit, waits: true }, note))
     );
+  }
+
+  /** True from the moment a hold mark arrives until `look` has withdrawn the note. Earlier decisions do not count. */
+  isNewlyMarked(note: NoteId): boolean {
+    const { notes, documents } = this.#options;
+    if (this.#withdrawn.has(note)) return false;
+    return hasHoldMark(notes.clock(note)) || hasHoldMark(documents.local(note)?.draft?.version.clock);
   }
 
   /** A rejoin could not merge these notes, so they may again have a tag that was removed on this side. */
@@ -102,6 +115,7 @@ export class HeldNotes {
   /** Updates `GroupLinks.heldBy` on all laptops. */
   async look(byTag: ReadonlyMap<string, readonly SearchableNote[]>): Promise<void> {
     const { self, links } = this.#options;
+    this.#withdrawMarked();
     const held = [];
     for (const link of links.reportOf(self).links)
       for (const note of await this.#heldBy(link, byTag)) held.push({ visit: link.visit, note });
@@ -113,7 +127,19 @@ export class HeldNotes {
     for (const ofLinks of [this.#binned, this.#mixed])
       for (const visit of ofLinks.keys()) if (!links.knows(visit)) ofLinks.delete(visit);
     const binned = Array.from(this.#binned, ([visit, notes]) => ({ visit, notes: [...notes] }));
-    return { binned, mixed: [...this.#mixed] };
+    return { binned, mixed: [...this.#mixed], withdrawn: [...this.#withdrawn] };
+  }
+
+  #withdrawMarked(): void {
+    const { tagged, decisions } = this.#options;
+    for (const { note } of tagged.textsOf().filter((each) => this.isNewlyMarked(each.note))) {
+      this.#withdrawn.add(note);
+      for (const [visit, binned] of this.#binned) {
+        binned.add(note);
+        decisions.close({ visit, waits: true }, note);
+      }
+      this.changed.emit();
+    }
   }
 
   async #heldBy({ visit, scope }: KeptLink, byTag: ReadonlyMap<string, readonly SearchableNote[]>): Promise<NoteId[]> {

@@ -10,15 +10,16 @@ import { OwnWriter } from '../../../sync/drafts/own-writer.ts';
 import { NoteSession } from '../../../sync/session/note-session.ts';
 import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import { withFormerTitles } from '../../../notes/stamps/former-titles.ts';
-import { derivedId, mechanicalSequence } from '../../../notes/stamps/lines.ts';
+import { derivedId, mechanicalSequence, type EditName } from '../../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
+import { authorWithId } from '../../../notes/text/author-ids.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';
 import type { SeenNote } from '../../cluster/catalog/mention-watch.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { localClosedThreads } from '../../cluster/editing/thread-records.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { excludedIn } from './carry-revocations.ts';
-import { writtenIndex } from './last-writing.ts';
+import { lastWriting } from './last-writing.ts';
 import { canTranslateStamps, hasDisputedEdits, loggedVersion, translated } from './stamp-translation.ts';
 
 /** A note as this laptop showed it before the rejoin. */
@@ -126,18 +127,25 @@ export class AbandonedNotes {
     return draft.version;
   }
 
-  #asDraft({ note, changedAtMs }: NoteSession, version: StampedNote): StampedNote | null {
-    const { notes, base, commonIndex } = this.#abandoned;
+  #asDraft({ note }: NoteSession, version: StampedNote): StampedNote | null {
+    const { base } = this.#abandoned;
     const theirs = this.#surviving.notes.stamped(note);
     const own = this.#withTitlesSinceFork(note, withoutProposals(this.#translated(note, version)));
     if (this.#hasLinesOfRemoved(own, theirs?.clock ?? base?.clock(note) ?? new Map())) return null;
     if (theirs === null || covers(theirs.clock, own.clock)) return own;
-    const summary = notes.summary(note);
-    // A line that left with its tag must not bring a deleted note back, but one that a person deleted must.
-    const sequence = writtenIndex(notes, note) > commonIndex ? mechanicalSequence + 1 : mechanicalSequence;
-    const deleter = { editor: this.#surviving.self, sequence, atMs: changedAtMs ?? summary?.changedAtMs ?? 0 };
     const mergeBase = this.#mergeBase(note, theirs, own);
-    return mergeBase && withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.clock), mergeBase, deleter);
+    return mergeBase && withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.clock), mergeBase, this.#deleter(note));
+  }
+
+  /** The log does not record who deleted a line, so the deletion is attributed to the note's last author. */
+  #deleter(note: NoteId): EditName {
+    const { notes, commonIndex } = this.#abandoned;
+    const { self } = this.#surviving;
+    const { changedBy = self, changedAtMs = 0, changedIndex = 0 } = lastWriting(notes, note) ?? {};
+    const { editor } = authorWithId(changedBy);
+    // A line that left with its tag must not bring a deleted note back, but one that a person deleted must.
+    const sequence = changedIndex > commonIndex ? mechanicalSequence + 1 : mechanicalSequence;
+    return { editor: this.#removed.has(editor) ? self : editor, sequence, atMs: changedAtMs };
   }
 
   /** Links may still use a title that the surviving log has never seen. */

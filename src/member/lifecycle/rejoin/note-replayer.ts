@@ -91,7 +91,7 @@ export class NoteReplayer {
     const { notes, base, delivered, received, commonIndex } = this.#abandoned;
     if (session.isDeleted || this.#surviving.notes.document(note) === null) return false;
     if ((notes.deletedIndex(note) ?? 0) <= delivered.index) return true;
-    return received.index > commonIndex && mayHaveBeenRestored(note, this.#surviving.notes, received.notes ?? base);
+    return received.index > commonIndex && mayHaveBeenRestored(note, this.#surviving.notes, received, base);
   }
 
   /** Tells the deleter. For the people on the surviving side, the note was never gone. */

@@ -1,4 +1,4 @@
-import { heldVersion } from '../../../sync/drafts/held-rescue.ts';
+import { heldVersion, withHoldMark } from '../../../sync/drafts/held-rescue.ts';
 import { rescuedVersion } from '../../../sync/drafts/rescued-version.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
@@ -41,7 +41,7 @@ export class PermanentDeletions {
     const { note, session, isDeleted, hasUnsentRestore } = own;
     const isUnseen =
       hasUnsentRestore ||
-      (!isDeleted && mayHaveBeenRestored(note, notes, delivered.notes ?? base)) ||
+      (!isDeleted && mayHaveBeenRestored(note, notes, delivered, base)) ||
       hasUnseenAbandonedChange(own, this.#abandoned, this.#surviving.notes);
     if (isUnseen) {
       const drafts = own.wholeNote();
@@ -49,8 +49,9 @@ export class PermanentDeletions {
       const pinned = (session.pinned ?? notes.captureOf(note)?.pinned) === true || undefined;
       if (drafts === null || !(await this.#rescue(note, { drafts, closedThreads, pinned }, isDeleted))) return false;
     }
+    const atFork = { index: commonIndex, notes: base };
     // An earlier laptop from this epoch may have done the rescue.
-    if (isUnseen || writtenIndex(notes, note) > commonIndex || mayHaveBeenRestored(note, notes, base))
+    if (isUnseen || writtenIndex(notes, note) > commonIndex || mayHaveBeenRestored(note, notes, atFork, base))
       this.#reportRescue(note);
     return true;
   }
@@ -90,7 +91,7 @@ export class PermanentDeletions {
     const { notes } = this.#surviving;
     const { received, base } = this.#abandoned;
     const wasInBin = notes.deletedIndex(note) !== null;
-    let mustRescue = mayHaveBeenRestored(note, notes, received.notes ?? base);
+    let mustRescue = mayHaveBeenRestored(note, notes, received, base);
     let checked: StampedNote | null;
     // Someone may still be typing.
     do {
@@ -115,7 +116,7 @@ export class PermanentDeletions {
     const isInUse = notes.document(successor) !== null;
     const drafts = work.drafts.map((each) =>
       successor === derivedNoteId(note)
-        ? rescuedVersion(each, notes.tombstone(note).clock)
+        ? withHoldMark(rescuedVersion(each, notes.tombstone(note).clock))
         : heldVersion(each, { former: note, held: successor }, notes),
     );
     if (!(await this.#delivery.deliver(successor, { ...work, drafts }))) return false;

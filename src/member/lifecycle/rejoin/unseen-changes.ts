@@ -5,10 +5,17 @@
 import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import { blankTombstone, containedVersion, joinTombstones, type Tombstone } from '../../../notes/state/tombstone.ts';
+import {
+  blankTombstone,
+  containedEdit,
+  containedVersion,
+  joinTombstones,
+  tombstoneOf,
+  type Tombstone,
+} from '../../../notes/state/tombstone.ts';
 import { authorWithId } from '../../../notes/text/author-ids.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import type { AbandonedEpoch } from './abandoned-epoch.ts';
+import type { AbandonedEpoch, LogPrefix } from './abandoned-epoch.ts';
 import type { AbandonedNote } from './abandoned-notes.ts';
 import { lastWriting, writtenIndex } from './last-writing.ts';
 import { logClock } from './stamp-translation.ts';
@@ -45,17 +52,27 @@ export function hasUnseenSurvivingChange(note: NoteId, abandoned: AbandonedEpoch
     version.runs.slice().some(({ stamp }) => stamp.writer === surviving.logWriter && !hasSeen(tombstone.clock, stamp))
   )
     return true;
-  // Unless something was carried over, the change must be a deleted line, which leaves no stamp.
+  // A deleted line leaves no stamp. It shows as its author's last edit, or as a change although nothing was carried over.
+  if (hasEditAfter(tombstone, note, surviving, abandoned.base)) return true;
   return !containedLastChange(tombstone, surviving, note) && !hasBroughtStep(note, version, abandoned, tombstone.clock);
 }
 
 /**
- * True unless the note has provably stayed out of the bin since `earlier`, or is in it now. Restoring leaves no stamp, but deleting and
- * restoring each use up a sequence number.
+ * True unless the note is in the bin, or has provably not been restored after the `known` part of its log.
+ *
+ * @param base used if the state at the end of that part is gone
  */
-export function mayHaveBeenRestored(note: NoteId, notes: NotesState, earlier: NotesState | null): boolean {
+export function mayHaveBeenRestored(
+  note: NoteId,
+  notes: NotesState,
+  known: LogPrefix,
+  base: NotesState | null,
+): boolean {
   if (notes.document(note) === null) return false;
-  if (earlier?.isDeleted(note) === true) return true;
+  const earlier = known.notes ?? base;
+  if (earlier?.isDeleted(note) === true || (notes.captureOf(note)?.restoredIndex ?? 0) > known.index) return true;
+  if (earlier?.rules.recordsRestores === true) return false;
+  // At earlier feature levels, the only trace is that deleting and restoring each use up a sequence number.
   const isRepinned = notes.captureOf(note)?.pinned !== (earlier?.captureOf(note)?.pinned ?? false);
   return commandsSinceEditing(note, notes, earlier) - Number(isRepinned) >= 2;
 }
@@ -75,6 +92,23 @@ export function carriedTombstone(note: NoteId, abandoned: AbandonedEpoch): Tombs
   const { clock, lastEdits } = abandoned.notes.tombstone(note);
   const atFork = { clock: abandoned.base?.clock(note) ?? blankTombstone.clock, lastEdits: [] };
   return joinTombstones(atFork, { clock: new Map([...clock, ...ofLog]), lastEdits });
+}
+
+/** Whether someone's last edit of the surviving note is newer than all of their edits in the deleted one. */
+function hasEditAfter(tombstone: Tombstone, note: NoteId, surviving: NotesState, base: NotesState | null): boolean {
+  const atFork = changesIn(base, note);
+  return changesIn(surviving, note).lastEdits.some((edit) => {
+    if (containedEdit(atFork, edit) || containedEdit(tombstone, edit)) return false;
+    const { editor, atMs } = edit;
+    // Rejoins only bring drafts, so a direct edit was made here, whatever its author's clock said.
+    if (base !== null && surviving.lastAccepted(note, editor) > base.lastAccepted(note, editor)) return true;
+    return !tombstone.lastEdits.some((seen) => seen.editor === editor && seen.atMs >= atMs);
+  });
+}
+
+function changesIn(notes: NotesState | null, note: NoteId): Tombstone {
+  const capture = notes?.captureOf(note) ?? null;
+  return capture === null ? blankTombstone : tombstoneOf(capture);
 }
 
 function containedLastChange({ lastEdits }: Tombstone, notes: NotesState, note: NoteId): boolean {

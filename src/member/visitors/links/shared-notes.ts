@@ -63,7 +63,10 @@ export class SharedNotes {
         .textsOf(narrowed(scope, candidates))
         .filter(({ note }) => !sharing.held.wasInBin(keys.id, note));
     const withTag = await sharing.notesFor({ visit: keys.id, tag: scope.tag }, candidates);
-    return withTag.filter(({ note }) => sharing.decisions.isShared({ visit: keys.id, waits: true }, note));
+    return withTag.filter(
+      ({ note }) =>
+        sharing.decisions.isShared({ visit: keys.id, waits: true }, note) && !sharing.held.isNewlyMarked(note),
+    );
   }
 
   *#attachmentsIn(notes: readonly SearchableNote[]): Generator<void, Set<string>> {
