@@ -18,7 +18,7 @@ export async function huntInMember(
   last: number,
 ): Promise<Catch | undefined> {
   if ('test' in foundBy) {
-    const args = [...vitest, foundBy.test];
+    const args = [...vitest, foundBy.test, '--testNamePattern', foundBy.title];
     const isCaught = (await failureOf(args, name)) !== null && (await failureOf(args)) === null;
     return isCaught ? { seed: first, invariant: foundBy.test } : undefined;
   }

@@ -5,8 +5,9 @@ import type { Fault, Feature } from '../actions/features.ts';
 export interface MemberMutation extends Omit<Mutation, 'votes'> {
   /** A file in `src`. */
   readonly file: string;
-  /** The features that every seed needs to reach the bug, or a test file if the swarm rarely reaches it. */
-  readonly foundBy: { readonly swarmWith: readonly (Feature | Fault)[] } | { readonly test: string };
+  /** The features that every seed needs to reach the bug, or a test's file and part of its title if the swarm rarely reaches it. */
+  readonly foundBy:
+    { readonly swarmWith: readonly (Feature | Fault)[] } | { readonly test: string; readonly title: string };
 }
 
 const sync: readonly MemberMutation[] = [
@@ -74,7 +75,7 @@ const purge: readonly MemberMutation[] = [
     file: 'sync/laptop/draft-keeper.ts',
     snippet: 'host.derivedId(note)',
     replacement: 'host.derivedId(note + this.#parts.self)',
-    foundBy: { test: 'test/sync/laptop/returns.test.ts' },
+    foundBy: { test: 'test/sync/laptop/returns.test.ts', title: 'into a single new note' },
   },
   {
     name: 'A purge keeps the old log',
@@ -95,7 +96,7 @@ const purge: readonly MemberMutation[] = [
     file: 'member/cluster/purge.ts',
     snippet: 'await snapshotStore.removeBefore(snapshotIndex);',
     replacement: '',
-    foundBy: { test: 'test/virtual/purge-leftovers.test.ts' },
+    foundBy: { test: 'test/virtual/purge-leftovers.test.ts', title: 'a purge erases' },
   },
 ];
 
@@ -119,7 +120,14 @@ const rejoin: readonly MemberMutation[] = [
     file: 'member/lifecycle/rejoin/note-replayer.ts',
     snippet: 'if (deletes) await',
     replacement: 'if (false) await',
-    foundBy: { test: 'test/virtual/rejoin/work.test.ts' },
+    foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'a deletion holds' },
+  },
+  {
+    name: 'A rejoin drops attachments',
+    file: 'member/lifecycle/rejoin/note-delivery.ts',
+    snippet: 'copyAttachments(draft.text.toString(),',
+    replacement: "copyAttachments('',",
+    foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'brings an attachment' },
   },
   {
     name: 'A rejoin drops closed threads',
@@ -133,21 +141,21 @@ const rejoin: readonly MemberMutation[] = [
     file: 'member/lifecycle/rejoin/merge-abandoned-epoch.ts',
     snippet: 'permanentDeletions.carry(isTrusted)',
     replacement: 'permanentDeletions.carry(false)',
-    foundBy: { swarmWith: ['recovery', 'purging'] },
+    foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'permanent deletions of both sides hold' },
   },
   {
     name: 'A rejoin drops removals',
     file: 'member/lifecycle/rejoin/carry-revocations.ts',
     snippet: 'const revoked = uncarriedRemovals(abandoned, cluster);',
     replacement: 'const revoked = [];',
-    foundBy: { swarmWith: ['recovery', 'leaving'] },
+    foundBy: { test: 'test/virtual/rejoin/access.test.ts', title: 'a laptop that the team removed stays out' },
   },
   {
     name: 'A rejoin reopens revoked invites',
     file: 'member/lifecycle/rejoin/carry-revocations.ts',
     snippet: 'await invitations.revoke(id, stepTimeoutMs);',
     replacement: ';',
-    foundBy: { swarmWith: ['recovery', 'administration'] },
+    foundBy: { test: 'test/virtual/rejoin/access.test.ts', title: 'revoked stays revoked' },
   },
 ];
 
