@@ -14,6 +14,7 @@ import type { DiffBudget } from './diff-budget.ts';
 import { reconcileLineBreaks } from './line-breaks.ts';
 import { agreed, type MergedText } from './merged-text.ts';
 import { changesInOneName } from './names-and-numbers.ts';
+import { separateSharedInsertions } from './shared-insertions.ts';
 import { forBoth, otherSide, type Both, type Side } from './sides.ts';
 import { applied, wordChanges, type SideChange, type WordChange } from './word-changes.ts';
 
@@ -21,10 +22,10 @@ export function mergeWords(baseText: string, texts: Both<string>, budget: DiffBu
   if (texts[0] === texts[1] || texts[1] === baseText) return agreed(texts[0]);
   if (texts[0] === baseText) return agreed(texts[1]);
   const base = tokensOf(baseText);
-  const changes = reconcileLineBreaks(
-    base,
-    forBoth((side) => wordChanges(base, tokensOf(texts[side]), budget).map((change) => ({ ...change, side }))),
+  const diffs = forBoth((side) =>
+    wordChanges(base, tokensOf(texts[side]), budget).map((change) => ({ ...change, side })),
   );
+  const changes = separateSharedInsertions(base, reconcileLineBreaks(base, diffs));
   const oneSided = withoutCommonChanges(changes);
   const groups = groupsOf(changes.flat()).map((group) => ({ ...group, text: mergeGroup(base, group) }));
   const contested = new Set([
