@@ -250,8 +250,9 @@ it('a rejoin brings an attachment that only the archived epoch still has', async
   await group.replace(chen, note, 'Offer', `[Offer](attachments/${file.name})`);
   await group.arrange('ABC');
   await group.beginRejoin(chen);
+  await group.until('Chen is admitted', () => chen.member.lifecycle.cluster?.parts.recovery.epoch === 0, 1);
   await group.arrange('AB');
-  await chen.disk.remove(`/data/attachments/${file.name}`);
+  await group.restart(chen, () => chen.disk.remove(`/data/attachments/${file.name}`));
 
   await group.arrange('ABC');
   await group.rejoined(chen);
@@ -271,4 +272,21 @@ it('a thread that was opened and closed on one side is kept with a note that the
   await group.arrange('ABC');
   await group.rejoin(chen);
   expect(notesOn(ana).closedThreadsOf(note)).toMatchObject([{ comments: ['{>>Where?<<}'] }]);
+});
+
+it('a deletion does not take a line that a colleague writes during the rejoin', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('Monday\n\nBus\n');
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.replace(chen, note, 'Monday', 'Friday');
+  await group.call(chen, 'notes.delete', { note });
+  await group.arrange('ABC');
+  await group.beginRejoin(chen);
+  const isSending = () => chen.member.lifecycle.cluster?.parts.documents.isWaiting(note) === true;
+  await group.until('Chen sends his text', isSending, 1);
+  await group.call(ana, 'notes.append', { note, text: 'Tents' });
+  await group.rejoined(chen);
+  expect(await group.read(ana, note)).toBe('Friday\n\nBus\nTents\n');
 });

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
-import { limits, type ClosedThread, type NoteId } from '../../../notes/types.ts';
+import { isByPerson } from '../../../notes/state/link-update.ts';
+import { limits, type AcceptedEdit, type ClosedThread, type NoteId } from '../../../notes/types.ts';
 import type { FileLayer } from '../../../storage/files/file-layer.ts';
 import { logger } from '../../../system/logger.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
@@ -53,11 +54,19 @@ export class NoteDelivery {
       await documents.undelete(note, commitProgress.stallLimit());
   }
 
-  async delete(note: NoteId, isMoved = false): Promise<void> {
+  /** Returns a check for whether anyone else has written in the note since this call. */
+  watchOthers(note: NoteId): () => boolean {
+    const { self, notes } = this.#surviving;
+    const version = (notes.document(note) ?? notes.deletedDocument(note))?.version ?? 0;
+    return () => notes.history(note, version)?.some((edit) => edit.editor !== self && isWriting(edit)) ?? true;
+  }
+
+  /** @param isOverruled evaluated at the last moment, because other laptops keep writing and rejoining */
+  async delete(note: NoteId, isOverruled: () => boolean, isMoved = false): Promise<void> {
     const { self, trusted, notes, documents, commitProgress } = this.#surviving;
     // The log never lets an observer push other notes out of a full bin.
     if (!(await this.exists(note)) || (trusted.isObserver(self) && !notes.fitsInBin(note))) return;
-    await documents.delete(note, commitProgress.stallLimit(), isMoved);
+    if (!isOverruled()) await documents.delete(note, commitProgress.stallLimit(), isMoved);
   }
 
   /** Resolves when this laptop's changes to the note are committed. */
@@ -91,6 +100,10 @@ export class NoteDelivery {
     if ((await this.exists(note)) || (notes.deletedIndex(note) !== null && notes.noteCount < limits.notes))
       await documents.addClosedThreads(note, missing, commitProgress.stallLimit());
   }
+}
+
+function isWriting(edit: AcceptedEdit): boolean {
+  return isByPerson({ ...edit, isEmpty: edit.changes.every((part) => typeof part === 'number') });
 }
 
 /** Returns the threads with a comment that `known` lacks. */

@@ -50,11 +50,14 @@ export class NoteReplayer {
     if (isPurged(this.#surviving.notes, note)) return await this.#permanentDeletions.accept(own);
     const isOverruled = isDeleted && this.#hasUnseenChange(own);
     const deletes = isDeleted && !isOverruled && !this.#isDeletionSettled(own);
+    const haveOthersWritten = this.#delivery.watchOthers(note);
+    const isOverruledSince = (): boolean => haveOthersWritten() && this.#hasUnseenChange(own);
     if (this.#wasRestored(own)) await this.#delivery.restore(note);
     const isMerged = await this.#delivery.deliver(note, { drafts: drafts ?? [], closedThreads, pinned });
     await this.#delivery.settleDoubts(note, this.#settledDoubts(own));
-    if (deletes) await this.#delivery.delete(note, session.isMoved || this.#abandoned.notes.isMoved(note));
-    if (isOverruled) this.#reportReturn(own);
+    if (deletes)
+      await this.#delivery.delete(note, isOverruledSince, session.isMoved || this.#abandoned.notes.isMoved(note));
+    if (isOverruled || (deletes && isOverruledSince())) this.#reportReturn(own);
     return isMerged && drafts !== null;
   }
 

@@ -94,6 +94,7 @@ export class PermanentDeletions {
     let mustRescue = mayHaveBeenRestored(note, notes, received, base);
     let checked: StampedNote | null;
     // Someone may still be typing.
+    const isChanged = (): boolean => checked !== notes.stamped(note);
     do {
       checked = notes.stamped(note);
       mustRescue ||= hasUnseenSurvivingChange(note, this.#abandoned, notes);
@@ -103,9 +104,9 @@ export class PermanentDeletions {
         if (checked === null || !(await this.#rescue(note, { drafts: [checked], closedThreads, pinned }, wasInBin)))
           return false;
       }
-      if (checked === notes.stamped(note)) await this.#delivery.delete(note);
+      await this.#delivery.delete(note, isChanged);
       await this.#delivery.committed(note);
-    } while (checked !== notes.stamped(note));
+    } while (isChanged());
     return notes.document(note) === null;
   }
 
@@ -114,13 +115,14 @@ export class PermanentDeletions {
     const { notes } = this.#surviving;
     const successor = this.#successorOf(note);
     const isInUse = notes.document(successor) !== null;
+    const haveOthersWritten = this.#delivery.watchOthers(successor);
     const drafts = work.drafts.map((each) =>
       successor === derivedNoteId(note)
         ? withHoldMark(rescuedVersion(each, notes.tombstone(note).clock))
         : heldVersion(each, { former: note, held: successor }, notes),
     );
     if (!(await this.#delivery.deliver(successor, { ...work, drafts }))) return false;
-    if (isDeleted && !isInUse) await this.#delivery.delete(successor);
+    if (isDeleted && !isInUse) await this.#delivery.delete(successor, haveOthersWritten);
     await this.#delivery.committed(successor);
     return notes.clock(successor) !== null;
   }
