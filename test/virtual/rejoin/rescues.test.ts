@@ -59,7 +59,7 @@ describe.each([
 });
 
 it.each(['before', 'after'])(
-  'a laptop that was offline until %s the rejoin shares one rescued note with it',
+  'a laptop that was offline until %s the rejoin does not create a second rescued note',
   async (when) => {
     const group = await SplitGroup.open({ laptops: 5 });
     const [ana, , , dee, eva] = group.laptops;

@@ -28,7 +28,7 @@ it.each([0, 30, 60])('two laptops that rejoin each other %i ms apart end up in o
   expect((await group.office.gather()).map(({ text }) => text).sort()).toEqual(['Ana', 'Bo']);
 });
 
-it('three laptops that rejoin in a circle all get their notes back', async () => {
+it('three laptops that rejoin each other in a cycle all get their notes back', async () => {
   const group = await allAlone(3);
   const epochs = group.laptops.map(epochOf);
   const clicks = group.laptops.map((laptop, i) => laptop.call('rejoin', { epoch: epochs[(i + 1) % 3]!, merge: true }));
@@ -37,7 +37,7 @@ it('three laptops that rejoin in a circle all get their notes back', async () =>
   for (const laptop of group.laptops) expect(textsOn(laptop)).toContain(laptop.name);
 });
 
-it('a laptop returns to its notes if the side that it asks has lost its majority', async () => {
+it('a laptop goes back to its own notes if the side it tries to rejoin has lost its majority', async () => {
   const group = await allAlone(3);
   const [ana, bo, chen] = group.laptops;
   await group.arrange('AC');
@@ -88,7 +88,7 @@ describe('A newcomer that is cut off before it has received any notes', () => {
   });
 });
 
-describe('When Ana loses the connection while following Eva', () => {
+describe("When Ana loses the connection while joining Eva's epoch", () => {
   async function interrupted(when: 'before' | 'after') {
     const group = await SplitGroup.open({ laptops: 5 });
     const [ana, bo, , , eva] = group.laptops;
@@ -116,7 +116,7 @@ describe('When Ana loses the connection while following Eva', () => {
     await expect(group.call(ana, 'copies.delete', { copy })).rejects.toMatchObject({ code: 'refused' });
   });
 
-  it.each(['before', 'after'] as const)('%s her admission, and Eva returns to the team, so does she', async (when) => {
+  it.each(['before', 'after'] as const)('%s being admitted, she follows Eva back to the team', async (when) => {
     const { group, ana, bo, eva } = await interrupted(when);
     await group.arrange('BCDE');
     await group.rejoin(eva);

@@ -34,7 +34,7 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
   it.each([
     ['changed', '15 euros.'],
     ['new', '10 euros.\nBring a tent.'],
-  ])('a %s line that only Ana’s uncommitted entry has survives', async (_kind, ending) => {
+  ])('a %s line survives even if it exists only in Ana’s uncommitted entry', async (_kind, ending) => {
     const { group, note, reunite } = await split(7);
     const [, bo, , , eva] = group.laptops;
     group.office.arrange('AE', 'BDFG');

@@ -41,7 +41,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     ]);
   });
 
-  it('text, titles and pins of both sides are merged, and an open editor follows', async () => {
+  it("both sides' text, titles and pins are merged, and an open editor is updated", async () => {
     const {
       group,
       notes: [note, other],
@@ -68,7 +68,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     expect(group.copies()).toEqual([]);
   });
 
-  it('a deletion holds unless the other side has changed the note', async () => {
+  it('a deletion takes effect unless the other side has changed the note', async () => {
     const {
       group,
       notes: [first, second, third],
@@ -89,7 +89,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     ).toEqual(['last words', 'three']);
   });
 
-  it('permanent deletions of both sides hold, and leave the rest of the bin alone', async () => {
+  it('permanent deletions on both sides take effect, without affecting the rest of the bin', async () => {
     const {
       group,
       notes: [first, second, third],
@@ -105,7 +105,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     expect(group.copies()).toEqual([]);
   });
 
-  it('a change to a permanently deleted note survives as a new note, which visitors do not get', async () => {
+  it('a change to a permanently deleted note survives as a new note, which is not shared with visitors', async () => {
     const {
       group,
       notes: [first, second],
@@ -127,7 +127,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     expect([mia.hasSeen('public'), mia.hasSeen('salary')]).toEqual([true, false]);
   });
 
-  it('an unmerged change is offered even if its author then deleted the note', async () => {
+  it('an unmerged change is offered as recovered text even if its author then deleted the note', async () => {
     const {
       group,
       notes: [note, other],
@@ -145,7 +145,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     expect(leaver.member.foundTexts.list()).toMatchObject([{ note, excerpt: expect.stringContaining('They') }]);
   });
 
-  it('without a merge base, only a note whose line both sides changed becomes a recovered text', async () => {
+  it('without a merge base, a note becomes recovered text only if both sides changed the same line', async () => {
     const {
       group,
       notes: [apart, sameLine, other],
