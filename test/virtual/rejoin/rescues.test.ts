@@ -1,4 +1,7 @@
-/** A laptop that is offline cannot empty the bin, so these stories have explicit results. */
+/**
+ * An offline laptop cannot empty the bin, so these stories spell out their results instead of comparing with offline
+ * editing.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Laptop } from '../support/laptop.ts';
 import { Reader } from '../visitors/reader.ts';

@@ -5,7 +5,10 @@ import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 const plan = 'We leave on Monday.\n\nThe bus costs 10 euros.\n';
 
 describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoch, and %s rejoins first', (first) => {
-  /** Chen recovers alone, and Ana leads the others. With `hasRivalEntry`, he led instead, and logged an entry that they lack. */
+  /**
+   * Chen recovers alone, and Ana leads the others. With `hasRivalEntry`, Chen was the leader first, and logged an entry
+   * that the others lack.
+   */
   async function split(laptops = 5, hasRivalEntry = false) {
     const group = await SplitGroup.open({ laptops });
     const [ana, bo, chen] = group.laptops;

@@ -8,7 +8,7 @@ export interface Person {
   wait(ms: number): Promise<void>;
 }
 
-/** Ana has written the first two, and Chen the last. */
+/** Ana wrote the first two notes, and Chen the last. */
 export const startingNotes = {
   plan: ['Plan', 'We leave on Monday.\n\nThe bus costs 10 euros.\n\n- [ ] rope\n- [ ] tents\n'],
   index: ['Index', 'Top\n\nSee [[Plan]] for details.\n\n#work\n'],
