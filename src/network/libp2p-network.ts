@@ -72,7 +72,7 @@ class LibP2PNetwork implements Network {
     const serve = (service: RequestService): RequestProtocol =>
       new RequestProtocol(host, this.#discovery, service, notices);
     const { requests } = options;
-    // A new trace stream repeats the events of the last ten minutes.
+    // Trace streams have a low rate limit, because each new one replays the last ten minutes of events.
     this.#trace = serve({ name: 'trace', streamsPerSecond: 1, respondTo: (peer) => requests.onWatched(peer) });
     this.#images = serve({ name: 'image', streamsPerSecond: 10, respondTo: (peer) => requests.onImagesWanted(peer) });
     this.diagnosis = new NetworkDiagnosis({

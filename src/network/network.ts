@@ -55,7 +55,7 @@ export interface Network {
   sendSnapshot(to: MemberId, offer: SnapshotOffer, reader: SnapshotReader, options: SnapshotSendOptions): Promise<void>;
   /** Opens a stream to ask a connected member for its events. Throws UnreachableError. */
   watch(peer: MemberId): Promise<RequestStream>;
-  /** Opens a stream to ask a connected member for parts of images. Throws UnreachableError. */
+  /** Opens a stream for fetching chunks of attachments from a connected member. Throws UnreachableError. */
   requestImages(peer: MemberId): Promise<RequestStream>;
   /** Unplugging closes all connections, blocks new ones in both directions and stops discovery. Pass false to reconnect. */
   setUnplugged(isUnplugged: boolean): void;
@@ -82,7 +82,7 @@ export interface Network {
     signal: AbortSignal,
   ): Promise<InviteAnswer>;
   /**
-   * Asks to be admitted again, because the log is damaged or belongs to another epoch. `epoch`: the epoch to join. Throws
+   * Asks to be readmitted, because our log is corrupt or belongs to another epoch. `epoch` is the one to join. Throws
    * UnreachableError.
    */
   askForRepair(member: KnownMember, clusterId: string, signal: AbortSignal, epoch?: number): Promise<JoinAnswer>;

@@ -38,7 +38,7 @@ export const networkLimits = {
   snapshotBytes: 16 * 1024 * 1024 * 1024,
   /** Largest frame on `trace` and `image`. */
   requestFrameBytes: 128 * 1024,
-  /** The limit per frame, which applies separately to added and removed images. */
+  /** The maximum number of attachments announced per frame. Additions and removals are counted separately. */
   imagesPerFrame: 128,
   /** Largest chunk of a draft message. */
   draftPartBytes: 64 * 1024,
@@ -102,7 +102,7 @@ export interface NearbyPeer extends HelloAnswer {
 
 /** Membership of one laptop, as another laptop sees it. */
 export type MembershipStatus =
-  /** `needsApproval`: the laptop is in another epoch of the cluster, and cannot rejoin by itself. */
+  /** `needsApproval` is set if the laptop is in another epoch of the cluster, and cannot rejoin automatically. */
   { readonly type: 'stranger'; readonly needsApproval?: true } | { readonly type: 'member' } | Removed;
 /**
  * The log entry at `index` removed the member. A member that was admitted again later, or that knows a later
@@ -189,8 +189,9 @@ export type PeerFrame =
       readonly newcomers?: readonly Pick<KnownMember, 'member' | 'name'>[];
     }
   /**
-   * The sender's notes differ from those of the majority. The sender requests a snapshot of entry `atLeast` or a later
-   * entry, in a transfer with session `request`. With `mergeBase`, it requests the merge base that ends at that index instead.
+   * Requests a snapshot at index `atLeast` or later, because the sender's notes have diverged from the majority's.
+   * `request` is the session to use for the transfer. With `mergeBase`, it requests the merge base that ends at that
+   * index instead.
    */
   | {
       readonly type: 'snapshot-wanted';
@@ -222,7 +223,7 @@ export type PeerFrame =
   | { readonly type: 'draft-part'; readonly data: Uint8Array; readonly isLast: boolean }
   /** Acknowledges another `size` bytes of draft chunks. */
   | { readonly type: 'draft-receipt'; readonly size: number }
-  /** Changes to the set of images that the sender has, which starts out empty on each new raft stream. */
+  /** Changes to the set of attachments that the sender has, which starts out empty on each new raft stream. */
   | { readonly type: 'images'; readonly added: readonly ImageOffer[]; readonly removed: readonly string[] }
   /** Sent when a raft stream opens and when a selection moves. */
   | ({ readonly type: 'presence' } & PeerPresence);
@@ -286,7 +287,7 @@ export interface AnnouncedLink {
     | { readonly type: 'tag'; readonly tag: string }
     | { readonly type: 'all' };
   readonly access: 'read' | 'suggest' | 'write';
-  /** A duration, because the clocks of laptops differ. */
+  /** The time left until expiry. Sent as a duration because laptops' clocks differ. */
   readonly expiresInMs: number;
   readonly visitors: readonly { readonly visitor: string; readonly name: string; readonly note: string | null }[];
 }
@@ -298,7 +299,7 @@ export interface SharingDecision {
   readonly isShared: boolean;
 }
 
-/** An image, as a member describes it. The values are not verified. */
+/** An attachment's metadata, as reported by another member. The values are not verified. */
 export interface ImageOffer {
   readonly name: string;
   readonly bytes: number;
@@ -306,7 +307,10 @@ export interface ImageOffer {
   readonly height: number;
 }
 
-/** A selection in the committed text of a note, or in a draft. The text may be shorter, and the version may not exist. */
+/**
+ * A selection in a note's committed text or in a draft. It is unvalidated: the positions may be out of range, and the
+ * version may not exist.
+ */
 export interface NotePlace {
   /** 32 hexadecimal digits. */
   readonly note: string;
@@ -370,17 +374,17 @@ export type JoinAnswer =
   /** For repairs only: the requester is no longer a member. `by` is empty if it is no longer known. */
   | Removed;
 
-/** The time since an open invite was created. `invite`: 32 hexadecimal digits. */
+/** The time since an open invite was created. `invite` is its ID, as 32 hexadecimal digits. */
 export interface InviteAge {
   readonly invite: string;
   readonly ageMs: number;
 }
 
-/** Without these fields, an invite admits one laptop. */
+/** The kind of an invite. If neither field is set, it admits a single laptop. */
 export interface InviteKind {
-  /** The invite admits several laptops, its guests. */
+  /** Set for a room invite, which admits several laptops as guests. */
   readonly isForRoom?: true;
-  /** These guests never vote. */
+  /** Set if the guests join as observers, who never vote. */
   readonly isForObservers?: true;
 }
 
@@ -391,7 +395,7 @@ export interface Invitation extends InviteKind {
   readonly clusterName: string;
   readonly secret: Uint8Array;
   readonly inviter: KnownMember;
-  /** Other members, to ask while the inviter is away. */
+  /** Other members to try if the inviter is offline. */
   readonly others: readonly KnownMember[];
   /** Only in links of the first release. */
   readonly expiresAtMs?: number;
@@ -419,9 +423,12 @@ export type InviteAnswer =
 
 // ---------------------------------------------------------------------------------------------------------- snapshot
 
-/** Describes a snapshot before its transfer. Equal (index, term, totalBytes, check) mean equal bytes. */
+/**
+ * Describes a snapshot before its transfer. Two offers with the same `index`, `term`, `totalBytes` and `check` have
+ * identical contents.
+ */
 export interface SnapshotOffer {
-  /** The leader's attempt, as in the core's `send-snapshot` and `receive-snapshot`. */
+  /** Identifies the leader's transfer attempt, as in the core's `send-snapshot` and `receive-snapshot`. */
   readonly session: number;
   /** The last log entry in the snapshot. */
   readonly index: LogIndex;
@@ -487,7 +494,7 @@ export interface RequestStream {
 export interface RequestResponder {
   /** Throws DecodeError for an invalid request. Calls never overlap. */
   answer(request: Uint8Array): Promise<Uint8Array>;
-  /** The stream is closed. */
+  /** Called when the stream closes. */
   close(): void;
 }
 
@@ -521,7 +528,7 @@ export interface LocalMember {
   membershipOf(peer: MemberId, cluster?: HelloInfo['cluster']): MembershipStatus;
   /** True for members, including those in another epoch, and for laptops left out by a recovery. */
   knows(peer: MemberId): boolean;
-  /** True for the member of another group in the same app. The two have nothing to tell each other. */
+  /** Whether `peer` is this same app's member for a different group. The two never need to communicate. */
   isSibling(peer: MemberId): boolean;
   /** Proofs that this laptop was admitted, for a member that may not know it yet. */
   admissionsFor(peer: MemberId): readonly SignedAdmission[];
@@ -540,28 +547,28 @@ export interface InviteRegistry {
 
 /** Handles requests from other laptops. */
 export interface RequestHandler {
-  /** A laptop asks to join our cluster. `signal` aborts when the laptop withdraws the request. */
+  /** Called when a laptop asks to join our cluster. `signal` aborts if it withdraws the request. */
   onJoinRequest(request: Omit<JoinRequest, 'via'>, clusterId: string, signal: AbortSignal): Promise<JoinAnswer>;
   /**
-   * A member offers a snapshot. Each member sends one at a time: the `abort` of an earlier one has resolved before this
-   * call. A rejection refuses the offer.
+   * Called when a member offers a snapshot. Reject to refuse it. Transfers from one member never overlap: any earlier
+   * one's `abort` has resolved before this call.
    */
   onSnapshotOffer(from: MemberId, offer: SnapshotOffer): Promise<SnapshotReception>;
   /** Called when a member starts watching this one. Returns null if this laptop has no events to offer. */
   onWatched(from: MemberId): RequestResponder | null;
-  /** Called when a member starts fetching images. Returns null if this laptop is not in a cluster. */
+  /** Called when a member starts fetching attachments. Returns null if this laptop is not in a cluster. */
   onImagesWanted(from: MemberId): RequestResponder | null;
 }
 
 /** Receives messages from other members. */
 export interface PeerListener {
-  /** The raft stream with a member is open in both directions. */
+  /** Called once the raft stream to a member is open in both directions. */
   onPeerConnected(peer: MemberId): void;
   onPeerDisconnected(peer: MemberId): void;
   onFrame(from: MemberId, frame: PeerFrame): void;
   /** Called when a peer presents proof of its admission, before its membership is checked. */
   onAdmissions(peer: MemberId, admissions: readonly SignedAdmission[]): void;
-  /** A peer says in its hello that this laptop was removed from the cluster. */
+  /** Called when a peer's hello reports that this laptop was removed from the cluster. */
   onRemoved(peer: MemberId, removal: Removed): void;
 }
 
@@ -571,9 +578,9 @@ export interface NetworkObserver {
   onNearby(peers: readonly NearbyPeer[]): void;
   /** The addresses on which this laptop listens changed. */
   onAddresses(addresses: readonly string[]): void;
-  /** A member has given this laptop a new address for itself. */
+  /** Called when another member reports that it has a new address. */
   onMemberMoved(): void;
-  /** A peer misbehaved and was disconnected. Contains no secrets. */
+  /** Called when a peer is disconnected for misbehaving. The notice contains no secrets. */
   onNotice(notice: {
     readonly type: 'bad-frame' | 'stranger-refused';
     readonly peer: string;

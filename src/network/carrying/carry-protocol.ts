@@ -22,7 +22,7 @@ interface Leg {
   readonly lane: Lane;
 }
 
-/** Two legs that this laptop joins as a relay. */
+/** A relayed connection, as the relay sees it: the two streams between which it forwards bytes. */
 type Passage = readonly [from: Leg, to: Leg];
 
 const answerTimeoutMs = 5_000;
@@ -90,7 +90,7 @@ export class CarryProtocol {
     return new DialRace(relays, dial, timeouts).run(signal);
   }
 
-  /** Resolves when the neighbour has agreed. It refuses by resetting the stream. */
+  /** Sends a relay request, and resolves once the neighbour accepts. A neighbour refuses by resetting the stream. */
   async #ask(neighbour: MemberId, ask: CarryAsk, signal: AbortSignal): Promise<Leg> {
     const connection = this.#neighbours.connectionWith(neighbour);
     if (connection === null) throw new UnreachableError('no neighbour');
@@ -162,7 +162,8 @@ export class CarryProtocol {
   #legOf(stream: Stream, connection: Connection): Leg {
     reduceWindowUpdates(stream);
     skipUnheardEvents(stream);
-    // A neighbour could send acknowledgements without ever extending this stream's window.
+    // Bound the write buffer, because a neighbour could send acknowledgements without ever extending this stream's
+    // window.
     stream.maxWriteBufferLength = 2 * networkLimits.carriedWindowBytes;
     const lane = this.#lanes.get(connection) ?? new Lane(() => ping(connection));
     this.#lanes.set(connection, lane);

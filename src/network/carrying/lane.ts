@@ -23,7 +23,7 @@ interface WaitingBytes {
  */
 export class Lane {
   readonly #receipt: () => Promise<unknown>;
-  /** In round-robin order. Empty unless the window is full. */
+  /** The queued data per stream, in round-robin order. Empty unless the window is full. */
   readonly #waiting = new Map<LaneStream, WaitingBytes>();
   #unreadBytes = 0;
   #awaitsReceipt = false;
@@ -46,7 +46,7 @@ export class Lane {
   }
 
   #takeTurns(): void {
-    // The loop also visits the streams that it moves to the end.
+    // Streams with data left are moved to the end of the map, so this loop reaches them again.
     for (const [stream, waiting] of this.#waiting) {
       if (this.#unreadBytes >= networkLimits.carriedWindowBytes) break;
       const piece = waiting.bytes.sublist(0, Math.min(turnBytes, waiting.bytes.byteLength));

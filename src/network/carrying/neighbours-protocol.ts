@@ -11,12 +11,12 @@ import { decodeNeighbours, encodeNeighbours } from './carry-codec.ts';
 interface DirectNeighbour {
   /** The connection that carries the raft stream. */
   readonly connection: Connection;
-  /** Its own neighbours. Empty until we have asked. */
+  /** The members that this neighbour is directly connected to. Empty until we have asked. */
   reaches: ReadonlySet<MemberId>;
   isAsked: boolean;
-  /** The stream on which it sends us its neighbour list. */
+  /** The stream on which we receive this neighbour's list. */
   tells: FramedStream | null;
-  /** The stream on which we send it ours. */
+  /** The stream on which we send our own neighbour list to this neighbour. */
   listens: FramedStream | null;
 }
 
@@ -39,7 +39,7 @@ export class NeighboursProtocol {
   readonly #neighbours = new Map<MemberId, DirectNeighbour>();
   #telling: NodeJS.Timeout | null = null;
 
-  /** @param onReachable called when a peer becomes reachable through a neighbour, having been reachable through none */
+  /** @param onReachable called when a peer that no neighbour could reach becomes reachable through one */
   constructor(host: Host, notices: Notices, onReachable: (peer: MemberId) => void) {
     this.#host = host;
     this.#notices = notices;
@@ -51,7 +51,7 @@ export class NeighboursProtocol {
     await this.#host.libp2p.handle(protocols.neighbours, handler, { maxInboundStreams: 2, maxOutboundStreams: 2 });
   }
 
-  /** The raft stream with `peer` has opened on a direct connection. */
+  /** Registers `peer` as a neighbour. Call this when its raft stream opens on a direct connection. */
   add(peer: MemberId, connection: Connection): void {
     this.#neighbours.set(peer, { connection, reaches: new Set(), isAsked: false, tells: null, listens: null });
     this.#tellSoon();

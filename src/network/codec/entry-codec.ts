@@ -13,15 +13,15 @@ import { asLogIndex, asMemberId, asSequence, asTerm } from '../../raft/types.ts'
 import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 
-/** A larger configuration is treated as corrupt. */
+/** The maximum number of members in a configuration. A larger one is treated as corrupt. */
 export const maxMembers = 256;
 
 /** The maximum number of entries per message. */
 const maxEntries = 65_536;
 
 /**
- * The entries that were encoded last. A leader sends the same entries to all followers in one turn of the event loop.
- * Without this cache, the leader of five members needs 20 % more CPU time (`bench commit --parts registers`).
+ * Caches the last encoded batch, because a leader sends the same entries to all followers in one turn of the event
+ * loop. Without it, the leader of five members uses 20% more CPU time (`bench commit --parts registers`).
  */
 let lastEncoded: { readonly entries: readonly LogEntry[]; readonly bytes: Uint8Array } | null = null;
 
@@ -175,7 +175,7 @@ export function configurationFromWire(wire: WireConfiguration): Configuration {
 const memberIdPattern = /^[1-9A-HJ-NP-Za-km-z]{10,120}$/;
 export const isMemberId = (text: string): boolean => memberIdPattern.test(text);
 
-/** Decodes the PeerId, which takes about 20 µs. Every new member of a configuration must pass. */
+/** Fully validates a PeerId by decoding it, which takes about 20 µs. Required for every member added to a configuration. */
 export function isPeerId(text: string): boolean {
   try {
     return peerIdFromString(text).toString() === text;

@@ -34,11 +34,11 @@ export const fieldLimits = {
   addresses: 16,
   addressLength: 300,
   proofLength: 32,
-  /** Chain of admissions from the sender to a member that the receiver knows. */
+  /** The longest chain of admissions from the sender to a member that the receiver knows. */
   admissions: 8,
-  /** Commands in one message. */
+  /** The maximum number of commands per message. */
   commands: 65_536,
-  /** Earlier epochs of a cluster. */
+  /** The maximum number of earlier epochs listed for a cluster. */
   epochs: 16,
 } as const;
 

@@ -1,4 +1,4 @@
-/** Converts the frame in which a member announces its images. */
+/** Encodes and decodes the frame in which a member announces its attachments. */
 import { text, texts, wholeNumber } from '../../wire/checks.ts';
 import type { raftpad } from '../../wire/generated/raftpad.js';
 import { networkLimits, type PeerFrame } from '../types.ts';

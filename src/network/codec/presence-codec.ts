@@ -2,9 +2,9 @@ import { DecodeError, text, texts, wholeNumber } from '../../wire/checks.ts';
 import type { raftpad } from '../../wire/generated/raftpad.js';
 import type { NotePlace, PeerPresence, VisitorPlace } from '../types.ts';
 
-/** Higher than anything that this release sends. */
+/** List limits for incoming presence frames, set higher than anything that this release sends. */
 export const presenceLimits = { visitors: 100, sharedTags: 100 } as const;
-/** In UTF-16 code units. */
+/** Maximum field lengths, in UTF-16 code units. */
 const lengths = { draftId: 200, name: 80, tag: 400 } as const;
 
 export function presenceToWire({ place, visitors = [], sharedTags = [] }: PeerPresence): raftpad.Presence {

@@ -12,7 +12,7 @@ import { memberId } from './entry-codec.ts';
 
 const { links, visitors, watched, cursors, held, decisions } = sharingLimits;
 export const sharingWireLimits = { report: { links, links$: { visitors }, watched, cursors, held }, decisions };
-/** In UTF-16 code units. */
+/** Maximum field lengths, in UTF-16 code units. */
 const lengths = { name: 80, tag: 400 } as const;
 
 export function sharingToWire({ report, decisions, isCatchUp }: SharingNews): raftpad.Sharing {

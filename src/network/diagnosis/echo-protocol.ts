@@ -12,7 +12,10 @@ export type EchoOutcome = 'passed' | 'lost' | 'untested';
 
 const echoBytes = networkLimits.publicFrameBytes;
 const timeoutMs = 6_000;
-/** A failure sooner than this is a refusal. A later one may be the keep-alive closing a stuck connection. */
+/**
+ * A failure within this time counts as a refusal. A later one counts as packet loss, since it may be the keep-alive
+ * closing a stuck connection.
+ */
 const lostAfterMs = 4_000;
 
 /**
@@ -53,7 +56,10 @@ export class EchoProtocol {
   }
 }
 
-/** A lost packet blocks its whole connection, so prefer a dedicated one. Never rejects. */
+/**
+ * Tests whether large packets get through. Prefer a dedicated connection, because a lost packet blocks all its streams.
+ * Never rejects.
+ */
 export async function askForEcho(connection: Connection, signal: AbortSignal): Promise<EchoOutcome> {
   const timed = timeout(signal, timeoutMs);
   let sentAtMs = Infinity;

@@ -109,7 +109,7 @@ export class MulticastProbe {
 
   #round(): void {
     if (this.#timer === null) return;
-    // Another program may have released the port.
+    // Try to listen again, in case another program has since released the port.
     if (this.#listener === null) return this.#listen();
     const wanted = new Set(this.#options.interfaces().slice(0, maxInterfaces));
     for (const [address, probe] of this.#probes) {

@@ -42,7 +42,10 @@ export interface NetworkFacts {
 export interface PortFacts {
   /** Null if this laptop is not listening. */
   readonly number: number | null;
-  /** `next-free`, `any-free`: the default port was in use. `given`: set with `--listen`. */
+  /**
+   * How the port was chosen. `next-free` and `any-free` mean that the default was in use, and `given` that it was set
+   * with `--listen`.
+   */
   readonly choice: 'usual' | 'next-free' | 'any-free' | 'given';
 }
 
@@ -222,7 +225,7 @@ export class NetworkDiagnosis implements Diagnosis {
       const reach = await this.#parts.reach.ask(connection, port, this.#observing.signal);
       this.#reaches.set(peer, { reach, atMs: performance.now() });
     } catch {
-      // The observation ended.
+      // Observation stopped while the request was in progress.
       this.#reaches.delete(peer);
     }
   }
@@ -241,7 +244,7 @@ export class NetworkDiagnosis implements Diagnosis {
     if (outcome === 'passed') this.#lostEchoes.delete(peer);
   }
 
-  /** Members first. */
+  /** Returns all known peers, members first. */
   #known(): ReadonlySet<MemberId> {
     return new Set([...this.#parts.discovery.members, ...this.#parts.discovery.contacts.peers()]);
   }

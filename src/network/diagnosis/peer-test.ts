@@ -29,7 +29,7 @@ export type PeerTestStep =
       readonly isConnected: boolean;
       readonly isCarried?: true;
     }
-  /** One for each address (`host:port`), in parallel. */
+  /** One dial step per address (`host:port`). They run in parallel. */
   | { readonly type: 'dial'; readonly address: string; readonly result: DialResult | null }
   | { readonly type: 'handshake'; readonly address: string; readonly result: Handshake | null }
   | { readonly type: 'hello'; readonly result: Greeting | null }
@@ -37,11 +37,11 @@ export type PeerTestStep =
   | { readonly type: 'large-packets'; readonly result: { readonly outcome: EchoOutcome } | null };
 
 export type Handshake =
-  /** The expected peer. Any peer, if the target is an address. */
+  /** The expected peer answered. If the target is an address, any peer counts. */
   | { readonly outcome: 'proved'; readonly peer: MemberId; readonly tookMs: number }
   /** Another Raftpad has this address now. */
   | { readonly outcome: 'other-peer'; readonly peer: MemberId; readonly tookMs: number }
-  /** Another program answers, or this app itself. */
+  /** Either a different program answered, or this app dialled itself. */
   | { readonly outcome: 'not-raftpad'; readonly tookMs: number };
 
 export type Greeting =
@@ -136,7 +136,7 @@ class PeerTest {
   #places(open: Connection | null): readonly TestedPlace[] {
     if ('address' in this.#target) return [placeOf(parseAddress(this.#target.address))].filter(isPlace);
     const { peer } = this.#target;
-    // An incoming connection comes from a port on which the peer does not listen.
+    // Only an outbound connection's address can be dialled. An inbound one comes from an ephemeral port.
     const current = open?.direction === 'outbound' ? [open.remoteAddr.toString()] : [];
     // Skip old addresses, which may belong to other devices by now and give the wrong verdict.
     const addresses = new Set([...current, ...bestFirst(this.#parts.discovery.presentAddresses(peer), [])]);
@@ -255,7 +255,7 @@ class PeerTest {
   }
 }
 
-/** Omits loopback addresses of other laptops: here, they lead nowhere or to another app. */
+/** Omits other laptops' loopback addresses, which on this machine would reach nothing, or a different app. */
 function worthDialing(places: readonly TestedPlace[]): readonly TestedPlace[] {
   const isLoopback = ({ host }: TestedPlace): boolean => host.startsWith('127.') || host === '::1';
   const elsewhere = places.filter((place) => !isLoopback(place));

@@ -9,14 +9,17 @@ export interface ReachAsk {
   readonly port: number;
 }
 export interface ReachAnswer {
-  /** `other-peer`: another program or peer listens there. `busy`: too many requests, so the peer did not dial. */
+  /**
+   * The result of dialling back. `other-peer` means that a different program or peer is listening there, and `busy`
+   * that the request was rate-limited and nothing was dialled.
+   */
   readonly outcome: ProbeOutcome | 'other-peer' | 'busy';
   readonly tookMs: number;
   /** The host that was dialled, which is the requester's address as the peer sees it. */
   readonly host: string;
 }
 
-/** Lower ports belong to other programs, and are never dialled. */
+/** The lowest port that we dial back to. The well-known ports below it belong to other programs. */
 export const lowestPort = 1024;
 const highestPort = 65_535;
 const hostLength = 64;

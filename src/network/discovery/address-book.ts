@@ -7,13 +7,13 @@ import type { AddressSource, AddressStore, RememberedAddress } from '../types.ts
  * worked.
  */
 export const maxAddresses: Readonly<Record<AddressSource, number>> = { worked: 8, told: 24, hint: 16 };
-/** Best first. An address keeps the best source that it ever had. */
+/** Address sources, most reliable first. An address is never downgraded to a less reliable source. */
 const sources: readonly AddressSource[] = ['worked', 'told', 'hint'];
 
 const dayMs = 24 * 3_600_000;
-/** Longer than a holiday or a season in the office. */
+/** How long addresses are remembered. This must outlast a holiday, or several months of working only in the office. */
 export const forgetAfterMs = 180 * dayMs;
-/** Includes former members. */
+/** The maximum number of peers to remember, including former members. */
 const maxPeers = 128;
 const tcpPlace = /^\/(?:ip[46]|dns[46]?)\/[\w.:-]+\/tcp\/\d{1,5}$/;
 
@@ -26,7 +26,7 @@ const tcpPlace = /^\/(?:ip[46]|dns[46]?)\/[\w.:-]+\/tcp\/\d{1,5}$/;
 export class AddressBook {
   readonly #store: AddressStore | undefined;
   readonly #dateMs: () => number;
-  /** Latest first. */
+  /** Each member's addresses, most recent first. */
   readonly #addresses = new Map<MemberId, readonly RememberedAddress[]>();
 
   /** @param store if undefined, addresses are only kept in memory */
@@ -59,7 +59,7 @@ export class AddressBook {
     const isNews = places.some((place) => entryOf(place)?.source !== source);
     const isRenewed = places.some((place) => Math.abs(atMs - (entryOf(place)?.atMs ?? atMs)) > dayMs);
     const hasOtherLead = source === 'worked' && places[0] !== this.of(member, source)[0];
-    // Most calls repeat what is known, and must not write to the disk.
+    // Most calls add nothing new, so avoid a disk write.
     if (!isNews && !isRenewed && !hasOtherLead) return false;
 
     const added = places.map((address) => ({ address, source, atMs }));
@@ -117,7 +117,10 @@ function thinnedOut(
   return kept;
 }
 
-/** A guess, because only the member knows its subnets: `/ip4/192.168` for `/ip4/192.168.1.7/tcp/47101`. */
+/**
+ * Guesses an address's network, such as `/ip4/192.168` for `/ip4/192.168.1.7/tcp/47101`. Only its owner knows the real
+ * subnet.
+ */
 function networkOf({ address }: RememberedAddress): string {
   return address.split(/[.:]/, 2).join('.');
 }

@@ -150,7 +150,7 @@ export class HelloProtocol {
     }
   }
 
-  /** Strangers that share a member's address must not exhaust its rate limit. */
+  /** Applies the rate limits, making sure that strangers at a member's IP address cannot use up that member's allowance. */
   #mayAnswer(peer: MemberId, address: string): boolean {
     const nowMs = performance.now();
     return this.#perPeer.take(peer, nowMs) && (this.#member.knows(peer) || this.#perAddress.take(address, nowMs));
@@ -161,7 +161,7 @@ export class HelloProtocol {
   }
 
   #ownHello(peer: MemberId, membership: MembershipStatus): HelloMessage {
-    // A removed laptop still learns of its removal.
+    // Even a blank hello includes the membership, so that a removed laptop learns of its removal.
     if (this.isHiddenFrom(peer)) return { info: blankHello, addresses: [], admissions: [], membership };
     const addresses = this.#listener.ownAddresses();
     const admissions = this.#member.admissionsFor(peer).slice(0, fieldLimits.admissions);

@@ -8,7 +8,7 @@ interface NearbyEntry {
   connected: boolean;
 }
 
-/** Further peers are not shown. */
+/** The maximum number of nearby peers to list. */
 const maxPeers = 200;
 /** A peer without a connection is removed after this time, unless a hello is exchanged. */
 const disconnectedGraceMs = 4_000;
@@ -74,7 +74,7 @@ export class NearbyPeers {
     if (changed) this.#changed();
   }
 
-  /** The last connection with `peer` closed. */
+  /** Call this when the last connection to `peer` closes. */
   disconnected(peer: MemberId, nowMs: number): void {
     const entry = this.#entries.get(peer);
     if (entry?.connected === true) this.#entries.set(peer, { ...entry, heardAtMs: nowMs, connected: false });

@@ -28,7 +28,7 @@ export interface Reconnector {
   isConnected(peer: MemberId): boolean;
   onAnnounced(peer: MemberId): void;
   onAddressChange(peer: MemberId): void;
-  /** The peer sent its hello first. */
+  /** Called when the peer initiates a hello exchange. */
   onHelloFrom(peer: MemberId, connection: Connection): void;
 }
 
@@ -123,12 +123,13 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     return this.#members.keys();
   }
 
-  /** Says hello to members that were removed, so that they learn about the removal. */
+  /** Updates the member list, and sends a hello to any removed members so that they learn of their removal. */
   setMembers(members: ReadonlyMap<MemberId, readonly string[]>): void {
     const previous = [...this.#members.keys()];
     this.#members = members;
     for (const [member, addresses] of members) {
-      // A newcomer connected to its first member before joining, possibly at an address that only the user knew.
+      // Also remember the address of a new member's existing connection. A newcomer dials its first member before
+      // joining, possibly at an address that only the user knew.
       this.#rememberAddresses(member, addresses, previous.includes(member) ? null : this.#host.connection(member));
     }
     // During a repair the member list is empty, but the addresses are still needed.
@@ -139,7 +140,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     }
   }
 
-  /** Within each rank, the latest information comes first, and hints last. */
+  /** Returns the addresses to dial. Among those of equal rank, the most recent come first and hints last. */
   addressesOf(peer: MemberId): ReadonlySet<string> {
     const earlier = [...this.#earlierAddresses(peer), ...this.#book.of(peer, 'hint')];
     return new Set(this.#inDialOrder([...this.presentAddresses(peer), ...earlier]));
@@ -214,7 +215,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     }, announceDelayMs);
   }
 
-  /** Our interfaces changed, or this laptop slept. */
+  /** Restarts discovery after an interface change or sleep. */
   restart(): void {
     this.#mdns?.restart({ hasSlept: Date.now() - this.#refreshedAtMs > sleptMs });
     this.#greetings.forgetFailures();
@@ -233,7 +234,8 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     for (const peer of this.nearby.connected()) {
       if (this.#hasStream(peer)) continue;
       const delayMs = this.#host.self < peer ? 0 : greaterPeerDelayMs;
-      // A stream also ends when one side leaves the cluster, is removed, or recovers it.
+      // Greet a peer whose stream has just closed, since one side may have left the cluster, been removed or recovered
+      // it.
       if (before.includes(peer) || this.nearby.helloDueInMs(peer, nowMs) <= -delayMs) this.#greetings.request(peer);
     }
     this.nearby.expire(nowMs);

@@ -52,10 +52,13 @@ const clusterIdBytes = 16;
 const maxBodyBytes = 1_024;
 const maxOthers = 2;
 const maxAddresses = { inviter: 4, other: 3 } as const;
-/** In characters, allowing for whatever a mail client adds. */
+/** The maximum length of a pasted link in characters, allowing for whatever a mail client adds. */
 const maxLinkLength = 4_096;
 
-/** Includes only the best addresses, because cameras cannot read the QR code of a long link. */
+/**
+ * Encodes an invite as a link. Only the best addresses are included, because a long link makes a QR code too dense to
+ * scan.
+ */
 export function encodeInviteLink(invitation: Invitation, featureLevel = 1): string {
   const { clusterId, clusterName, secret, inviter, others, isForRoom, isForObservers } = invitation;
   const inviterKey = rawKeyOf(inviter.member);

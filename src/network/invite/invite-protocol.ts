@@ -30,7 +30,7 @@ import type { HeldInvitation, InviteAnswer, InviteRegistry, LocalMember } from '
  * one is asleep.
  */
 const connectTimeoutMs = 5_000;
-/** A little longer than a member waits for its cluster. */
+/** Slightly longer than the member's own timeout for getting the admission committed. */
 const admissionTimeoutMs = 25_000;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * The invite links of the first release. Their first byte is 1, as at feature level 1, so only the body tells them apart:
- * field 4 is the time at which the invite expires, in seconds, and the numbers of the later fields are one higher.
+ * Reads the first release's invite links. Like links at feature level 1, they start with the byte 1, so only the body
+ * distinguishes them: field 4 holds the expiry time in seconds, and all later field numbers are one higher.
  */
 import { reader, writer } from 'protons-runtime';
 import { wholeNumber } from '../../wire/checks.ts';

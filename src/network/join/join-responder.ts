@@ -43,7 +43,8 @@ export class JoinResponder {
   readonly #perPeer = new RateLimit({ burst: 10, perSecond: 0.2 });
   readonly #perAddress = new RateLimit({ burst: 60, perSecond: 2 });
   readonly #total = new RateLimit({ burst: 120, perSecond: 4 });
-  // In the ten minutes that a request can wait, an attacker gets at most 70 guesses out of a million codes.
+  // Rate limits for code exchanges. In the ten minutes that a request can wait, an attacker gets at most 70 guesses out
+  // of a million codes.
   readonly #codesPerAddress = new RateLimit({ burst: 30, perSecond: 1 / 20 });
   readonly #codes = new RateLimit({ burst: 40, perSecond: 1 / 20 });
   readonly #waiting = new Set<AbortController>();
@@ -64,7 +65,7 @@ export class JoinResponder {
     for (const controller of this.#waiting) controller.abort();
   }
 
-  /** Call this before the stream's next event. */
+  /** Handles an incoming join stream. Call this before the stream emits another event, or that event will be missed. */
   async serve(stream: Stream, connection: Connection): Promise<void> {
     const peer = asMemberId(connection.remotePeer.toString());
     const conversation = new FrameConversation(stream, networkLimits.publicFrameBytes);
@@ -94,8 +95,8 @@ export class JoinResponder {
     try {
       const ask = decodeJoinAsk(await nextFrame(asker.conversation));
       if (ask.isRepair) return await this.#decision(asker, ask, null);
-      // One careless approval would give all the notes to a stranger on the internet. On `busy`, the laptop tries
-      // another member.
+      // This port may face the internet, where one careless approval would give a stranger all the notes. Answering
+      // `busy` makes the requester try another member.
       if (this.#host.isAnnounced) return busy;
       if (!this.#codesPerAddress.take(address, nowMs) || !this.#codes.take('', nowMs)) return busy;
       return await this.#decision(asker, ask, await this.#agreeOnCode(asker, ask));

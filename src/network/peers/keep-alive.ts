@@ -56,7 +56,7 @@ export class KeepAlive {
   #isResting = false;
   #isPeerResting = false;
   #silentTicks = 0;
-  /** The next byte from the peer resets these three. */
+  /** These three fields are reset whenever data arrives from the peer. */
   #awaitsAnswer = false;
   #isOverdue = false;
   #isSuspect = false;
@@ -92,7 +92,7 @@ export class KeepAlive {
     this.#isSuspect = false;
   }
 
-  /** Returns false if the frame is a message. */
+  /** Handles a keep-alive frame. Returns false for an ordinary message, which the caller must handle. */
   take(frame: Uint8Array): boolean {
     if (frame.byteLength > restingFrame.byteLength) return false;
     const hasEndedRest = this.#isPeerResting && frame.byteLength === 0;
@@ -103,7 +103,7 @@ export class KeepAlive {
 
   /** Wakes both ends, so that a failure is detected as quickly as on a busy stream. */
   wake(): void {
-    // Rest for an instant, because the peer always acknowledges a wake-up.
+    // Briefly enter the resting state, so that leaving it forces the peer to send an acknowledgement.
     if (this.#isPeerResting && !this.#isResting) this.#beginRest();
     this.#endRest();
   }
@@ -149,7 +149,10 @@ export class KeepAlive {
     this.#sentSinceTick = false;
   }
 
-  /** This stream's frames may be queued behind a file or a snapshot. */
+  /**
+   * Whether any stream on the connection has just received data. If so, our frames may merely be queued behind a file
+   * or snapshot.
+   */
   get #isConnectionMoving(): boolean {
     return performance.now() - (this.#listener.lastReadMs?.() ?? -Infinity) < keepAliveMs;
   }

@@ -47,9 +47,9 @@ const minRetryMs = 250;
 /** The pause between two attempts to replace a relayed connection. */
 const directRetryMs = 10_000;
 const failuresBeforeVersionCheck = 3;
-/** After a stream that lived this long, the next attempt starts immediately. */
+/** If a stream stayed open for at least this long, we reconnect without backoff when it closes. */
 const stableAfterMs = 5_000;
-/** Each link beyond `fewLinks` staggers the attempts over this much more time. */
+/** Connection attempts are staggered over this much time for each link beyond `fewLinks`. */
 const turnMs = 300;
 
 export const dialStaggerMs = (linkCount: number): number => Math.max(0, linkCount - fewLinks) * turnMs;
@@ -88,7 +88,7 @@ export class PeerLink {
   #attemptedAtMs = -Infinity;
   #heardAtMs = -Infinity;
   #failures = 0;
-  /** When the next attempt would be due if it weren't staggered, or null if it isn't. */
+  /** When the next attempt would be due without staggering. Null if it has not been staggered. */
   #dueAtMs: number | null = null;
   #retry: NodeJS.Timeout | null = null;
   #closed = false;
@@ -151,7 +151,10 @@ export class PeerLink {
     if (this.#opensStream) this.onAddressChange();
   }
 
-  /** The network may have changed. Tests a resting stream, and tries to replace a relayed one. */
+  /**
+   * Call this when the network may have changed. Probes an idle stream, and tries to replace a relayed one with a
+   * direct one.
+   */
   check(): void {
     if (this.#open === null) return;
     this.#open.keepAlive.wake();
@@ -163,7 +166,7 @@ export class PeerLink {
     return !this.#closed && this.#attempt === null && this.#open?.connection.direct !== true;
   }
 
-  /** Replaces any older stream, which the peer has abandoned. */
+  /** Accepts a stream opened by the peer. It replaces any older one, which the peer must have abandoned. */
   accept(stream: Stream, connection: Connection): void {
     if (this.#closed || this.#opensStream) {
       stream.abort(new ProtocolError('the smaller PeerId opens the stream'));
@@ -250,7 +253,7 @@ export class PeerLink {
     }
   }
 
-  /** If the peer does not open the stream, its version of the protocol may be newer. */
+  /** After repeated failures, checks whether the peer isn't opening the stream because it has a newer protocol version. */
   async #checkVersion(connection: Connection, signal: AbortSignal): Promise<void> {
     if (this.#failures < failuresBeforeVersionCheck) return;
     const mismatch = await detectNewerVersion(connection, protocols.raft, signal);
@@ -324,12 +327,12 @@ export class PeerLink {
   }
 }
 
-/** All members notice a restarted member at the same time, and must not dial together. */
+/** Adds jitter, because all members notice a restarted peer at the same moment and should not dial it at once. */
 function jittered(delayMs: number): number {
   return delayMs * (0.5 + Math.random() / 2);
 }
 
-/** Also closes the connection, because the next attempt must not use a dead one. */
+/** Closes a stream along with its connection, so that the next attempt does not reuse a dead connection. */
 function drop({ frames, connection }: OpenStream): void {
   frames.close();
   connection.abort(new Error('the peer is silent'));

@@ -19,7 +19,7 @@ export class PeerLinks implements Reconnector {
   readonly #notices: Notices;
   readonly #detours: RelayFallback;
   readonly #links = new Map<MemberId, PeerLink>();
-  /** Includes the links that `setMembers` is about to create. */
+  /** The number of links, including those that `setMembers` is about to create. */
   #count = 0;
 
   constructor(host: Host, discovery: PeerDiscovery, listener: PeerListener, notices: Notices) {
@@ -87,7 +87,7 @@ export class PeerLinks implements Reconnector {
     this.#links.get(peer)?.onAddressChange();
   }
 
-  /** This laptop's interfaces changed, or it slept. */
+  /** Call this after an interface change or sleep. */
   reconnectAll(): void {
     for (const link of this.#links.values()) link.onAddressChange();
   }
@@ -96,7 +96,7 @@ export class PeerLinks implements Reconnector {
     const opensStream = this.#host.self < peer;
     const dialer: PeerDialer = {
       connect: (signal) => {
-        // A relay works in both directions, so one side is enough to look for it.
+        // A relay works in both directions, so only one side needs to look for one.
         if (opensStream) this.#detours.dialing(peer, this.#count);
         return this.#host.connect(peer, this.#discovery.addressesOf(peer), signal);
       },
@@ -143,7 +143,7 @@ export class PeerLinks implements Reconnector {
       return;
     }
     const link = this.#links.get(peer);
-    // `setMembers` may not contain a new member yet. The peer will retry.
+    // The peer may be a new member that `setMembers` has not reported yet. It will retry.
     if (link === undefined) stream.abort(new ProtocolError('not yet'));
     else link.accept(stream, connection);
   }

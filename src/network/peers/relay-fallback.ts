@@ -11,7 +11,7 @@ import type { Host } from '../transport/host.ts';
 import { networkLimits, type PeerDirectory } from '../types.ts';
 import { dialStaggerMs } from './peer-link.ts';
 
-/** The head start that direct dials get before a relay is tried. On a fully connected network, none ever is. */
+/** The head start that direct dials get before a relay is tried, so that a fully connected network never uses relays. */
 const usualHeadStartMs = 1_250;
 /** The time allowed for neighbours to report which peers they can reach. */
 const askMs = 250;
@@ -117,7 +117,10 @@ export class RelayFallback {
     return this.#neighbours.relaysTo(peer);
   }
 
-  /** On a new connection the peer may just be slow, whereas an older one may have been silently dropped. */
+  /**
+   * Whether there is a relayed or recently opened connection worth waiting for. On a new connection the peer may just
+   * be slow, whereas an older one may have been silently dropped.
+   */
   #hasPromisingConnection(peer: MemberId): boolean {
     const connection = this.#host.connection(peer);
     if (connection === null) return false;

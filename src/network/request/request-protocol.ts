@@ -12,7 +12,10 @@ import { networkLimits, protocols } from '../types.ts';
 import type { PeerDirectory, RequestResponder, RequestStream } from '../types.ts';
 
 const openTimeoutMs = 5_000;
-/** A quiet member answers a watcher every two seconds, or every seven in the largest cluster. */
+/**
+ * The response timeout. Even an idle member answers a trace request within two seconds, or seven in the largest
+ * cluster.
+ */
 const answerTimeoutMs = 10_000;
 /** Generous, because a slow watcher may take a while to send its next request. */
 const requestTimeoutMs = 60_000;

@@ -1,7 +1,10 @@
 /** Detects peers that run another version of a Raftpad protocol. */
 import type { Connection } from '@libp2p/interface';
 
-/** `newer`: the peer's Raftpad is newer, so this laptop needs an update. `unsure`: either of the two may be older. */
+/**
+ * `newer` means that the peer runs a newer Raftpad, so this laptop needs an update. `unsure` means that either side
+ * could be the older one.
+ */
 export type VersionMismatch = 'newer' | 'unsure';
 
 export function isUnsupported(error: unknown): boolean {

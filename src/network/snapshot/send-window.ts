@@ -9,16 +9,22 @@ interface Chunk {
   readonly sentAtMs: number;
 }
 
-/** The window shrinks above this delay. Shorter than a heartbeat interval, so that a heartbeat is never late. */
+/**
+ * The window shrinks when the delay exceeds this. It is shorter than a heartbeat interval, so that heartbeats are never
+ * late.
+ */
 const targetDelayMs = 50;
-/** The window grows up to this delay. Growth affects the delay one round later, so the two limits differ. */
+/**
+ * The window only grows while the delay is below this. It is lower than `targetDelayMs` because growth takes a round to
+ * show up in the delay.
+ */
 const shortDelayMs = 30;
-/** A link with 1 MB/s transfers about this much in a heartbeat interval. */
+/** The minimum window: roughly what a 1 MB/s link transfers in one heartbeat interval. */
 const minBytes = 64 * 1024;
 const firstBytes = 256 * 1024;
 const increase = 1.25;
 const decrease = 0.7;
-/** With a single chunk, nothing would be sent while the receiver acknowledges it. */
+/** Keep several chunks in flight. With only one, the link would sit idle while waiting for each acknowledgement. */
 const chunksInWindow = 4;
 
 /**

@@ -14,7 +14,7 @@ export type SnapshotAnswer =
   | { readonly type: 'finished' }
   | { readonly type: 'refused'; readonly reason: string };
 
-/** In UTF-16 code units. Longer reasons are truncated. */
+/** The maximum length of a refusal reason, in UTF-16 code units. Longer ones are truncated. */
 const reasonLength = 200;
 
 export function encodeSnapshotOffer(offer: SnapshotOffer): Uint8Array {

@@ -139,7 +139,7 @@ export class SnapshotProtocol {
       this.#notices.raise('stranger-refused', peer, 'it opened the snapshot protocol, which is for members only');
       return;
     }
-    // The sender may use the connection of the raft stream, see above.
+    // A sender that cannot dial us shares the raft stream's connection instead.
     const shared = connection.streams.some(({ protocol }) => protocol === protocols.raft);
     if (!shared) this.#host.dedicate(connection);
     void this.#receive(peer, stream).then(() => {

@@ -8,7 +8,7 @@ import type { SnapshotOffer, SnapshotReception, SnapshotWriter } from '../types.
 
 export interface SnapshotReceiverListener {
   onOffer(offer: SnapshotOffer): Promise<SnapshotReception>;
-  /** The sender violated the protocol. */
+  /** Called if the sender violates the protocol. */
   onBroken(reason: string): void;
 }
 
@@ -27,8 +27,8 @@ type State =
   | { readonly type: 'ended' };
 
 /**
- * Receives one snapshot: answers the offer, writes the data, and acknowledges each chunk once it is written. The data that
- * is received and not yet written never exceeds the window.
+ * Receives one snapshot: answers the offer, writes the data, and acknowledges each chunk once it is written. It never
+ * buffers more than one window of data.
  */
 export class SnapshotReceiver {
   readonly #listener: SnapshotReceiverListener;
@@ -39,7 +39,7 @@ export class SnapshotReceiver {
   #resolveClosed = (): void => undefined;
   #state: State = { type: 'awaiting-offer' };
   #offer: SnapshotOffer | null = null;
-  /** Received and not yet written. */
+  /** Chunks waiting to be written. */
   #queue: Uint8Array[] = [];
   #queuedBytes = 0;
   #receivedBytes = 0;
@@ -131,7 +131,7 @@ export class SnapshotReceiver {
     }
   }
 
-  /** An error resets the stream, and the window shows a notice. */
+  /** Handles an incoming frame. Throwing resets the stream and shows the user a notice. */
   #onFrame(bytes: Uint8Array): void {
     this.#silentSeconds = 0;
     switch (this.#state.type) {
@@ -147,7 +147,7 @@ export class SnapshotReceiver {
       case 'finishing':
         throw new ProtocolError('a frame came after the end');
       case 'ended':
-        // Data that was sent before our refusal arrived.
+        // Ignore data that was already in flight when we refused.
         return;
       default:
         this.#state satisfies never;

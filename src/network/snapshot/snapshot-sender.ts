@@ -16,16 +16,16 @@ import type { SnapshotOffer, SnapshotProgress, SnapshotReader } from '../types.t
 export interface SnapshotSending {
   readonly offer: SnapshotOffer;
   readonly reader: SnapshotReader;
-  /** The maximum number of bytes that have been sent but not yet written. */
+  /** The maximum number of unacknowledged bytes. The receiver acknowledges data once it has written it to disk. */
   readonly windowBytes: number;
   /** Aborts the transfer, which then rejects with the signal's reason. */
   readonly signal: AbortSignal;
   readonly onProgress: (progress: SnapshotProgress) => void;
-  /** The receiver violated the protocol. */
+  /** Called if the receiver violates the protocol. */
   readonly onBroken: (reason: string) => void;
 }
 
-/** The receiver sends at least a keep-alive frame every second. */
+/** How long the receiver may stay silent before we give up. It normally sends a keep-alive frame every second. */
 const maxSilentSeconds = 5;
 /** How long to wait without progress. Verifying a large file on a slow disk can take a while. */
 const maxStuckSeconds = 120;

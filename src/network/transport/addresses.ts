@@ -13,7 +13,7 @@ export const defaultPort = 47_101;
 /** The listen address of a member that neither accepts nor opens connections. */
 export const listenNowhere = 'none';
 const longestAddress = 300;
-/** In characters, including surrounding whitespace and punctuation. */
+/** The maximum input length in characters, including surrounding whitespace and punctuation. */
 const longestTyped = 1_000;
 
 /**

@@ -5,7 +5,7 @@ import { RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import type { MembershipStatus } from '../types.ts';
 
 export const connectionLimits = {
-  /** The total for all strangers and removed members. */
+  /** The maximum number of connections from strangers and removed members combined. */
   strangers: 150,
   perAddress: 32,
   perStranger: 4,
@@ -150,7 +150,7 @@ export class ConnectionLimiter implements ConnectionGater {
     const peer = asMemberId(connection.remotePeer.toString());
     const accept = muxer.onRemoteStream.bind(muxer);
     muxer.onRemoteStream = (stream) => {
-      // A hello is too short for `closeIdle` to see its stream.
+      // Reset the idle timer here, because a hello finishes too quickly for `closeIdle` to see its stream.
       this.#idleSince.delete(connection);
       if (this.#mayOpenStream(peer, remoteHost(connection))) return accept(stream);
       connection.abort(new Error('too many streams'));

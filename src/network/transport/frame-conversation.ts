@@ -21,7 +21,7 @@ export class FrameConversation {
   #ended: ProtocolError | StreamLostError | null = null;
   #onEnd: (() => void) | null = null;
 
-  /** Create this before the stream's next event. */
+  /** Construct this before the stream emits another event, or that event will be missed. */
   constructor(stream: Stream, maxFrameBytes: number) {
     this.#stream = stream;
     this.#decoder = new FrameDecoder(maxFrameBytes);

@@ -13,7 +13,7 @@ export interface FramedStreamOptions {
   readonly onBytes?: () => void;
   /** Throws DecodeError or ProtocolError for an invalid frame. The stream is then reset, and `onBroken` gets the reason. */
   readonly onFrame: (frame: Uint8Array) => void;
-  /** The peer violated the protocol. `onClosed` follows. */
+  /** Called if the peer violates the protocol, followed by `onClosed`. */
   readonly onBroken: (reason: string) => void;
   /** Called exactly once, whatever the cause. */
   readonly onClosed: () => void;
@@ -117,7 +117,10 @@ export class FramedStream {
     }
   }
 
-  /** The peer ended the stream. Unlike a broken connection, this must not cut a frame short. */
+  /**
+   * Handles the peer closing the stream gracefully. Doing so mid-frame is a protocol violation, whereas a dropped
+   * connection is not.
+   */
   #onEnd(): void {
     if (!this.#closed && this.#decoder.unfinished) this.#options.onBroken('a frame was cut short');
     this.close();

@@ -126,10 +126,11 @@ async function startAt(options: HostOptions, hosts: readonly string[], port: num
     isAnnounced: announce !== undefined,
   });
   const muxer = yamux({
-    // The pings only keep TCP from closing a silent connection after two minutes. Each one wakes two laptops.
+    // Ping rarely, since each ping wakes both laptops. They are only needed to stop the TCP transport from closing a
+    // connection after two idle minutes.
     keepAliveInterval: 100_000,
     streamOptions: {
-      // Yamux extends the window when data arrives, and an unread stream fails at 4 MiB.
+      // Cap the window, because yamux grows it as data arrives, and a stream fails once 4 MiB are left unread.
       maxStreamWindowSize: 1024 * 1024,
       // Unlimited by default. FramedStream stops long before this limit.
       maxWriteBufferLength: 16 * 1024 * 1024,
@@ -151,16 +152,16 @@ async function startAt(options: HostOptions, hosts: readonly string[], port: num
       inboundConnectionThreshold: Number.MAX_SAFE_INTEGER,
       maxIncomingPendingConnections: 2 * connectionLimits.allHandshakes,
       maxConnections: 300,
-      // `DialRace` has shorter timeouts.
+      // These are only a backstop, since `DialRace` applies shorter timeouts.
       addressDialTimeout: 10_000,
       dialTimeout: 10_000,
       inboundUpgradeTimeout: 5_000,
-      // Callers pass the latest address first.
+      // Preserve the caller's order, which has the most recent address first.
       addressSorter: () => 0,
-      // PeerLink reconnects.
+      // Disabled, because `PeerLink` handles reconnection.
       reconnectRetries: 0,
     },
-    // The monitor closes healthy connections after one late ping. PeerLink detects dead ones.
+    // Disabled, because it closes healthy connections after one late ping. `PeerLink` detects dead ones instead.
     connectionMonitor: { enabled: false },
     services: {
       internals: (components: HostInternals) => {
@@ -233,7 +234,7 @@ class LibP2PHost implements Host {
   connection(peer: MemberId): Connection | null {
     const [newest = null] = this.#connectionsWith(peer)
       .filter((connection) => connection.status === 'open' && !this.isDedicated(connection))
-      // The peer may have moved since an older connection was opened.
+      // Prefer the newest connection, since the peer may have changed networks after an older one was opened.
       .sort((a, b) => b.timeline.open - a.timeline.open);
     return newest;
   }
@@ -330,7 +331,7 @@ class LibP2PHost implements Host {
       if (this.limiter.isUnplugged) throw new UnreachableError('this laptop is unplugged');
       const dialer = address === addresses[0] ? this.libp2p : this.internals.transportManager;
       const connection = await this.#dialOne(dialer, address, use, signal, onReached);
-      // Another address was faster, and nobody would close this connection.
+      // Another address won the race, so close this connection or it would leak.
       if (signal.aborted && use === 'dedicated') connection.abort(new Error('no longer needed'));
       return connection;
     };

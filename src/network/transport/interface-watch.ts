@@ -10,7 +10,7 @@ export interface InterfaceAddress {
   /** The subnet prefix length in bits, or 0 if unknown. */
   readonly prefixLength: number;
   readonly isLoopback: boolean;
-  /** Distinguishes adapters that return with the same name and address. */
+  /** The MAC address, which reveals when an adapter is replaced by another with the same name and IP address. */
   readonly hardwareAddress: string;
 }
 

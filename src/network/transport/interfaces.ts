@@ -13,7 +13,10 @@ export interface AddressFacts {
   readonly address: string;
   readonly family: 'IPv4' | 'IPv6';
   readonly prefixBits: number;
-  /** Works on this link only. IPv6 also needs the name of the interface, so peers are not told this address. */
+  /**
+   * Whether the address is link-local. These are not advertised to peers, since in IPv6 they also need an interface
+   * name.
+   */
   readonly isLinkLocal: boolean;
   readonly isListening: boolean;
 }

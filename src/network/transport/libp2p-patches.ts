@@ -71,8 +71,8 @@ export function takeMessages(buffer: Uint8ArrayList, data: Uint8Array | Uint8Arr
 const lengthBytes = 2;
 
 /**
- * Stops `target` from creating events without listeners. Each layer creates several for every message. Without this patch,
- * a round trip takes 16 % longer, and five members commit 8 % fewer writes (`bench commit`).
+ * Stops `target` from creating events that nobody listens to. Each layer creates several per message. Without this
+ * patch, a round trip takes 16% longer, and five members commit 8% fewer writes (`bench commit`).
  */
 export function skipUnheardEvents(target: object): void {
   if (!isDispatcher(target)) return;

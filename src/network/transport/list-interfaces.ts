@@ -1,8 +1,8 @@
 import type { networkInterfaces } from 'node:os';
 
 /**
- * Listing the interfaces fails while an adapter is being removed, or when the process runs out of file descriptors. The
- * returned function then repeats its last result.
+ * Wraps `list` so that it returns its last result on failure. Listing interfaces fails while an adapter is being
+ * removed, or when the process runs out of file descriptors.
  */
 export function withLastKnownInterfaces(list: typeof networkInterfaces): typeof networkInterfaces {
   let last: ReturnType<typeof list> = {};

@@ -76,5 +76,5 @@ export class InterfaceSocket {
   }
 }
 
-/** Each line is logged once, because each query and each restart of `Mdns` repeats the error. */
+/** The failures already logged. Every query and every restart of `Mdns` would otherwise log them again. */
 const reportedFailures = new Set<string>();

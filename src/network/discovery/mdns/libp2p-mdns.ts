@@ -42,7 +42,7 @@ export class Libp2pMdns {
       const peer = asMemberId(detail.id.toString());
       if (peer !== self) listener.onAnswer(peer, detail.multiaddrs.slice(0, maxAddresses).map(String));
     });
-    // libp2p creates its socket and sends the first query in one step.
+    // Intercept the socket as it is assigned, because libp2p sends its first query immediately after creating it.
     Object.defineProperty(this.#service, 'mdns', {
       get: () => this.#socket,
       set: (socket: multicastDNS.MulticastDNS | undefined) => {
@@ -59,7 +59,7 @@ export class Libp2pMdns {
   async start(): Promise<void> {
     await start(this.#service);
     if (this.#socket === undefined) throw new Error('unexpected version of @libp2p/mdns');
-    // Not `query`, which `answer` also emits.
+    // Listen for `packet` rather than `query`, because our own `answer` method emits `query` too.
     this.#socket.on('packet', (packet: Packet, { address }: RemoteInfo) => {
       if (packet.type === 'query') this.#listener.onQuery(packet, address);
     });

@@ -43,7 +43,7 @@ interface ChannelPlace {
   readonly sendsQueries: boolean;
 }
 
-/** One interface and IP version. It outlives its sockets, so that a restart causes no extra packets. */
+/** The mDNS state for one interface and IP version. It outlives its sockets, so that a restart causes no extra packets. */
 interface Channel extends ChannelPlace {
   readonly pace: MdnsScheduler;
   socket: InterfaceSocket | null;
@@ -93,7 +93,10 @@ export class Mdns {
     this.#scheduleRestart();
   }
 
-  /** Notices a recreated interface with the same addresses sooner than a missing echo does: its IPv6 scope ID is new. */
+  /**
+   * Restarts if the interfaces have changed. A recreated interface has a new IPv6 scope ID even if its addresses are
+   * the same, so this detects it sooner than a missing echo would.
+   */
   checkInterfaces(): void {
     if (JSON.stringify(networkInterfaces()) !== this.#interfaces) this.restart({ hasSlept: false });
   }
@@ -185,7 +188,10 @@ export class Mdns {
     if (channel.sendsQueries) channel.pace.beginAsking();
   }
 
-  /** IPv6 on an interface with IPv4 is only for laptops without IPv4, and they can only dial an IPv6 address. */
+  /**
+   * Announces this app on a channel. A dual-stack interface's IPv6 channel only serves laptops without IPv4, so it is
+   * skipped unless we have an IPv6 address for them to dial.
+   */
   #announce({ pace, sendsQueries }: Channel): void {
     if (sendsQueries || this.#libp2p.ownAddresses().some((address) => address.startsWith('/ip6/'))) pace.announce();
   }
@@ -193,7 +199,7 @@ export class Mdns {
   #query(channel: Channel, known: ReadonlySet<string>): void {
     if (channel.socket === null) return;
     channel.socket.query(encodeQuery(known));
-    // A busy process runs timers before it reads its sockets, so the echo gets one more turn.
+    // A busy process runs timers before reading its sockets, so wait one more event loop iteration for the echo.
     const timer = setTimeout(() => setImmediate(() => this.#checkEcho(channel, timer)), echoTimeoutMs);
     stopAwaitingEcho(channel);
     channel.echoTimer = timer;
@@ -218,7 +224,7 @@ export class Mdns {
   #onQuery(channels: readonly Channel[], query: multicastDNS.QueryPacket, from: string): void {
     const known = knownAnswersOf(query);
     if (known === null) return;
-    // Each app lists itself first.
+    // Every app lists itself as the first known answer, which identifies our own queries.
     const isOwn = known[0] === this.#apps.self;
     for (const channel of channels) {
       if (!isOwn) channel.pace.onQuery(known);
@@ -226,7 +232,10 @@ export class Mdns {
     }
   }
 
-  /** Node does not report which interface a packet arrived on. A sender outside our subnets could be on any of them. */
+  /**
+   * Infers the channels from a sender's address, since Node does not report which interface a packet arrived on. A
+   * sender outside our subnets could be on any of them.
+   */
   #channelsTo(address: string): readonly Channel[] {
     const all = [...this.#channels.values()].filter((channel) => isIPv4(channel.address));
     const direct = all.filter(

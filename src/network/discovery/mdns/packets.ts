@@ -12,7 +12,7 @@ export const knownForMs = 60_000;
 const ttlSeconds = (2 * knownForMs) / 1_000;
 const maxPacketBytes = 1_400;
 const headerBytes = 12;
-/** Type, class, TTL and length. */
+/** The size of a DNS record's fixed fields: type, class, TTL and length. */
 const recordFieldBytes = 10;
 const maxTextBytes = 255;
 const pointerType = 12;

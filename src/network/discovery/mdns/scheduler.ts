@@ -24,9 +24,9 @@ const beginningMs = 5_000;
 const announcementPausesMs = [1_000, 2_000];
 /** Apps that react to the same event must not send at the same moment (sections 5.2 and 6). */
 const delay = { minMs: 20, maxMs: 120 };
-/** Answers are spread over this much time per known app, so that a crowd sends about 20 per second. */
+/** Answers are spread over this much time per known app, so that even a crowded network sees only about 20 per second. */
 const answerSlotMs = 50;
-/** A new laptop must find all the others within 3 s. */
+/** Caps the answer delay, so that a new laptop finds all the others within 3 s. */
 const maxAnswerDelayMs = 2_000;
 /** An app that has just queried gets a head start for the next query. Wi-Fi can delay multicast by up to 300 ms. */
 const headStart = { minMs: 500, maxMs: 2_500 };
@@ -119,7 +119,7 @@ export class MdnsScheduler {
     this.#queryTimer = setTimeout(() => this.#onQueryTimer(), inMs);
   }
 
-  /** Runs several times during a long pause, because a search can begin at any time. */
+  /** Fires several times during a long backoff, because the user may start looking for laptops at any moment. */
   #onQueryTimer(): void {
     const silentMs = performance.now() - this.#askedAtMs;
     const dueInMs = (this.#apps.isSearching() ? Math.min(this.#pauseMs, searchingPauseMs) : this.#pauseMs) - silentMs;
