@@ -21,7 +21,7 @@ export function fingerprintsOf(type: AnnotationType, author: string, time: strin
   return (type === 'comment' ? [words.join('')] : words).map((part) => shortHash(type, author, minute, part));
 }
 
-/** Word allows 255 characters in a property. */
+/** Splits the fingerprints across several custom properties, because Word limits each to 255 characters. */
 export function fingerprintProperties(fingerprints: ReadonlySet<string>): { name: string; value: string }[] {
   const values = [...fingerprints].join(' ').match(/\w+(?: \w+){0,35}/g) ?? [];
   return values.map((value, index) => ({ name: `${fingerprintProperty}${index + 1}`, value }));

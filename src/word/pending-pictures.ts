@@ -8,16 +8,19 @@ export type PictureCrop = Readonly<Record<'left' | 'top' | 'right' | 'bottom', n
 
 export interface PendingPicture {
   readonly path: string;
-  /** A Word file contains the whole picture, even if it shows only a part. */
+  /** The crop to apply. A Word file stores the whole picture even if it only shows part of it. */
   readonly crop: PictureCrop | null;
 }
 
-/** Word's screenshot tool saves PNG files as `.tmp`. */
+/** Whether a picture is a PNG or JPEG. Word's screenshot tool saves PNGs with a `.tmp` extension. */
 export const isCroppable = (path: string): boolean => /\.(?:png|jpe?g|jfif|tmp)$/i.test(path);
 
 export const pendingAddress = (index: number): string => `attachments/pending:${index}`;
 
-/** `store` returns the name of the attachment, or null if it is left out. A format that a note cannot show becomes an attached file. */
+/**
+ * Replaces pending picture addresses with attachments. `store` returns the attachment's name, or null to omit it.
+ * Formats that a note cannot display become file attachments.
+ */
 export async function withStoredPictures(
   text: string,
   store: (index: number) => Promise<string | null>,

@@ -41,7 +41,7 @@ export async function readNotes(
   return { notes, targets, unsettled: questions.filter(isUnsettled) };
 }
 
-/** `convert` is only available in the app. Throws TooLargeForWordError. */
+/** Loads the notes' pictures. Only the app supplies `convert`. Throws TooLargeForWordError. */
 export async function readPictures(
   member: MemberWithNotes,
   notes: readonly WordNote[],
@@ -63,7 +63,7 @@ export async function readPictures(
   return pictures;
 }
 
-/** Returns null for WebP, which only the newest Word reads. */
+/** Reads a picture without converting it. Returns null for WebP, which only the latest Word supports. */
 async function storedPicture(member: MemberWithNotes, image: ImageLine): Promise<WordPicture | null> {
   const type = typeOfAttachment(image.name);
   if (type !== 'png' && type !== 'jpg' && type !== 'gif') return null;

@@ -59,7 +59,7 @@ export interface WordFile {
   readonly losses: readonly WordLoss[];
 }
 
-/** The library builds the whole file in memory, with about 3 kB for each element. */
+/** Size limits for an export. The `docx` library builds the whole file in memory, using about 3 kB per element. */
 export const wordLimits = { characters: 10_000_000, elements: 400_000, pictureBytes: 300 * 1024 * 1024 } as const;
 
 export class TooLargeForWordError extends Error {

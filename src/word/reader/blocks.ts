@@ -16,7 +16,7 @@ export class BlockReader {
   readonly #labels: ParagraphLabels;
   /** The bookmarks since the last paragraph, which point to the next one. */
   readonly #bookmarks: WordElement[] = [];
-  /** Word stores a drop cap as a paragraph of its own. It waits here for the rest of its word. */
+  /** A pending drop cap. Word stores it as a separate paragraph, so it is held here until the rest of its word is read. */
   readonly #dropCap: WordSpan[] = [];
 
   constructor(scope: ReadingScope, part: WordPart) {
@@ -69,7 +69,7 @@ export class BlockReader {
       this.#dropCap.push(...spans.splice(0));
     const paragraph: WordParagraph = { type: 'paragraph', ...this.#labels.next(element, spans, mark), ...mark };
     this.#recordBookmarks(element, paragraph);
-    // A hidden paragraph is counted, but its label is not shown.
+    // A hidden paragraph still advances the list numbering, but its label is not shown.
     if (!hasContent(spans) && isOn(styles.runProperty(markFormat, properties, 'vanish')))
       return { type: 'paragraph', role: { type: 'paragraph' }, spans, ...mark };
 
@@ -131,14 +131,20 @@ export class BlockReader {
   }
 }
 
-/** A row is also new if it has only inserted text, including the paragraph mark that ends its first cell. */
+/**
+ * Returns a row's tracked changes. A row also counts as inserted if all its text is, including the paragraph mark that
+ * ends its first cell.
+ */
 function trackedChangesOfRow(row: WordElement): WordElement[] {
   const cellEnd = childAt(findAll(childAt(row, 'tc'), 'p').at(-1), 'pPr', 'rPr', 'ins');
   const hasOriginalText = findAll(row, 'ins', 't').some(({ name }) => name === 't');
   return [...(cellEnd === undefined || hasOriginalText ? [] : [cellEnd]), ...(childAt(row, 'trPr')?.children ?? [])];
 }
 
-/** A Markdown table has no alt text, so that becomes a paragraph, unless a caption already says the same. */
+/**
+ * Converts a table's alt text to a paragraph, since Markdown tables have none. Skips it if a caption already says the
+ * same.
+ */
 function altTextOf(table: WordElement, previous: WordElement | undefined): WordParagraph[] {
   const text = ['tblCaption', 'tblDescription'].flatMap((name) => valueAt(table, 'tblPr', name) ?? []).join('\n');
   if (text === '' || plainTextOf(previous).includes(text)) return [];
@@ -180,7 +186,7 @@ export function flattened(blocks: readonly WordBlock[]): WordSpan[] {
     const { role } = block;
     const first = block.spans.find(isOriginal) ?? block.spans.find((span) => span.type === 'run');
     const hasSign = role.type === 'item' && first?.isNumbering !== true;
-    // A numbered column consists of empty list items.
+    // Keep the numbers of empty list items, which is how Word tables get a row-number column.
     if (first === undefined && (!hasSign || signOf(role) === '•')) return block.spans;
     const sign = hasSign ? [text(`${signOf(role)} `, { inserted: (first ?? block).inserted })] : [];
     return [...sign, ...block.spans, text('\n', block)];
@@ -194,7 +200,7 @@ function signOf({ number, isTicked }: Extract<ParagraphRole, { type: 'item' }>):
   return number === null ? '•' : `${number}.`;
 }
 
-/** Joins the paragraphs that a reviewer has split, so that each has the extent that it had in the original text. */
+/** Rejoins paragraphs that a reviewer has split, restoring the original paragraph boundaries. */
 export function withoutTrackedSplits(blocks: readonly WordBlock[]): WordBlock[] {
   const result: WordBlock[] = [];
   /** The paragraphs at the end of `result` whose marks are inserted, from the last one with original text. */

@@ -1,8 +1,11 @@
-/** Legal templates number their clauses with heading styles or outline levels. In Word, these clauses still look like body text. */
+/**
+ * Detects body text that is marked up as a heading. Legal templates use heading styles or outline levels to number
+ * their clauses, which still look like body text in Word.
+ */
 import type { WordStyles } from './styles.ts';
 import { childAt, findAll, plainTextOf, valueAt, type WordElement } from './xml.ts';
 
-/** In Latin characters. A Chinese character counts as three. */
+/** Lengths in Latin characters. A Chinese character counts as three. */
 const maxHeadingLength = 200;
 const minSentenceLength = 20;
 
@@ -18,7 +21,7 @@ export function bodyTextAmongHeadings(body: WordElement, styles: WordStyles): Se
     const isProse = length > maxHeadingLength || (isSentence && !styles.isBuiltInHeading(properties));
     return { element, text, isProse, style: `${valueAt(properties, 'pStyle')} ${role.level}` };
   });
-  // A short clause is recognised by the other paragraphs of its style.
+  // A short clause looks like a heading, so judge it by the other paragraphs that have the same style.
   const proseStyles = new Set(headings.filter(({ isProse }) => isProse).map(({ style }) => style));
   const found = [...proseStyles].flatMap((proseStyle) => {
     const ofStyle = headings.filter(({ style }) => style === proseStyle);

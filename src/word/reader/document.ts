@@ -49,7 +49,7 @@ export type WordSpan =
   /** A reviewer has split the paragraph here. */
   | { readonly type: 'split'; readonly role: ParagraphRole; readonly inserted: Attribution };
 
-/** The tracking is that of the paragraph mark at its end. */
+/** A paragraph. Its `Tracking` fields describe the paragraph mark at its end, rather than its text. */
 export interface WordParagraph extends Tracking {
   readonly type: 'paragraph';
   readonly role: ParagraphRole;
@@ -58,7 +58,7 @@ export interface WordParagraph extends Tracking {
 }
 
 export interface WordRow extends Tracking {
-  /** A Markdown cell has no blocks, so line breaks separate its paragraphs. */
+  /** Each cell's content. Markdown cells cannot contain blocks, so paragraphs are separated by line breaks. */
   readonly cells: readonly (readonly WordSpan[])[];
 }
 
@@ -89,7 +89,7 @@ export function attributionOf({ attributes: { author = '', date = '' } }: WordEl
   return { author, minute: date.slice(0, 16) };
 }
 
-/** Adds the tracked changes among some elements. A move is a deletion and an insertion. */
+/** Extends `outer` with any tracked changes among `elements`. A move counts as a deletion plus an insertion. */
 export function withTracking(outer: Tracking, elements: readonly WordElement[] = []): Tracking {
   let { inserted, deleted } = outer;
   for (const element of elements) {

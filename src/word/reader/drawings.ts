@@ -38,7 +38,10 @@ function isHidden(element: WordElement): boolean {
   return hidden === '1' || hidden === 'true' || /visibility: *hidden/.test(element.attributes.style ?? '');
 }
 
-/** Without laying out the pages, we cannot tell what a filled shape or a floating picture overlaps. */
+/**
+ * Whether a drawing might hide part of a picture. Without laying out the pages, we cannot tell what a filled shape or
+ * floating picture overlaps.
+ */
 function mayCover(element: WordElement, parts: readonly DrawingPart[]): boolean {
   const { name, attributes } = element;
   const hasPicture = parts.some(({ type }) => type === 'picture');
@@ -56,7 +59,7 @@ function cropOf({ name, attributes }: WordElement, parent: WordElement | undefin
     const value = (name === 'blip' ? rectangle?.[side.charAt(0)] : attributes[`crop${side}`]) ?? '';
     const defaultUnit = name === 'blip' ? 100_000 : 1;
     const unit = value.endsWith('%') ? 100 : value.endsWith('f') ? 65_536 : defaultUnit;
-    // A negative value adds a margin.
+    // Ignore negative crop values, which add a margin.
     return Math.max(0, Number.parseFloat(value) / unit) || 0;
   };
   const crop = { left: share('left'), top: share('top'), right: share('right'), bottom: share('bottom') };

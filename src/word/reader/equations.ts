@@ -35,7 +35,7 @@ const accents = table({
   '\u20db': '\\dddot',
   '\u20e1': '\\overleftrightarrow',
 });
-/** In mathematics, ℝ and a bold R mean something other than R. */
+/** Maths alphabets are preserved because they carry meaning: ℝ and a bold R are different symbols from R. */
 const alphabets = table({
   'double-struck': '\\mathbb',
   script: '\\mathcal',
@@ -43,7 +43,10 @@ const alphabets = table({
   b: '\\mathbf',
   bi: '\\boldsymbol',
 });
-/** A bar is written as a command, because a table would escape it to `\|`, which is a double bar. */
+/**
+ * TeX commands for special characters. `|` needs one because a Markdown table would escape it to `\|`, which TeX draws
+ * as a double bar.
+ */
 const mathCommands = table({
   '\\': 'backslash ',
   '~': 'sim ',
@@ -158,7 +161,7 @@ function runTex(run: WordElement, { isInArray = false }: EquationContext): strin
   return alphabet === undefined ? tex : `${alphabet}{${tex}}`;
 }
 
-/** TeX can stretch only certain brackets, and rejects a formula that asks for any other. */
+/** Wraps content in brackets, using `\left` and `\right` only for those that TeX can stretch. It rejects any others. */
 function delimited(open: string, content: string, close: string): string {
   const [left = '', right = ''] = [open, close].map((sign) =>
     sign.normalize('NFKC').replace('\u3008', '⟨').replace('\u3009', '⟩'),
@@ -168,7 +171,7 @@ function delimited(open: string, content: string, close: string): string {
   return `\\left${escaped(left) || '.'}${content}\\right${escaped(right) || '.'}`;
 }
 
-/** Word does not draw the grouping brackets 〖 and 〗. */
+/** Escapes text for TeX, dropping the grouping brackets 〖 and 〗, which Word does not draw. */
 const escaped = (text: string, commands = mathCommands): string =>
   text
     .replace(/[\u200b\u2061-\u2064〖〗]/g, '')

@@ -1,4 +1,7 @@
-/** Most fields store the text that they show. Word draws the others from their instruction or their form data. */
+/**
+ * Computes the text of Word fields. Most store their displayed result, but Word derives the rest from their instruction
+ * or form data.
+ */
 import { symbolOf } from './symbols.ts';
 import { childAt, findAll, isOn, valueAt, type WordElement } from './xml.ts';
 
@@ -42,7 +45,10 @@ export function computedResult({ instruction: untrimmed, form }: WordField): str
   }
 }
 
-/** Chinese forms tick a box, or circle a number, by printing one character over another. */
+/**
+ * Converts an overstrike field, which Chinese forms use to tick a box or circle a number by printing one character over
+ * another.
+ */
 function enclosedCharacter(switches: string): string | null {
   const [, frame, content = ''] = /^\\o(?:\\ac)?\(([□○]),([^\\()]+)\)$/i.exec(switches) ?? [];
   if (frame === '○') return `(${content})`;

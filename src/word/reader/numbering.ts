@@ -41,7 +41,10 @@ export class WordNumbering {
     }
   }
 
-  /** Returns the label for a paragraph's `pPr`, or null if it has none. Unless it `isCounted`, the next item gets the same number. */
+  /**
+   * Returns the list label for a paragraph's `pPr`, or null if it has none. If `isCounted` is false, the counter is not
+   * advanced.
+   */
   next(properties: WordElement | undefined, isCounted: boolean): ListLabel | null {
     const list = this.#lists.get(valueAt(this.#styles.property(properties, 'numPr', 'numId')));
     if (list === undefined) return null;
@@ -71,7 +74,7 @@ export class WordNumbering {
     return text === '' ? null : { level, number: counts[level] ?? 1, text, isSimplified };
   }
 
-  /** A level can name the paragraph style that uses it, in which case the style need not name the level. */
+  /** Returns a paragraph's list level. The style need not specify one, because a level can refer to the style instead. */
   #levelOf(properties: WordElement | undefined, { levels }: ListFormat): number {
     const style = valueAt(properties, 'pStyle') ?? '';
     const linked = levels.findIndex(({ format }) => valueAt(format, 'pStyle') === style);
@@ -85,7 +88,7 @@ export class WordNumbering {
     return levels.map(({ format, restart }, depth) => {
       const previous = this.#counts.get(definition)?.[depth];
       const start = Number.parseInt(valueAt(restart) ?? valueAt(format, 'start') ?? '') || 0;
-      // An item implies the first item of each skipped level that it belongs to.
+      // If an item skips outer levels, each of those counts as having had its first item.
       if (depth < level) return restartsAfter(level, depth) ? (previous ?? start) : previous;
       if (depth > level) return restartsAfter(depth, level) ? undefined : previous;
       const restarts = restart !== undefined && !this.#usedRestarts.has(restart);

@@ -3,7 +3,7 @@
 /** Returns undefined if the format cannot express the number. */
 type NumberFormat = (number: number) => string | undefined;
 
-/** Larger numbers only occur as years and codes, which are decimal. */
+/** The largest number written in a non-decimal format. Anything larger is a year or a code. */
 const maxSpelledNumber = 3999;
 
 /** Returns null if the format is unknown, or cannot express the number. */
@@ -74,7 +74,7 @@ function roman(number: number): string {
 const counting = chinese('一二三四五六七八九', '十百千');
 const circled = fixed('①②③④⑤⑥⑦⑧⑨⑩⑪⑫⑬⑭⑮⑯⑰⑱⑲⑳');
 
-/** Formats such as “First” and “1st” are missing, because they depend on the language of the text. */
+/** The supported formats. Ordinals such as “First” and “1st” are left out, because they depend on the text's language. */
 const formats = new Map(
   Object.entries<NumberFormat>({
     upperRoman: roman,

@@ -8,11 +8,11 @@ export function originalMarkdown({ blocks, footnotes, pictures }: WordDocument):
   const write = (part: readonly WordBlock[]): string => writeMarkdown(contentOf(part), pictures);
   const definitions = footnotes.map((part, index) => `[^${index + 1}]: ${write(part).replace(/\n(?=.)/g, '\n    ')}`);
   const markdown = [write(blocks), ...definitions].join('\n\n');
-  // A rule in the first line would begin front matter.
+  // A `---` rule on the first line would be parsed as front matter.
   return markdown === '' ? '' : `${markdown.replace(/^---\n/, '***\n')}\n`;
 }
 
-/** Word has a paragraph for each line of code, and for each paragraph of a quote. */
+/** Groups paragraphs into Markdown blocks. Word stores each line of code, and each paragraph of a quote, separately. */
 function contentOf(blocks: readonly WordBlock[]): Block[] {
   const content: Block[] = [];
   for (const each of blocks) {
@@ -47,7 +47,7 @@ function blockOf({ role, spans }: WordParagraph): Block {
     case 'heading':
       return { ...role, runs };
     case 'item':
-      // The writer drops empty items, but the blank lines of a form need their numbers.
+      // The Markdown writer drops empty list items, so keep the numbers of a form's blank entries as text.
       if (role.number !== null && runs.every(isBlankRun))
         return { type: 'paragraph', runs: [plainRun(`${role.number}.`)] };
       return { ...role, blocks: [paragraph] };
@@ -67,7 +67,10 @@ function blockOf({ role, spans }: WordParagraph): Block {
   }
 }
 
-/** The export repeats the description of a picture below it, which the editor shows anyway. */
+/**
+ * Returns the original runs, without the captions that our export adds below pictures. The editor shows a picture's
+ * description anyway.
+ */
 function runsOf(spans: readonly WordSpan[]): Run[] {
   const original = spans.filter(isOriginal);
   const descriptions = original.flatMap(({ run }) => (run.type === 'picture' ? run.picture.description : []));

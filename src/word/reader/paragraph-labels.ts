@@ -10,12 +10,18 @@ import { childAt, type WordElement } from './xml.ts';
 
 interface LabelledRole {
   readonly role: ParagraphRole;
-  /** Empty if the role expresses the label. */
+  /**
+   * The list label to insert as literal text, such as `(b)`. Empty if there is none, or if Markdown's own list marker
+   * replaces it.
+   */
   readonly label: string;
 }
 
 export const checkbox = /^[☐☑☒]/;
-/** Word's default second-level bullet is the letter o. */
+/**
+ * Matches bullets that carry meaning, such as letters and ticks. Excludes the letter o, Word's default second-level
+ * bullet.
+ */
 const meaningfulBullet = /^(?!o$).*[\p{L}\p{N}✓✔√✗✘×]/u;
 
 export class ParagraphLabels {
@@ -71,7 +77,7 @@ export class ParagraphLabels {
     return { role: level === 0 && number !== null ? role : { ...item, number: null }, label: text };
   }
 
-  /** A label comes and goes with the text of its paragraph, or with the paragraph mark before it. */
+  /** A label counts as inserted or deleted if its paragraph's text is, or if the preceding paragraph mark is. */
   #trackingOfLabel(runs: readonly RunSpan[], mark: Tracking): Tracking {
     const tracking: { inserted?: Attribution | undefined; deleted?: Attribution | undefined } = {};
     for (const side of ['inserted', 'deleted'] as const) {

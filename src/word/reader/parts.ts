@@ -3,7 +3,7 @@ import { decodedAddress } from '../../markdown/places.ts';
 import { limits } from '../../notes/types.ts';
 import { findAll, readXml, type WordElement } from './xml.ts';
 
-/** The entries of the ZIP file by path. `read` returns null for a larger entry. */
+/** The ZIP file's entries by path. `read` returns null if the entry exceeds `maxBytes`. */
 export type WordArchive = ReadonlyMap<string, { read(maxBytes: number): Promise<Uint8Array | null> }>;
 
 export interface WordPart {
@@ -35,7 +35,10 @@ export class WordParts {
     this.#archive = archive;
   }
 
-  /** The empty path stands for the package itself. Throws OversizedWordFileError, and other errors for a damaged part. */
+  /**
+   * Reads a part, or the package root if `path` is empty. Throws OversizedWordFileError, or another error if the part
+   * is corrupt.
+   */
   async read(path: string): Promise<WordPart> {
     const list = await this.#xmlAt(path.replace(/[^/]*$/, '_rels/$&.rels'));
     const relationships = new Map<string | undefined, Relationship>();

@@ -92,7 +92,10 @@ function readBody(
 const showsAnything = (block: WordBlock): boolean =>
   block.type === 'table' ? block.rows.some(({ cells }) => cells.some(hasContent)) : hasContent(block.spans);
 
-/** A note numbers its footnotes and endnotes in one sequence from 1. */
+/**
+ * Whether the document's footnote marks differ from a note's, which numbers footnotes and endnotes in a single sequence
+ * from 1.
+ */
 function hasOwnFootnoteMarks(body: WordElement): boolean {
   const defaults = { numFmt: 'decimal', numStart: '1', numRestart: 'continuous' };
   return findAll(body, 'footnotePr', 'footnoteReference', 'endnoteReference').some(
@@ -103,13 +106,13 @@ function hasOwnFootnoteMarks(body: WordElement): boolean {
   );
 }
 
-/** The keys are the name and the ID of a reference. */
+/** Indexes footnotes and endnotes by the element name and ID of their references. */
 function footnotesIn(parts: readonly WordPart[]) {
   const all = parts.flatMap((part) => findAll(part.root, 'footnote', 'endnote').map((element) => ({ part, element })));
   return new Map(all.map((each) => [`${each.element.name}Reference ${each.element.attributes.id}`, each]));
 }
 
-/** `threading` identifies a comment by its last paragraph. */
+/** Reads the comments. `threading` holds the reply structure, which identifies each comment by its last paragraph. */
 function commentsOf(part: WordPart, threading: readonly WordElement[], scope: ReadingScope): WordComment[] {
   const elements = findAll(part.root, 'comment');
   const reader = new SpanReader(scope, part);

@@ -17,7 +17,7 @@ import { childAt, findAll, isOn, type WordElement } from './xml.ts';
 /** The state that the readers of all parts share. */
 export interface ReadingScope {
   readonly styles: WordStyles;
-  /** Counts the items with all tracked changes rejected, and with all of them accepted. */
+  /** Two sets of list counters: one as if all tracked changes were rejected, and one as if they were accepted. */
   readonly numbering: Readonly<Record<'original' | 'accepted', WordNumbering>>;
   /** See `body-text.ts`. */
   readonly bodyText: ReadonlySet<WordElement>;
@@ -46,7 +46,7 @@ const drawingRemarks = {
 } as const;
 
 export class SpanReader {
-  /** The caller takes these, and puts their text after the paragraph. */
+  /** The text boxes found so far. The caller removes them, and places their text after the paragraph. */
   readonly textBoxes: { readonly content: WordElement; readonly tracking: Tracking }[] = [];
   readonly #scope: ReadingScope;
   readonly #relationships: WordPart['relationships'];
@@ -58,7 +58,7 @@ export class SpanReader {
     this.#relationships = relationships;
   }
 
-  /** An unknown element is reported, and any text in it is kept. */
+  /** Reads an element's content. Unknown elements are reported, but their text is kept. */
   read(element: WordElement, context: SpanContext): WordSpan[] {
     const { name, attributes, children } = element;
     const within = (more: Partial<SpanContext>): WordSpan[] =>
@@ -129,7 +129,10 @@ export class SpanReader {
     return isHidden || isInInstruction ? spans.filter(({ type }) => type === 'anchor') : spans;
   }
 
-  /** Also reports hidden and faint text. Colour and size cannot hide a picture, and a space in any colour still separates words. */
+  /**
+   * Whether a run is invisible. Hidden and faint text is also added to the import report. Colour and size cannot hide a
+   * picture, and a space in any colour still separates words.
+   */
   #isHidden(run: WordElement, context: SpanContext): boolean {
     const { styles, simplified } = this.#scope;
     const visibility = visibilityOf(context, styles);
@@ -170,7 +173,7 @@ export class SpanReader {
     return this.#text(text, context);
   }
 
-  /** A tracked change of formatting deletes the text, and inserts it in the new format. */
+  /** Converts text to spans. A tracked formatting change becomes a deletion plus an insertion in the new format. */
   #text(text: string, { tracking, format, paragraph, link: outerLink }: SpanContext): RunSpan[] {
     const { styles, simplified } = this.#scope;
     const link =
@@ -208,7 +211,7 @@ export class SpanReader {
     return address;
   }
 
-  /** A tracked change within an equation replaces the whole formula. */
+  /** Converts an equation. Any tracked change inside it becomes a replacement of the whole formula. */
   #equation(element: WordElement, context: SpanContext): RunSpan[] {
     const { tracking } = context;
     const { simplified } = this.#scope;

@@ -52,7 +52,7 @@ export class WordStyles {
     return builtInHeading.test(this.#namesOf(properties)[0] ?? '');
   }
 
-  /** Ignores numbering. */
+  /** Returns a paragraph's role, ignoring any list numbering. */
   roleOf(properties: WordElement | undefined): ParagraphRole {
     const outlineLevel = Number(valueAt(this.property(properties, 'outlineLvl')));
     for (const name of this.#namesOf(properties)) {
@@ -103,5 +103,5 @@ export class WordStyles {
 const styleIdOf = (properties: WordElement | undefined): string | undefined =>
   valueAt(properties, 'pStyle') ?? valueAt(properties, 'rStyle');
 
-/** Text that was pasted from the web often has a white or grey background. */
+/** Whether shading is a real colour, rather than the white or grey background that text pasted from the web often has. */
 const isColoured = (fill = 'auto'): boolean => !/^(?:auto|(..)\1\1|f.f.f.)$/i.test(fill);

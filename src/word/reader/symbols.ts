@@ -10,7 +10,10 @@ const symbolFont = /^(?:symbol|webdings|wingdings.*|.*dingbats|marlett|mt extra|
 const allCodes = /[!-~¡-ÿ\uf020-\uf0ff]/g;
 const shiftedCodes = /[\uf020-\uf0ff]/g;
 
-/** Few fonts have the exact equivalents of these dingbats, so a ticked and an empty box could both be drawn as a missing glyph. */
+/**
+ * Widely supported substitutes for rare dingbats. Few fonts have the exact characters, so a ticked and an empty box
+ * could both render as a missing glyph.
+ */
 const lookalikes = {
   '☐': '🞎🞏🞐❑❒□⬜',
   '☑': '🗹',
@@ -28,7 +31,7 @@ const lookalikes = {
 /** Private-use characters mean nothing without their font. */
 export const hasUnknownSymbols = (text: string): boolean => text.includes(replacementCharacter) || /\p{Co}/u.test(text);
 
-/** `fonts` is the `rFonts` of the text. */
+/** Converts any symbol-font characters to Unicode. `fonts` is the text's `rFonts` element. */
 export function decodedText(text: string, fonts: WordElement | undefined): string {
   const { ascii = '', hAnsi = ascii } = fonts?.attributes ?? {};
   const [font, codes] = symbolFont.test(ascii) ? [ascii, allCodes] : [hAnsi, shiftedCodes];

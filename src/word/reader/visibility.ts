@@ -1,4 +1,7 @@
-/** Decides whether a reader of the document can see a run. A note has no colours or font sizes, so it would reveal such text. */
+/**
+ * Decides whether a run is visible in Word. Notes have no colours or font sizes, so importing text hidden by those
+ * would reveal it.
+ */
 import type { WordStyles } from './styles.ts';
 import { isOn, valueAt, type WordElement } from './xml.ts';
 

@@ -1,11 +1,14 @@
-/** The XML of a Word file. Names have no prefixes, because prefixes vary between programs, and namespaces between editions of the standard. */
+/**
+ * Parses a Word file's XML. Namespace prefixes are stripped, because prefixes vary between programs, and namespaces
+ * between editions of the standard.
+ */
 import { parseXml, XmlElement, XmlText } from '@rgrove/parse-xml';
 
 export interface WordElement {
   readonly name: string;
   readonly attributes: Readonly<Partial<Record<string, string>>>;
   readonly children: readonly WordElement[];
-  /** Without the text of the children. */
+  /** The element's own text, excluding its children's. */
   readonly text: string;
 }
 

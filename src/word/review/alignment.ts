@@ -28,7 +28,10 @@ export class TextAlignment {
     this.#matchMovedLines();
   }
 
-  /** Returns null unless the note has the range unchanged. An empty range needs its neighbours within the line instead. */
+  /**
+   * Maps a range of the file to the note, or returns null if its text has changed. For an empty range, the adjacent
+   * characters in the line must be unchanged instead.
+   */
   exact({ from, to }: SourceRange): SourceRange | null {
     const first = from < to || this.#file[from - 1] === '\n' ? from : from - 1;
     const end = from < to || endsLine(this.#file, to) ? to : to + 1;
@@ -54,7 +57,7 @@ export class TextAlignment {
     for (let at = from; at < to; at += 1) this.#positions[at] = target + at - from;
   }
 
-  /** A line that occurs once in both texts is the same line, wherever it is. */
+  /** Matches lines that occur exactly once in each text, even if they have moved. */
   #matchMovedLines(): void {
     const targets = lineStarts(this.#note.text);
     for (const [line, [from = 0, repeated]] of lineStarts(this.#file)) {

@@ -66,7 +66,10 @@ export class EarlierRounds {
     return null;
   }
 
-  /** A suggestion that was not accepted, and that a reviewer has since reworded, is a new proposal as a whole. */
+  /**
+   * Matches part of a change to a known thread. If a reviewer has reworded a suggestion that was never accepted, the
+   * whole change counts as new.
+   */
   #claim(change: FileEdit, part: FileEdit, candidates: readonly KnownThread[]): Recognition | null {
     const thread = candidates.find((each) => {
       if (each.state === 'removed' || this.threads.has(each)) return false;
@@ -87,7 +90,7 @@ export class EarlierRounds {
     }
   }
 
-  /** Notes store these IDs, so every release must compute them alike. */
+  /** Derives a change's thread ID. Notes store these IDs, so the algorithm must never change. */
   #idOf({ by, origin, segments }: FileEdit, occurrence: number): string {
     const words = contextOf(origin, this.#original).join(typedTextOf(segments));
     return shortHash([by.author, by.minute, words, occurrence].join(' '));
@@ -108,7 +111,10 @@ function partsOf(change: FileEdit): FileEdit[] {
   return [change, ...shorter.flatMap((part) => editOf(part) ?? [])];
 }
 
-/** Whether the rest of a change makes sense without one part. It must not interrupt it, continue its word or replace what it deletes. */
+/**
+ * Whether a part can be separated from the rest of its change. The rest must not interrupt the part, continue its word
+ * or replace what it deletes.
+ */
 function isIndependent({ segments: part }: FileEdit, { segments: all }: FileEdit): boolean {
   if (part.length === all.length) return true;
   const start = all.findIndex((segment) => segment === part[0]);
@@ -119,7 +125,10 @@ function isIndependent({ segments: part }: FileEdit, { segments: all }: FileEdit
   return all[end - 1] === part.at(-1) && !isReplaced && !isWithinWord(start) && !isWithinWord(end);
 }
 
-/** Whether a second reviewer has deleted inserted text since the thread was imported. Otherwise, a reply would credit them. */
+/**
+ * Whether a second reviewer has deleted inserted text since the thread was imported. If they had done so earlier, the
+ * thread would already have a reply crediting them.
+ */
 function isNewDeletion({ inserted, deleted }: FileSegment, { comments }: KnownThread): boolean {
   return inserted !== undefined && deleted !== undefined && !comments.some((comment) => isBy(comment, deleted));
 }

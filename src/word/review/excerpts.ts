@@ -35,11 +35,14 @@ export function excerptAround(note: NoteText, edit: Splice): NoteExcerpt {
 function inlineExtent(nodes: readonly SyntaxNode[], edit: Splice): ExcerptExtent | null {
   const text = nodes.find((block) => kindOf(block).place === 'text' && edit.to <= block.to);
   if (text === undefined || edit.insert.includes('\n')) return null;
-  // The text of a cell cannot begin a block, and that of a task needs its bullet.
+  // Prefix a cell's text so that it is not parsed as the start of a block, and give a task its bullet back.
   return { from: text.from, to: text.to, prefix: text.name === 'TableCell' ? 'a ' : text.name === 'Task' ? '- ' : '' };
 }
 
-/** Rows need only the header of their table. Parsing all other rows for each change would take quadratic time. */
+/**
+ * Returns an excerpt of just the affected rows and their table's header. Parsing the whole table for every change would
+ * take quadratic time.
+ */
 function rowsExtent(first: readonly SyntaxNode[], last: readonly SyntaxNode[], source: string): ExcerptExtent | null {
   const [top, bottom] = [first.at(-2), last.at(-2)];
   if (top?.name !== 'TableRow' || bottom?.name !== 'TableRow') return null;

@@ -9,9 +9,9 @@ export interface FileText {
   readonly text: string;
   /** The text with all changes accepted. */
   readonly accepted: string;
-  /** The run of each character. Null for a boundary. */
+  /** The run that each character belongs to, or null for a line or cell boundary. */
   readonly runs: readonly (Run | null)[];
-  /** In the order of the text. */
+  /** The tracked changes, in document order. */
   readonly changes: readonly TrackedChange[];
   /** The passage of each comment, by its ID. */
   readonly passages: ReadonlyMap<string, SourceRange>;
@@ -133,7 +133,10 @@ function originalTextOf(segment: Segment): string {
 
 export const editorOf = ({ inserted, deleted }: Segment): Attribution | undefined => inserted ?? deleted;
 
-/** A change continues across the unchanged letters of one word, and across whatever others have typed into its new text. */
+/**
+ * Finds the end of a change. It extends across unchanged letters within a word, and across anything that others have
+ * typed inside its inserted text.
+ */
 function endOfChange(segments: readonly Segment[], start: number, { author }: Attribution): number {
   let end = start;
   let isInNewLine = false;

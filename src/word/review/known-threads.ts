@@ -18,7 +18,7 @@ export type KnownThread = { readonly id: string; readonly comments: readonly Not
   | { readonly state: ClosedThreadLine['outcome']; readonly record: ClosedThreadLine }
 );
 
-/** A thread that was deleted along with its text was not decided by anyone. */
+/** Whether someone has resolved, accepted or rejected a thread. Deleting it along with its text does not count. */
 export const isDecided = ({ state }: KnownThread): boolean => state !== 'open' && state !== 'removed';
 
 /** The plain text of a decided suggestion. */
@@ -33,8 +33,9 @@ interface DecidedWording {
 const neighbourLength = 8;
 
 /**
- * Recognises what a review would repeat. An imported thread has an ID that is derived from the file, and an exported one has
- * fingerprints. Exports of release 0.6 lack those, so the threads of the note are also compared by author, words and place.
+ * Recognises the comments and changes that a note already has, so that an import does not duplicate them. Imported
+ * threads have IDs derived from the file, and exported ones have fingerprints. Exports from 0.6 lack those, so threads
+ * are also compared by author, wording and position.
  */
 export class KnownThreads {
   readonly #threads: readonly KnownThread[];
@@ -59,7 +60,7 @@ export class KnownThreads {
     this.#exported = exported;
   }
 
-  /** Prefers an open thread to the record of an earlier one. */
+  /** Looks up a thread, preferring an open one to a closed one with the same ID. */
   withId(id: string): KnownThread | undefined {
     return this.allWithId(id)[0];
   }
@@ -77,7 +78,10 @@ export class KnownThreads {
     return this.#threads.flatMap((each) => (readRewording(each.comments[0]) === null ? [] : this.#passagesOf(each)));
   }
 
-  /** `place`: the range in the note's source without comments, or null if the passage is gone. */
+  /**
+   * Returns the threads that contain a comment. `place` is its range in the note's source with comments stripped, or
+   * null if the passage is gone.
+   */
   withComment(comment: AttributedText, place: SourceRange | null): KnownThread[] {
     const isSameOccasion = (thread: KnownThread, own: NoteComment): boolean =>
       thread.state === 'open'
@@ -92,7 +96,10 @@ export class KnownThreads {
     return this.#hasAll(fingerprintsOf('comment', author, minute, text));
   }
 
-  /** Finds the decided suggestions that made the same edit. Their IDs differ from its own if the text next to it has changed since. */
+  /**
+   * Finds accepted or rejected suggestions that made the same edit. Matching by ID misses them if the adjacent text has
+   * since changed.
+   */
   decidedLike({ segments, by }: FileEdit, [prefix, suffix]: readonly [string, string]): KnownThread[] {
     const textWithout = (side: 'inserted' | 'deleted'): string =>
       segments.map((segment) => (segment[side] ? '' : textOfSegment(segment))).join('');
@@ -172,18 +179,21 @@ function replaces({ before, after }: DecidedWording, deleted: string, inserted: 
   return false;
 }
 
-/** A comment from another app has no author, and word processors invent one. */
+/**
+ * Whether a comment has the given author. An unsigned comment from another app matches anyone, because word processors
+ * invent an author for it.
+ */
 export const isBy = (own: NoteComment | undefined, by: Attribution): boolean =>
   own?.signature === null || own?.signature.name === nameOf(by);
 
 const isSameMinute = (own: NoteComment | undefined, by: Attribution): boolean =>
   own?.signature?.time.replace(/..Z$/, '00Z') === utcTimeOf(by);
 
-/** Word's “Remove personal information” setting strips the timestamps. */
+/** A missing timestamp matches any time, because Word's “Remove personal information” setting strips them. */
 const mayBeSameMinute = (own: NoteComment | undefined, by: Attribution): boolean =>
   utcTimeOf(by) === null || isSameMinute(own, by);
 
-/** An imported comment may begin with a line that quotes its lost passage. */
+/** Compares two comments, allowing for the line that an import may prepend to quote a missing passage. */
 export function isSameComment(own: NoteComment, comment: AttributedText): boolean {
   if (!isBy(own, comment)) return false;
   return [own.text, own.text.replace(/^“.*”\n?/, '')].map(withoutSpaces).includes(withoutSpaces(comment.text));

@@ -31,7 +31,10 @@ export class MarkdownEdits {
     this.#pictures = pictures;
   }
 
-  /** `range`: the place of the change in the note's plain text. Returns null if the note would not show what the reviewer saw. */
+  /**
+   * Returns the Markdown edit for a change at `range` in the note's plain text, or null if the result would not match
+   * what the reviewer saw.
+   */
   editFor(change: TrackedChange, range: SourceRange): Splice | null {
     const edit = this.#translate(change, range);
     return edit !== null && !this.#removesUnseenText(edit) && this.#isFaithful(edit, change) ? edit : null;
@@ -179,7 +182,10 @@ export class MarkdownEdits {
     return found;
   }
 
-  /** Broken markup shows up as extra characters, and accidental markup as missing ones. */
+  /**
+   * Checks that an edit changes the visible text's length by the expected amount. Broken markup shows up as extra
+   * characters, and accidental markup as missing ones.
+   */
   #isFaithful(edit: Splice, change: TrackedChange): boolean {
     const shownLength = (source: string): number => withoutSpaces(new NoteText(source).text).length;
     const excerpt = excerptAround(this.#note, edit);

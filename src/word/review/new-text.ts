@@ -17,7 +17,7 @@ export interface PrecedingLine {
   readonly marker: string;
 }
 
-/** `runs` continue the existing line. */
+/** Splits inserted text into the `runs` that continue the existing line, and the new `lines` after it. */
 export function splitIntoLines(segments: readonly Segment[]): { runs: Run[]; lines: NewLine[] } {
   const runs: Run[] = [];
   const lines: NewLine[] = [];
@@ -69,7 +69,10 @@ function outerMarksAfter({ role: previous, outer, marker }: PrecedingLine, role:
   );
 }
 
-/** An item keeps the bullet or the delimiter of the previous one, because another would begin a new list. */
+/**
+ * Returns a line's marker. A list item reuses the previous item's bullet or delimiter, because a different one would
+ * start a new list.
+ */
 function markerOf(role: LineRole, previous: string): string {
   if (role.type === 'title') return '# ';
   if (role.type === 'heading') return `${'#'.repeat(role.level)} `;

@@ -26,7 +26,7 @@ export class NoteText {
   readonly definitions: string[] = [];
   readonly #shown: ShownText;
   readonly #footnotes = new Map<number, SyntaxNode>();
-  /** For the start of each footnote, the position of its first reference. */
+  /** Maps each footnote's start position to the position of its first reference. */
   readonly #references = new Map<number, number>();
 
   constructor(source: string) {
@@ -129,7 +129,7 @@ export class NoteText {
     return characters;
   }
 
-  /** Returns the text of a node that can only change as a whole, and null for any other. */
+  /** Returns the text of an atomic node (one that can only be replaced as a whole), or null if the node is not atomic. */
   #wholeTextOf(node: SyntaxNode): string | null {
     if (isAmong(node.name, omittedNodes)) return '';
     const isPicture =

@@ -25,7 +25,7 @@ const sample = { name: 'A', time: '2000-01-01T00:00:00Z', thread: 'sample' };
 export class ReviewPassages {
   readonly #note: NoteText;
   readonly #state: EditorState;
-  /** Suggestions must not overlap, or accepting one would make the other outdated. */
+  /** The ranges already claimed by new suggestions. They must not overlap, or accepting one would invalidate the other. */
   readonly #taken: Set<SourceRange>;
   /** The passages of the note's open suggestions. They are avoided if possible, but two reviewers may well change the same word. */
   readonly #open: readonly SourceRange[];
@@ -37,7 +37,10 @@ export class ReviewPassages {
     this.#taken = new Set(edits);
   }
 
-  /** `edit` is one of those given to the constructor. Returns null if no suggestion can make it. */
+  /**
+   * Chooses the passage for one of the edits passed to the constructor. Returns null if it cannot be expressed as a
+   * suggestion.
+   */
   forSuggestion(edit: Splice, range: SourceRange): SuggestedPassage | null {
     this.#taken.delete(edit);
     const rivals = [...this.#taken];
@@ -110,7 +113,10 @@ export class ReviewPassages {
   }
 }
 
-/** No mark can follow the last pipe of a table row. Adding or removing rows before that pipe has the same result. */
+/**
+ * Moves an edit that adds or removes table rows to before the row's last pipe. The result is the same, and comment
+ * markup cannot follow that pipe.
+ */
 function withinLastCell({ from, to, insert }: Splice, source: string): Splice[] {
   // The space of an empty cell must be part of the passage, because another suggestion may replace it.
   const endsInEmptyCell = /\| *\|$/.test(source.slice(source.lastIndexOf('\n', to - 1) + 1, to));

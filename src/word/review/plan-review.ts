@@ -30,15 +30,15 @@ import { threadMarks, type NewThread } from './thread-marks.ts';
 import { untrackedEdits } from './untracked-edits.ts';
 
 export interface ReviewPlan extends ReviewSummary {
-  /** Only insertions of marks, in ascending order. */
+  /** The edits to apply, in document order. They only insert comment markup. */
   readonly splices: readonly Splice[];
 }
 
 /**
- * Returns null if the note has no text that can take comments.
+ * Plans the import. Returns null if the note has no text that a comment can be attached to.
  *
- * @param savedAt the time for changes and comments that have none
- * @param closed the note's closed threads, which must not return
+ * @param savedAt the fallback time for undated changes and comments
+ * @param closed the note's closed threads, which must not be imported again
  */
 export function planReview(
   document: WordDocument,
@@ -199,7 +199,7 @@ class ReviewPlanner {
       if (earlier === undefined) threads.set(key, [comment]);
       else earlier.splice(parent === null ? 0 : earlier.length, 0, comment);
     }
-    // An ID depends only on the file, so that the next round recognises the thread.
+    // Derive IDs from the file alone, so that a later import recognises the same thread.
     const numbered = numbering();
     const idOf = ([{ author, minute, text }]: FileThread): string =>
       shortHash(numbered([author, minute, text].join(' ')));
@@ -251,7 +251,10 @@ class ReviewPlanner {
     return added;
   }
 
-  /** Each passage was only tried in an excerpt. This tries them together in the whole note, and bisects to find any that fail. */
+  /**
+   * Returns the threads that can be inserted together. So far each passage has only been tested in an excerpt, so this
+   * tests them all in the whole note, and bisects to find any that fail.
+   */
   #fitting(threads: readonly PlannedThread[], accepted: readonly PlannedThread[]): readonly PlannedThread[] {
     if (this.#fits([...accepted, ...threads])) return [...accepted, ...threads];
     if (threads.length <= 1) return accepted;

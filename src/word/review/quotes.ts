@@ -32,7 +32,10 @@ export function quoteChange(change: TrackedChange, text: string, pictures: Pictu
   return sides.map((side) => quoted(before + side + after)).join(' → ');
 }
 
-/** Suggestions cannot nest. So what others have changed within an insertion is part of it, and a reply credits them. */
+/**
+ * Returns replies that credit other reviewers' changes within an insertion. Suggestions cannot nest, so those changes
+ * are folded into the insertion itself.
+ */
 export function quoteAmendments({ segments, by }: TrackedChange, pictures: PictureAddresses): AttributedText[] {
   const amendments: { by: Attribution; segments: Segment[] }[] = [];
   for (const [index, segment] of segments.entries()) {

@@ -10,7 +10,10 @@ const documentOf = (text: string): Text => Text.of(text.split('\n'));
 export const withSplices = (text: string, splices: readonly Splice[]): string =>
   ChangeSet.of(splices, text.length, '\n').apply(documentOf(text)).toString();
 
-/** `after` is `before` with the `marks` of new threads and replies. */
+/**
+ * Checks that inserting `marks` (new threads and replies), which turned `before` into `after`, added nothing but
+ * comments.
+ */
 export function addsOnlyComments(before: string, after: string, marks: readonly Splice[]): Generator<void, boolean> {
   const added = new Set(marks.flatMap(({ insert }) => criticMarksIn(insert)).map(({ source }) => source));
   return differsOnlyInComments(before, after, ({ source }) => added.has(source));

@@ -18,11 +18,11 @@ interface FileLine {
   readonly restyled?: WordParagraph['restyled'];
   readonly cells: readonly (readonly Segment[])[];
   readonly isOriginal: boolean;
-  /** Its text with the white space at both ends, and a placeholder for each tracked run. */
+  /** The line's text including leading and trailing whitespace, with a placeholder for each tracked run. */
   readonly untrimmed: string;
   /** Set if all of its text is inserted, or all of it is deleted. */
   readonly whole: Tracking;
-  /** The deletion of its paragraph mark. */
+  /** Set if the paragraph mark was deleted, which joins this line to the next. */
   readonly joinsNext: Tracking['deleted'];
 }
 
@@ -103,7 +103,10 @@ function wordsAndSpaces(span: WordSpan): WordSpan[] {
   return (run.text.match(/\s+|\S(?:.*\S)?/gs) ?? []).map((text) => ({ ...span, run: { ...run, text } }));
 }
 
-/** Markdown has no white space at the ends of a paragraph. If a reviewer has typed beyond it, it becomes part of their insertion. */
+/**
+ * Trims a paragraph, since Markdown has no leading or trailing whitespace. If a reviewer has typed beyond that
+ * whitespace, it becomes part of their insertion.
+ */
 function trimmed(spans: readonly WordSpan[]): Segment[] {
   const isWord = (span: WordSpan): boolean => isOriginal(span) && !isBlankRun(span.run) && span.isLabel !== true;
   const [first, last] = [spans.findIndex(isWord), spans.findLastIndex(isWord)];

@@ -6,7 +6,7 @@ const maxNameLength = 64;
 export const nameOf = ({ author }: Attribution): string =>
   Array.from(author.trim()).slice(0, maxNameLength).join('') || 'Word';
 
-/** Word stores local time without a zone, so this assumes this laptop's. Returns null if there is no valid time. */
+/** Converts Word's zoneless local time to UTC, assuming this laptop's time zone. Returns null if there is no valid time. */
 export function utcTimeOf({ minute }: Attribution): string | null {
   const date = new Date(minute);
   return date.getTime() > 0 && date.getUTCFullYear() <= 9999 ? signatureTime(date) : null;

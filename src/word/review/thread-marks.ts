@@ -6,9 +6,9 @@ import type { Splice } from '../../notes/text/splices.ts';
 
 export interface NewThread {
   readonly id: string;
-  /** In the note's source without comments. */
+  /** The commented range, in the note's source with comment markup stripped. */
   readonly passage: SourceRange;
-  /** The marks of its comments. */
+  /** The markup for the thread's comments. */
   readonly comments: string;
 }
 

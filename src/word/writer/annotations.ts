@@ -13,8 +13,8 @@ export interface Annotation {
 export class DocumentAnnotations {
   readonly fingerprints = new Set<string>();
   /**
-   * Bookmarks and footnotes count from 1. The standard forbids an annotation with the ID of a bookmark, and LibreOffice empties a
-   * footnote that has the ID of a comment.
+   * Starts high to avoid the IDs of bookmarks and footnotes, which count from 1. The standard forbids an annotation
+   * from sharing a bookmark's ID, and LibreOffice empties a footnote that shares a comment's.
    */
   #lastId = 10_000_000;
 
@@ -26,7 +26,10 @@ export class DocumentAnnotations {
   }
 }
 
-/** Word and LibreOffice ignore the `Z`, and show the digits as they are. So 09:30 UTC is `17:30:00Z` in Shanghai. */
+/**
+ * Converts to local time, because Word and LibreOffice ignore the `Z` suffix. In Shanghai, 09:30 UTC is written as
+ * `17:30:00Z`.
+ */
 function localTimeOf(utc: string): string | undefined {
   const date = new Date(utc);
   const local = new Date(date.getTime() - date.getTimezoneOffset() * 60_000);

@@ -26,7 +26,7 @@ export function blocksOfNote(scope: NoteScope): (Paragraph | Table)[] {
 
 /** The context inherited from all enclosing blocks. */
 interface Surroundings {
-  /** Receives the blocks: the body, or a footnote. */
+  /** The output list, which belongs to either the body or a footnote. */
   readonly blocks: (Paragraph | Table)[];
   readonly style: string;
   /** The fallback for text without letters. */
@@ -236,7 +236,10 @@ class BlockWriter {
     if (children.length > 0) this.#add(direction, children, { ...options, ...this.#trackedMarkOf(node) });
   }
 
-  /** A checkbox or a footnote number is not tracked, so its paragraph must stay: it would otherwise join the next one. */
+  /**
+   * Tracks the deletion of the paragraph mark, unless the paragraph has a checkbox or footnote number. Those are not
+   * tracked, and would end up in the next paragraph.
+   */
   #trackedMarkOf(node: SyntaxNode): IParagraphOptions {
     const { suggested, annotations } = this.#scope;
     const removal = suggested?.removalOf(node);

@@ -64,7 +64,7 @@ export class DocumentComments {
     return { comments: anchors, suggested };
   }
 
-  /** Returns the IDs. */
+  /** Adds a thread's comments and returns their IDs. */
   #add(comments: readonly NoteComment[]): number[] {
     const ids: number[] = [];
     for (const { signature, text } of comments) {
@@ -105,7 +105,7 @@ interface TextFlow {
   readonly reference: number | undefined;
 }
 
-/** Skips remarks. */
+/** Groups the comment marks by flow, ignoring any inside remarks (`%%…%%`). */
 function flowsOf(note: ParsedNote, footnotes: FootnotesOfNote): TextFlow[] {
   const body: TextFlow = { marks: [], reference: undefined };
   const flows = [body];

@@ -62,7 +62,7 @@ export class InlineWriter {
   /** The end of the written text. */
   #written = 0;
 
-  /** `cuts`: the positions at which a new stretch of pieces begins, in ascending order. */
+  /** @param cuts the positions at which to split the output into separate lists of pieces, in ascending order */
   constructor(scope: NoteScope, shown: ShownText, setting: TextSetting, cuts: readonly number[] = []) {
     this.#scope = scope;
     this.#shown = shown;
@@ -273,7 +273,7 @@ export class InlineWriter {
       lose(picture);
       this.#content.addText('[🖼]', small);
     } else this.#content.addObject(picture, note.textOf(node));
-    // The name of a missing picture still tells the reader which one it is.
+    // Omit a caption that is just a file name, unless the picture is missing and the name helps to identify it.
     if (typeof picture !== 'string' && isFileName(description)) return replaced;
     return description.trim() === '' ? plain : this.#ownLine({ format: small });
   }

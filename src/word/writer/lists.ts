@@ -7,7 +7,7 @@ export interface ListNumbering {
   readonly instance: number;
 }
 
-/** Word has nine levels. Deeper items keep the last one. */
+/** Word supports nine list levels. Deeper items are clamped to the last. */
 export const deepestLevel = 8;
 
 const bulletSigns = ['•', '◦', '▪'];

@@ -7,7 +7,7 @@ export class ParagraphContent {
   /** The pieces, split at each `cut`. */
   readonly stretches: ParagraphPiece[][] = [[]];
   #link: HyperlinkTarget | null = null;
-  /** The line breaks that are written if more content follows. */
+  /** The number of pending line breaks, which are only written if more content follows. */
   #breaks = 0;
   #isEmpty = true;
   /** True at the start and after `endLine`, where line breaks in the text do not count. */

@@ -8,7 +8,7 @@ import { hyperlink, isChinese, textRuns, type HyperlinkTarget, type RunFormat } 
 
 export type PieceContent =
   | { readonly type: 'text'; readonly text: string; readonly format: RunFormat }
-  /** A picture, an equation or the number of a footnote. `source`: its Markdown. */
+  /** A picture, equation or footnote number, with its Markdown `source`. */
   | { readonly type: 'object'; readonly child: XmlComponent; readonly source: string }
   /** A zero-width marker for the start or end of a comment. */
   | { readonly type: 'anchor'; readonly child: XmlComponent };

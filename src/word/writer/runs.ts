@@ -13,7 +13,10 @@ import { hasRightToLeft, directionalRunsOf, type Direction } from '../../markdow
 export type RunFormat = IRunPropertiesOptions;
 export type HyperlinkTarget = { readonly address: string } | { readonly bookmark: string };
 
-/** XML forbids these characters, and Word would refuse the whole file. The library removes the control characters. */
+/**
+ * Replaces characters that XML forbids, which would make Word reject the whole file. The library already removes
+ * control characters.
+ */
 export const xmlText = (text: string): string => text.replace(/[\p{Cs}\ufffe\uffff]/gu, '\ufffd');
 
 const lineBreak = (): TextRun => new TextRun({ break: 1 });
@@ -37,7 +40,10 @@ export function isChinese(text: string): boolean {
   return characters > 0 && characters >= (text.match(/\p{sc=Latin}+/gu)?.length ?? 0);
 }
 
-/** Keeps all white space. `direction` and `isInChinese` describe the paragraph. `isDeleted`: the runs are in a tracked deletion. */
+/**
+ * Converts text to runs, preserving all whitespace. `direction` and `isInChinese` describe the paragraph. Set
+ * `isDeleted` inside a tracked deletion.
+ */
 export function textRuns(
   text: string,
   format: RunFormat,

@@ -55,7 +55,10 @@ export class SuggestedNote {
     return keepsMark ? undefined : block.suggestions.at(-1);
   }
 
-  /** A block is restructured if, for example, a suggested `#` makes it a heading. */
+  /**
+   * Finds the corresponding block in the suggested note. It counts as restructured if, for example, a suggested `#`
+   * makes it a heading.
+   */
   #counterpartOf(block: SyntaxNode): SyntaxNode | null | 'restructured' {
     const from = this.changes.mapPos(block.from, -1);
     const source = this.note.slice(from, this.changes.mapPos(block.to, 1));
@@ -119,7 +122,7 @@ function isInFootnote(note: ParsedNote, position: number): boolean {
   return around.some(({ name }) => name === 'FootnoteReference' || name === 'InlineFootnote');
 }
 
-/** Begins with the node itself. */
+/** Returns the node and its ancestors, innermost first. */
 function ancestorsOf(inner: SyntaxNode): SyntaxNode[] {
   const nodes: SyntaxNode[] = [];
   for (let node: SyntaxNode | null = inner; node !== null; node = node.parent) nodes.push(node);

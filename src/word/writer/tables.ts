@@ -35,7 +35,7 @@ export function tableOf(
   const count = rows.reduce((most, cells) => Math.max(most, cells.length), 1);
   const known = columnsOf(table, note);
   const columns = Array.from({ length: Math.min(count, maxColumns) }, (_unused, index) => known[index] ?? unreadColumn);
-  // Each cell has a paragraph.
+  // Count two elements per cell: the cell and its paragraph.
   size.addElements(2 * rows.length * columns.length);
   const room = textWidthTwips - indent;
   const isNarrow = sum(leastWidths(columns, tableFontPoints.usual)) > room;

@@ -24,14 +24,20 @@ export function piecesOf(node: SyntaxNode, scope: NoteScope, shown: ShownText, s
   );
 }
 
-/** Divides a block into one stretch for each suggestion. A stretch begins with its passage, unless that contains the previous change. */
+/**
+ * Returns the positions that split a block into one section per suggestion. Each section starts at its suggestion's
+ * passage, unless that passage contains the previous change.
+ */
 function cutsBetween(suggestions: readonly Suggestion[]): number[] {
   return suggestions
     .slice(1)
     .map(({ thread }, previous) => Math.max(thread.places[0].from, suggestions[previous]?.changes[0]?.to ?? 0));
 }
 
-/** The file's comments, footnotes and losses all come from the current text. */
+/**
+ * Returns the scope for writing the suggested text. It adds no comments, footnotes or losses, since those come from the
+ * current text.
+ */
 function scopeOf({ note, changes }: SuggestedNote, present: NoteScope): NoteScope {
   const before = (position: number): number => changes.invertedDesc.mapPos(position + 1, -1) - 1;
   const footnotes = {
@@ -67,7 +73,7 @@ function compared(
   return joined([...(insertedAfter.get(undefined) ?? []), ...marked]);
 }
 
-/** Splits text into UTF-16 units, so that the positions of a diff are indexes. */
+/** Splits text into one piece per UTF-16 code unit, so that diff offsets can be used as array indexes. */
 function unitsOf(piece: ParagraphPiece): ParagraphPiece[] {
   return piece.type === 'text' ? piece.text.split('').map((text) => ({ ...piece, text })) : [piece];
 }

@@ -126,7 +126,7 @@ function stacked(pos: 'top' | 'bot', { attributes, children: [base = nothing, ma
   const accent = attributes.accent === 'true' ? accents[mark.text] : undefined;
   if (accent !== undefined) return elementWith('acc', { chr: accent }, argument('e', base));
   if (mark.text === '‾') return elementWith('bar', { pos }, argument('e', base));
-  // For LibreOffice, the `~` of `\utilde` would be a space.
+  // LibreOffice would read the `~` of `\utilde` as a space.
   if (mark.attributes.stretchy === 'true' && mark.text !== '~') {
     const vertJc = pos === 'top' ? 'bot' : 'top';
     return elementWith('groupChr', { chr: mark.text, pos, vertJc }, argument('e', base));
@@ -138,7 +138,10 @@ function stacked(pos: 'top' | 'bot', { attributes, children: [base = nothing, ma
   return element(pos === 'top' ? 'limUpp' : 'limLow', element('e', ...whole), argument('lim', mark));
 }
 
-/** LibreOffice would put the limit at a denominator or an operand, or refuse a second one. A brace expects its label. */
+/**
+ * Whether a base needs grouping before it can take a limit. LibreOffice would otherwise attach the limit to a
+ * denominator or operand, or reject a second one. Braces are exempt, since they expect a label.
+ */
 function takesNoLimit({ children }: MathNode): boolean {
   return children.length > 0 && !/^[⏞⏟]$/.test(children[1]?.text ?? '');
 }
@@ -148,7 +151,10 @@ function unit(content: readonly OfficeMath[]): OfficeMath {
   return elementWith('d', { begChr: '', endChr: '' }, element('e', ...content));
 }
 
-/** Aligned equations are a matrix too. Word's own construct for them aligns at `&`, which LibreOffice shows as ∧. */
+/**
+ * Writes a matrix. Also used for aligned equations, because Word's own construct for those needs `&`, which LibreOffice
+ * shows as ∧.
+ */
 function matrix({ attributes, children }: MathNode): OfficeMath {
   const rows = children.map(cellsOf);
   const width = Math.max(1, ...rows.map((cells) => cells.length));

@@ -32,7 +32,7 @@ export function mathmlOf(source: string): MathNode | null {
     macros: { ...options.macros, ...tagMacros },
     output: 'mathml',
     throwOnError: true,
-    // A command that needs trust, such as `\href`, does not throw.
+    // KaTeX does not throw on untrusted commands such as `\href`, so detect them by a sentinel error colour.
     errorColor: 'refused',
   });
   return markup.includes('mathcolor="refused"') ? null : treeOf(markup);

@@ -3,10 +3,13 @@ import { functionApplication, isEquationTag, mathNode, nothing, type MathNode } 
 
 const opening = ['(', '[', '{', '⟨', '⟦', '⌊', '⌈'];
 const closing = [')', ']', '}', '⟩', '⟧', '⌋', '⌉'];
-/** An empty bracket is invisible. */
+/** Brackets that can either open or close. The empty string is an invisible bracket. */
 const twoSided = ['|', '‖', ''];
 
-/** Keeps the work for a row of sums linear. The rest of a longer operand follows the sum, and looks the same. */
+/**
+ * Caps an operand's length, so that a row of sums takes linear time. Any excess is written after the sum, which looks
+ * the same.
+ */
 const longestOperand = 40;
 
 const tokens = ['mi', 'mn', 'mo', 'mtext'];
@@ -87,7 +90,7 @@ function isPair(open: string, close: string): boolean {
   return areInOrder && /[⌊⌈]/.test(open) === /[⌋⌉]/.test(close);
 }
 
-/** A fence with a size is a `\bigl(`, whose partner can be anywhere. */
+/** Returns a fence's bracket. Ignores explicitly sized ones such as `\bigl(`, whose matching bracket could be anywhere. */
 function fenceOf(node = nothing): string {
   return node.attributes.fence === 'true' && node.attributes.minsize === undefined ? signOf(node) : '';
 }
