@@ -117,7 +117,7 @@ async function runCheck(
   command: readonly string[],
 ): Promise<ExitReason> {
   const isForPerson = process.stdout.isTTY && !terminal.isJson && !options.each;
-  // A locale must not change what a grading script reads.
+  // Only use the locale interactively, so that grading scripts get the same output everywhere.
   const usualLanguage = isForPerson ? languageOfLocale(process.env) : null;
   const language = options.lang === undefined ? usualLanguage : namedLanguage(options.lang);
   const t = reportWords[language ?? 'en'];

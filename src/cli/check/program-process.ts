@@ -1,4 +1,4 @@
-/** A student's program as a process: one line in, one line out. */
+/** Runs a student's program as a child process, which answers each line on stdin with one line on stdout. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ProgramEndedError, type ProgramEvent, type RaftProgram } from '../../check/protocol/protocol.ts';
@@ -79,10 +79,10 @@ class ProgramProcess implements RaftProgram {
     this.#options = options;
     this.#exited = new Promise((resolve) => this.#child.once('exit', resolve).once('error', resolve));
     this.#child.on('error', (error: NodeJS.ErrnoException) => this.#fail(startFailure(child.spawnfile, error)));
-    // A child of the program would keep the pipes open.
+    // Kill the rest of the process group, since a surviving child would keep the pipes open.
     this.#child.on('exit', () => this.#kill());
     this.#child.on('close', (status, signal) => this.#fail(exitFailure(status, signal)));
-    // The process's exit is reported above.
+    // Ignore broken pipes: the handlers above already report that the process has exited.
     this.#child.stdin?.on('error', () => undefined);
     this.#child.stdout?.setEncoding('utf8').on('data', (text: string) => this.#receive(text));
     process.on('exit', this.#abandon);

@@ -7,7 +7,7 @@ import type { CheckVerdict, FailedRun, StageOutcome } from '../../check/search/c
 import { runTable } from './run-table.ts';
 import { reportEn, type ReportWords } from './words/en.ts';
 
-/** Operating systems do not pass longer links to an app. */
+/** The longest link that operating systems will pass to an app. */
 const maxLinkLength = 4_000;
 const maxErrorLength = 300;
 

@@ -12,7 +12,7 @@ import type { ReportWords } from './words/en.ts';
 
 type TableWords = ReportWords['table'];
 
-/** A longer run shows this many steps at its start and at its end. */
+/** Long runs are abridged to this many steps at each end. */
 const shownAtEachEnd = 35;
 
 interface SentMessage {

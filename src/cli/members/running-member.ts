@@ -15,7 +15,7 @@ import type {
 import { controlSocketPaths } from '../../system/control-socket-path.ts';
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
 
-/** A hung member must not make a health check hang too. */
+/** The timeout for the first response, so that a hung member does not hang a health check too. */
 const firstAnswerMs = 10_000;
 
 const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] = [
@@ -100,7 +100,7 @@ export class RunningMember {
     return new Promise((resolve, reject) => this.#calls.set(id, { method, resolve, reject }));
   }
 
-  /** Passes on each event of one topic. Replaces any earlier subscription. */
+  /** Subscribes to a topic, replacing any earlier subscription. */
   async watch<Topic extends EventTopic>(topic: Topic, listener: (event: Events[Topic]) => void): Promise<void> {
     this.#onEvent = ({ method, params }) => {
       if (method === topic) listener(params as Events[Topic]);

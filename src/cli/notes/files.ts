@@ -196,7 +196,7 @@ async function saveAs(
   return result;
 }
 
-/** An unset shell variable must not be taken to mean the current folder. */
+/** Resolves a path. Rejects an empty one, so that an unset shell variable is not taken to mean the current folder. */
 function absolute(given: string): string {
   if (given === '') throw new CommandFailure('usage', 'The path is empty. Use . for the current folder.');
   // Windows PowerShell and cmd do not expand ~.
@@ -265,7 +265,10 @@ function stampOf(file: string): string {
   return `${ino} ${ctimeMs}`;
 }
 
-/** A service has its own /tmp, which vanishes when the service stops. This process may see an older file at the same path. */
+/**
+ * The error for a file that the member wrote but this process cannot see. A service has a private /tmp, which vanishes
+ * when it stops, and this process may even see an older file at the same path.
+ */
 function unseenFailure(written: string): CommandFailure {
   return new CommandFailure(
     'cannotWrite',

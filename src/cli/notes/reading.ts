@@ -4,7 +4,7 @@ import { subcommand } from '../shared/subcommand.ts';
 import { oneLine } from '../shared/terminal.ts';
 import { findNote, rowOf } from './find-note.ts';
 
-/** The response must fit in the member's 32 MiB per-client buffer. */
+/** The maximum number of tasks to request, so that the response fits in the member's 32 MiB per-client buffer. */
 const maxTasks = 20_000;
 
 export const list = subcommand({
@@ -35,7 +35,7 @@ export const cat = subcommand({
   },
   async run({ operands: [wanted = ''], options, terminal }) {
     const { member } = await findMember(options);
-    // This member may not have heard of the note yet.
+    // Catch up with the leader first, since this member may not have received the note yet.
     if (options.committed) await member.call('notes.list', { linearizable: true });
     const read = await member.call('notes.read', { note: await findNote(member, wanted), local: !options.committed });
     if (terminal.isJson) terminal.json(read);

@@ -136,7 +136,8 @@ async function listLinks(member: RunningMember, terminal: Terminal): Promise<voi
   if (terminal.isJson) return;
   for (const { visit } of list.visits.filter(({ endsSoon }) => endsSoon))
     terminal.remark(`A link expires within five minutes. “raftpad share --extend ${visit}” gives it another hour.`);
-  // Scripts pass each row to --end, which works only for the links of this laptop.
+  // Print other laptops' links to stderr. Scripts pass each row of stdout to --end, which only accepts this laptop's
+  // links.
   for (const link of list.elsewhere ?? []) terminal.remark(await sentenceAbout(member, link));
   const links = [...list.visits, ...(list.elsewhere ?? [])];
   const held = links.flatMap((link) => link.held ?? []);

@@ -7,12 +7,15 @@ const maxLength = 8 * 1024 * 1024;
 /** How long to batch input lines, so that a piped file becomes a single edit. */
 const gatherMs = 250;
 
-/** PowerShell has no `<`, and in version 5 its pipes replace non-ASCII characters with `?`. */
+/**
+ * An alternative to standard input for PowerShell, which has no `<`, and whose pipes replace non-ASCII characters with
+ * `?` in version 5.
+ */
 export const fileOption = { file: { value: 'FILE', help: 'read this file instead of standard input' } } as const;
 
 /**
- * Whether the text was passed as operands, where `-` means standard input. Throws CommandFailure if `--file` was given
- * as well.
+ * Whether the text was passed as operands (a lone `-` means standard input instead). Throws CommandFailure if `--file`
+ * was given as well.
  */
 export function isTextGiven(operands: readonly string[], file: string | undefined): boolean {
   const isGiven = operands.length > 1 || (operands.length === 1 && operands[0] !== '-');

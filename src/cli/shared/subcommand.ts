@@ -97,7 +97,7 @@ export function operandsIn(args: readonly string[], options: OptionTable): { ind
   return tokens.filter((token) => token.kind === 'positional');
 }
 
-/** A reader such as `head` closes the pipe when it has enough. Windows reports that as `EOF`. */
+/** Ignores broken pipes, which occur when a reader such as `head` exits early. Windows reports them as `EOF`. */
 function handleOutputError(error: NodeJS.ErrnoException): void {
   if (error.code === 'EPIPE' || error.code === 'EOF') return;
   console.error(`raftpad: The output could not be written: ${error.message}`);

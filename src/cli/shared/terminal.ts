@@ -21,7 +21,10 @@ export class Terminal {
     else this.#write(process.stdout, lines.map((line) => `${harmless(line)}\n`).join(''));
   }
 
-  /** Prints one line. `JSON.stringify` escapes only the control characters below U+0020. */
+  /**
+   * Prints a value as one line of JSON, also escaping the control characters above U+001F, which `JSON.stringify`
+   * leaves alone.
+   */
   json(value: unknown): void {
     const escaped = JSON.stringify(value).replace(controlCharacters, (each) => `\\u${hexOf(each, 4)}`);
     this.#write(process.stdout, `${escaped}\n`);
@@ -55,7 +58,7 @@ export class Terminal {
   /** Shows a line until the next output replaces it. Does nothing unless standard error is a terminal. */
   progress(line: string): void {
     if (!process.stderr.isTTY) return;
-    // A wrapped line could not be replaced.
+    // Truncate to the terminal's width, because a line that wraps cannot be overwritten.
     const width = process.stderr.columns > 0 ? process.stderr.columns - 1 : undefined;
     process.stderr.write(clearLine + harmless(oneLine(line)).slice(0, width));
     this.#showsProgress = true;

@@ -6,11 +6,11 @@ import { createHash } from 'node:crypto';
 import { readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
 
-/** Other files do not count, because a program that writes a log would seem to change with each run. */
+/** Only source files are watched. Otherwise a program that writes a log file would appear to change on every run. */
 const sourceFile =
   /\.(py|[cm]?[jt]s|go|rs|java|jar|kts?|scala|clj|[ch](pp|xx)?|cc|[cf]s|rb|php|pl|lua|swift|dart|zig|nim|jl|hs|ml|exs?|erl|rkt|sh|ps1)$/i;
 const generatedFolder = /^(\.|(node_modules|__pycache__|venv|target|build|dist|out|obj)$)/;
-/** The page polls every second, and the folder could be an entire home directory. */
+/** Limits the scan, because the page polls every second and the folder could be an entire home directory. */
 const limits = { folders: 100, files: 500 };
 
 /**

@@ -31,7 +31,7 @@ type Reply = PageFile | number;
 
 const fixedHeaders = {
   'Cache-Control': 'no-store',
-  // The page declares the rest of its policy itself.
+  // The rest of the Content Security Policy is declared in the page.
   'Content-Security-Policy': "frame-ancestors 'none'",
   'Cross-Origin-Opener-Policy': 'same-origin',
   'Cross-Origin-Resource-Policy': 'same-origin',
@@ -39,7 +39,7 @@ const fixedHeaders = {
   'X-Content-Type-Options': 'nosniff',
 };
 
-/** Listens on a free port. The address contains the secret. */
+/** Starts the server on a free port. The returned URL includes the secret path prefix. */
 export async function servePlay(host: PlayHost): Promise<{ address: string; server: Server }> {
   const root = `/${randomBytes(16).toString('hex')}/`;
   const server = createServer((request, response) => {
@@ -95,7 +95,7 @@ async function answerPost<Body>(
   answer: (body: Body) => Promise<object>,
 ): Promise<Reply> {
   if (request.method !== 'POST') return 405;
-  // HTML forms cannot send this content type.
+  // Requiring JSON blocks cross-site form posts, since HTML forms cannot send this content type.
   if (request.headers['content-type'] !== 'application/json') return 415;
   if (Number(request.headers['content-length'] ?? Infinity) > runLimits.bytes) return 413;
   const parsed = schema.safeParse(parseJson(await text(request)));
