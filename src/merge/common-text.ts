@@ -19,10 +19,10 @@ interface KnownLines {
 }
 
 /**
- * Returns null if a line's common text is ambiguous. A line whose text has been forgotten is omitted; both sides then
- * appear to have written there, which rules out a merge by position.
+ * Returns the common ancestor's text, or null if any line's is ambiguous. A line whose text has been forgotten is
+ * omitted; both sides then appear to have written there, which rules out a merge by position.
  *
- * @param arrived edits that `own` repeated but that `theirs` also received, which makes them part of the common text
+ * @param arrived edits that `own` replayed but that `theirs` also received, which makes them part of the common text
  */
 export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditName[]): Text | null {
   const [first, second] = asSides(theirs, own);
@@ -76,7 +76,10 @@ function linesAfter(known: KnownLines, isCommon: (stamp: Stamp) => boolean, furt
   return known.order.flatMap((id) => chosen.get(id) ?? []);
 }
 
-/** Two laptops may have diverged from the log at different steps, each keeping its own text for a line. */
+/**
+ * Compares two stamps by log order. Two laptops may have diverged from the log at different steps, each keeping its own
+ * text for a line.
+ */
 function isLaterInLog(a: Stamp, b: Stamp): boolean {
   const [first, second] = [a.logged ?? a, b.logged ?? b];
   return isLogWriter(first.writer) && first.writer === second.writer && first.step > second.step;

@@ -30,7 +30,7 @@ interface ChangedSpot extends Splice {
 }
 
 const sentenceEnd = /[.!?;]\s|[。！？；]./;
-/** A tick or a value applies to its whole task or row. */
+/** Matches a task or table row. These are treated as units, because a tick or cell value applies to the whole line. */
 const taskOrRow = /^\s*(?:\||(?:[-*+]|\d+[.)]) \[.?\])/;
 const markdownMark = /[*_~`=[\]{}|$]/;
 const letters = /^\p{L}+$/u;
@@ -105,7 +105,10 @@ function sharedGroups(
   return groups.filter((group) => new Set(group.map(({ isOwn }) => isOwn)).size === 2);
 }
 
-/** The position after a full stop belongs to the next sentence of the line, if there is one. */
+/**
+ * Whether two positions are in the same sentence. The position after a full stop belongs to the line's next sentence,
+ * if there is one.
+ */
 function isOneSentence(base: Text, from: number, to: number): boolean {
   const line = base.lineAt(from);
   if (to > line.to) return false;
@@ -131,7 +134,10 @@ function spotsWithinLines(base: Text, spots: readonly ChangedSpot[]): ReadonlySe
   return new Set([...shared, ...inText.filter((spot) => isSplit(spot, base))]);
 }
 
-/** A row is never split. If the words of a cell move below the table, a new row must not follow them. */
+/**
+ * Whether a change splits a line. Table rows never count: if a cell's words move below the table, a new row must not
+ * follow them.
+ */
 function isSplit({ from, to, insert }: Splice, base: Text): boolean {
   const line = base.lineAt(from);
   return insert.includes('\n') && !isRow(line.text) && line.from < from && to < base.lineAt(to).to;

@@ -35,7 +35,7 @@ export function mergeIgnoringComments(
   const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString());
   const text = correction.apply(commented.note.text);
 
-  // A line's last edit tells the inbox who commented.
+  // Preserve each line's last edit, which the inbox uses to tell who commented.
   const commentedLines = new Map(linesOf(commented.note).map((line) => [line.id, line]));
   const lines = linesOf({ text, runs: uncommented.note.runs }).map((line) => {
     const twin = commentedLines.get(line.id);
@@ -63,7 +63,10 @@ function commentsInCode({ note, findings }: CheckedMerge, stamp: Stamp): Review 
   return { doubts, findings: findings.filter(({ line }) => ids.includes(line)) };
 }
 
-/** The rules see one line at a time, so a comment that another app has spread over several lines counts as text. */
+/**
+ * Strips comments line by line, as the merge rules do. A comment that another app has spread over several lines
+ * therefore counts as text.
+ */
 function bareByLine(text: Text): BareText {
   const marks: CriticMark[] = [];
   let start = 0;

@@ -26,7 +26,7 @@ export interface RebasedEdits {
   readonly base: Text;
   readonly own: Edit;
   readonly theirs: ChangeSet;
-  /** Produces the current text. */
+  /** The change from `base` to the current text. */
   readonly rebased: ChangeSet;
   readonly closeness: Closeness;
   readonly self: EditorId;
@@ -124,7 +124,7 @@ function meaningsOf(text: Text): string[] {
   });
 }
 
-/** Returns whole lines. Changes that share a line share a passage. */
+/** Returns the changed ranges, widened to whole lines. Changes in the same line are combined. */
 function changedPassages(base: Text, changes: readonly ChangeSet[]): TextSpan[] {
   const spans: TextSpan[] = [];
   for (const each of changes)

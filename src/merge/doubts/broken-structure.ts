@@ -1,4 +1,7 @@
-/** Code and labels must be exact, so two changes that merge cleanly as text may not work together. */
+/**
+ * Warns about merged code and labels. They must be exact, so two changes that merge cleanly as text may not work
+ * together.
+ */
 import { criticMarksOf } from '../../markdown/note-comments.ts';
 import { ParsedNote } from '../../markdown/parsed-note.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';

@@ -84,8 +84,8 @@ function findSplitSurvivors(order: readonly LinePlace[], side: Side): void {
 }
 
 /**
- * Backspacing over the `## Party` section can leave its first line holding the next heading, `## Tasks`. That isn't a
- * rename.
+ * Finds heading lines that now hold a different section's heading, which is not a rename. For example, backspacing over
+ * the `## Party` section can leave its first line holding the next heading, `## Tasks`.
  */
 export function takenOverHeadings(orders: AlignedLines['orders']): ReadonlySet<LinePlace | undefined> {
   const takenOver = sides.flatMap((side) => {

@@ -9,7 +9,7 @@ import { WordBag } from '../words/word-bag.ts';
 export interface DoubtedPlace {
   readonly place: LinePlace;
   readonly base: string | null;
-  /** Several lines after a split or join. Null if the side has no such line. */
+  /** Each side's text, which spans several lines after a split or join. Null if the side has no such line. */
   readonly texts: Both<string | null>;
 }
 

@@ -18,7 +18,7 @@ export interface DoubtedRange extends TextSpan {
   readonly texts: Both<string | null>;
 }
 
-/** Two copies share a card if they are at most this many characters apart. */
+/** Two copies are covered by a single warning if they are at most this many characters apart. */
 const maxBetweenCopies = 200;
 
 export class DoubtedRanges {

@@ -46,7 +46,7 @@ export function doubtedSentences(result: string, texts: Both<string | null>): Do
   };
 }
 
-/** Concatenating the sentences reproduces the text. */
+/** Splits text into sentences, which concatenate back to the original. */
 export function sentencesOf(text: string): string[] {
   return text.split(sentenceStart);
 }

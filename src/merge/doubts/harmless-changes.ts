@@ -49,7 +49,7 @@ export function areHarmless(
   });
 }
 
-/** Ignores the line's marker, and changes to formatting marks and spaces. */
+/** Returns one side's word changes, ignoring the line's marker, formatting marks and spaces. */
 export function rewordingsOf(base: string, text: string, budget: DiffBudget): Rewording[] {
   const tokens = tokensOf(splitMarker(base).body);
   const wordsEnd = tokens.map(hasWords).lastIndexOf(true) + 1;
@@ -62,7 +62,7 @@ export function rewordingsOf(base: string, text: string, budget: DiffBudget): Re
     .filter(({ removed, added }) => hasWords(removed + added));
 }
 
-/** `, Wen` in `Present: Ines, Omar, Wen`. */
+/** Whether a change adds or removes an item in an inline list, such as `, Wen` in `Present: Ines, Omar, Wen`. */
 function isItem({ removed, added }: Rewording): boolean {
   return (removed === '' || added === '') && itemSeparator.test(removed + added);
 }

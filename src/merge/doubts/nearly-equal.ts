@@ -20,14 +20,17 @@ export interface Wording extends NoteStatement {
 
 /** The fraction of their words that two wordings must share. */
 const leastShare = 0.7;
-/** Shorter statements, such as `Agreed.`, can legitimately appear twice, especially under different headings. */
+/**
+ * The minimum length of a duplicate, in words. Shorter statements, such as `Agreed.`, can legitimately appear twice,
+ * especially under different headings.
+ */
 const leastWords = { together: 2.5, apart: 7 } as const;
 /** At this length or more, a few different words don't make it a different statement. */
 const longWords = { together: 5, apart: 14 } as const;
 const spacesAtChinese = /(?<=\p{sc=Han}\p{P}?) |(?<=\w) (?=\p{sc=Han})/gu;
 const article = /^(?:an?|the|[的了])$/;
 
-/** Ignores case, spaces, punctuation and character width. */
+/** Prepares a statement for comparison, ignoring case, spaces, punctuation and character width. */
 export function wordingOf(statement: NoteStatement): Wording {
   return { ...statement, bag: bagOf(statement.text) };
 }
@@ -43,7 +46,10 @@ export function areNearlyEqual(a: Wording, b: Wording): boolean {
   return length >= longWords[areTogether ? 'together' : 'apart'] || onlyAddsWords(a.bag, b.bag);
 }
 
-/** `买水(2箱)` and `买水（2 箱）` are equal, however short. So are `2kg Apples` and `2 kg apples`. */
+/**
+ * Whether two statements differ only in spacing, case or character width, like `买水(2箱)` and `买水（2 箱）`, or `2kg Apples`
+ * and `2 kg apples`. These count as equal however short they are.
+ */
 function isRespaced(a: Wording, b: Wording): boolean {
   const bodyOf = ({ text }: Wording): string =>
     splitMarker(text)
@@ -89,7 +95,7 @@ function bagOf(text: string): WordBag {
 
 const shareOf = (a: WordBag, b: WordBag): number => (2 * a.shared(b)) / Math.max(1, a.size + b.size);
 
-/** Three Chinese characters say about as much as two words. */
+/** Returns a length in words, counting three Chinese characters as two words. */
 function lengthOf({ words, size }: WordBag): number {
   return size - words.filter(isUnspaced).length / 3;
 }

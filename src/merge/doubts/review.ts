@@ -46,8 +46,8 @@ export function review(alignment: AlignedLines, record: MergeRecord, merged: Sta
 }
 
 /**
- * A merge by position involves no guesswork, but the two sides may have written nearly the same thing. `edits` holds
- * each side's last edit.
+ * Reviews a merge by position. It involves no guesswork, so this only checks whether both sides wrote nearly the same
+ * thing. `edits` holds each side's last edit.
  */
 export function reviewRepetitions(
   notes: Both<StampedNote>,

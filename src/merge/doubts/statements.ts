@@ -18,13 +18,13 @@ export interface NoteStatement extends TextSpan {
 }
 
 const headingOrFence = /^[-+*>\d.) \t]{0,40}[#`~$].*/gm;
-/** A shorter line was broken deliberately, not by hard wrapping. */
+/** The minimum length of a hard-wrapped line. A shorter one was broken deliberately. */
 const shortestWrappedLine = 30;
-/** Never splits inside a link's text. */
+/** Matches the start of a sentence, except inside a link's text. */
 const sentenceStart =
   /(?:(?<=[.!?]\s)|(?<=[。！？])(?![”’）」*])|(?<=\p{sc=Han}[.!?])(?=\p{sc=Han}))(?![^[\]]{0,200}\])/u;
 
-/** The first section is the text above all headings, and has no context. */
+/** Splits a note at its headings. The first section is the text above all headings, and has no context. */
 export function sectionsOf(note: Text): NoteStatement[] {
   const whole = note.toString();
   const headings = [{ from: 0, context: '' }];

@@ -48,7 +48,7 @@ function newPairs(places: readonly LinePlace[], deleted: readonly string[] = [])
   return forBoth((side) => pairsIn(places.map((place) => textOn(place, side))).without(old));
 }
 
-/** Word pairs don't cross clauses, so joining two sentences or items creates none. */
+/** Counts pairs of adjacent words. Pairs don't cross clauses, so joining two sentences or items creates no new ones. */
 function pairsIn(lines: readonly string[]): WordCounts {
   const pairs = new WordCounts();
   for (const words of lines.flatMap((line) => line.split(/[.,!?] |[。，！？]/)).map(countedWords))

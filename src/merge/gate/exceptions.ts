@@ -66,8 +66,8 @@ function isStillText(tag: string, { places, words: { kept } }: TouchedLines): bo
 }
 
 /**
- * A rename loses to a deletion or a later rename. But if the line has grown, it also contains a word or tag that
- * someone typed.
+ * Returns the renamed tags that may be dropped, since a rename loses to a deletion or a later rename. Lines that have
+ * grown are excluded, because they also contain a word or tag that someone typed.
  */
 function renamedTags(places: readonly LinePlace[], { tags }: PlainMerge): string[] {
   const lengthOf = (text: string): number => text.trim().split(/[\s,，、]+/).length;
@@ -98,16 +98,16 @@ export function takenTags({ lines, notes, histories, tags: byLine }: PlainMerge)
 }
 
 /**
- * The state machine updated `[[Plan]]` to `[[Trip]]`. A user's change to that link, or deletion of its line, takes
- * precedence.
+ * Returns the links that were updated automatically, as from `[[Plan]]` to `[[Trip]]`. They may be dropped, because a
+ * user's change to the link, or deletion of its line, takes precedence.
  */
 function updatedLinks(place: LinePlace): string[] {
   return place.linkUpdate === null ? [] : (textOn(place, place.linkUpdate).match(/\[\[[^[\]|]*/g) ?? []);
 }
 
 /**
- * `mil` is superseded by `milk` if the stamps show that the connection dropped while the other side was typing on this
- * line.
+ * Returns half-typed words that may be dropped. `mil` is superseded by `milk` if the stamps show that the connection
+ * failed while the other side was typing on this line.
  */
 function halfTypedWords(place: LinePlace): string[] {
   const { typedOnBy, unanswered } = place.baseDoubts;
@@ -120,8 +120,8 @@ function halfTypedWords(place: LinePlace): string[] {
 }
 
 /**
- * Two people had each typed `ru` on the same line when the connection dropped. Each side has completed its own copy,
- * and still has the other's.
+ * Returns word fragments that both sides have since completed. For example, two people had each typed `ru` on the same
+ * line when the connection dropped, so each side has finished its own copy and still has the other's.
  */
 function finishedOnBothSides(place: LinePlace, missing: WordCounts): string[] {
   if (!place.isChanged.every(Boolean)) return [];

@@ -88,9 +88,9 @@ export function needsRules(a: StampedNote, b: StampedNote): boolean {
 }
 
 /**
- * The first side breaks ties and determines the order of common lines, so the choice must not depend on who merges. The
- * side that has seen more of the log goes first, because reordering committed lines would make an in-flight keystroke
- * miss its line.
+ * Decides which version is side 0, which breaks ties and determines the order of common lines. The choice must not
+ * depend on who merges. The version that has seen more of the log wins, because reordering committed lines would make
+ * an in-flight keystroke miss its line.
  */
 export function asSides(a: StampedNote, b: StampedNote): Both<StampedNote> {
   const logSteps = (clock: VersionVector): number =>

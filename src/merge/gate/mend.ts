@@ -32,7 +32,7 @@ interface MendedLines {
 /** A line of one side that has lost words in the merge. */
 interface HarmedLine {
   readonly side: Side;
-  /** Without the blockquote marker. */
+  /** The line, with any blockquote marker removed. */
   readonly line: StampedLine;
   /** The result line that contains what is left of it. */
   readonly heir: StampedLine | undefined;
@@ -42,7 +42,7 @@ interface HarmedLine {
 /** In larger merges, a line's heir is looked up by ID only. */
 const maxComparedLines = 200;
 
-/** Returns null if the proposed lines neither lose nor invent anything. */
+/** Repairs a proposal that loses or invents words. Returns null if it needs no repair. */
 export function mend(proposed: readonly StampedLine[], plain: PlainMerge, sign: Signer): MendedLines | null {
   const findings: MergeFinding[] = [];
   let [lines, touched] = [proposed, touchedIn(proposed, plain)];

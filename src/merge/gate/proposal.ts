@@ -5,7 +5,10 @@ import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { Review } from '../doubts/review.ts';
 import type { Both } from '../words/sides.ts';
 
-/** Order, IDs and texts must not depend on `stamp`, because several laptops merge the same versions. */
+/**
+ * A merge strategy. The resulting order, IDs and texts must not depend on `stamp`, because several laptops may merge
+ * the same versions.
+ */
 export type Merger = (notes: Both<StampedNote>, stamp: Stamp) => ProposedMerge;
 
 export interface ProposedMerge {
@@ -18,7 +21,7 @@ export interface ProposedLine extends Omit<StampedLine, 'stamp'> {
   readonly isChosen: boolean;
 }
 
-/** A rule chooses a line by giving it the `stamp` of the merge. */
+/** Strips the stamps from the rules' output. A line that carries the merge's own `stamp` is marked as chosen. */
 export function proposedLines(lines: readonly StampedLine[], stamp: Stamp): ProposedLine[] {
   return lines.map((line) => ({
     id: line.id,

@@ -11,7 +11,7 @@ import { WordCounts } from './word-counts.ts';
 export interface TouchedScopes {
   /** The lines that the merge has written, chosen or dropped, and those that both sides have touched. */
   readonly byMerge: TouchedLines;
-  /** These, and all lines that one side has changed, added or deleted. */
+  /** Everything in `byMerge`, plus all lines that either side changed, added or deleted. */
   readonly byAnyone: TouchedLines;
 }
 

@@ -20,9 +20,9 @@ export function lostCopies(missing: WordCounts, touched: TouchedLines, plain: Pl
 }
 
 /**
- * The base is assembled line by line, so if two partitions joined `Pay Bo.` to different lines, it contains those words
- * twice although nobody deleted them. Side 1 has seen less of the log and must be a draft, so its earlier texts show
- * what people actually deleted.
+ * Counts the words that people actually deleted, using side 1's earlier texts (it has seen less of the log, so it must
+ * be a draft). The base is unreliable here because it is assembled line by line: if two partitions joined `Pay Bo.` to
+ * different lines, it contains those words twice although nobody deleted them.
  */
 function deletedByPeople({ notes: [, { earlier }], lines, histories }: PlainMerge): WordCounts {
   const unseen = earlier.filter(({ until }) => !histories.isCommon(until));

@@ -36,7 +36,7 @@ export function lostInAll({ byAnyone }: TouchedScopes, plain: PlainMerge): WordC
 
 function missingWords({ places, words: { base, ofSides, kept } }: TouchedLines, plain: PlainMerge): WordCounts {
   const added = forBoth((side) => ofSides[side].without(base));
-  // Most merges need no exception, and end here.
+  // Fast path: most merges lose no words, so the exceptions need not be computed.
   if (dueWords(base, ofSides, added).without(kept).size === 0) return new WordCounts();
   const news = forBoth((side) => added[side].without(knownWords(places, side, plain)));
   return dueWords(base, ofSides, news).without(kept);

@@ -6,12 +6,12 @@ const character = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{Extended_Picto
 const word = new RegExp(String.raw`${character}|(?:[a-z\d]|(?!${character})[\p{L}\p{N}])+`, 'gu');
 const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
 /**
- * A suggestion's new words only count once it is accepted. Counting them in the base would make a rejection look like a
- * deletion.
+ * Matches a suggestion's proposed words, which only count once it is accepted. Counting them in the base would make a
+ * rejection look like a deletion.
  */
 const suggestedWords = /→ "[^→{}]*"<<\}/g;
 
-/** Ignores what a merge generates itself: conflict headings, line markers and footnote labels. */
+/** Returns a line's words, ignoring what a merge generates itself: conflict headings, line markers and footnote labels. */
 export function countedWords(line: string): string[] {
   if (isVersionHeading(line)) return [];
   return (

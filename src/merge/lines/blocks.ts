@@ -2,7 +2,7 @@
 import { cellsOf, isBlank, isHeading, isListItem, isRow, parentsOf, splitMarker } from '../words/line-syntax.ts';
 import { WordBag } from '../words/word-bag.ts';
 
-/** A shorter line, such as `Agreed.`, can legitimately appear twice. */
+/** The number of words that makes a line distinctive. A shorter one, such as `Agreed.`, can legitimately appear twice. */
 const tellingWords = 8;
 
 export function isTelling(line: string): boolean {

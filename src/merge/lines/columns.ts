@@ -14,7 +14,10 @@ import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.
 /** The index of a column in the base, or the name of a new one. */
 type Column = number | string;
 
-/** The columns of one table. With the example above: base 0, 1; side 0 and merged 0, “paid”, 1. */
+/**
+ * One table's columns in each version. In the example above, the base has [0, 1], while side 0 and the result have [0,
+ * “paid”, 1].
+ */
 interface Layout {
   readonly base: readonly Column[];
   readonly ofSides: Both<readonly Column[]>;

@@ -23,7 +23,7 @@ import { isAgreed } from '../words/merged-text.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 
-/** A single word could appear in another line by chance. */
+/** The minimum number of words for detecting a join. A single word could appear in another line by chance. */
 const fewestWords = 2;
 
 interface Context {
@@ -176,7 +176,7 @@ function keepAsLines(dropped: readonly LinePlace[], holder: Passage, side: Side,
     if (line === null || !budget.spend(line.text.length)) return;
     const words = WordBag.of(line.text);
     if (3 * words.shared(takenOut) < 2 * words.size || words.shared(lost) === 0) continue;
-    // Under its old edit, the line would count as a copy and be deleted again by the next merge.
+    // Attribute the line to a newer edit. Otherwise the next merge would treat it as a duplicate and delete it again.
     place.result = [{ ...line, edit: lines[side][0]?.edit ?? null, stamp }];
     host.finding ??= 'doubt';
   }

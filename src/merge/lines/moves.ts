@@ -83,9 +83,10 @@ function moveOfOneSide(
   const changesTick = boxOf(changed) !== boxOf(base);
   // A new task that is typed in front of an old one can take over its line.
   if (hasBodyText(textOn(from, mover))) return hasSameParent ? { ...move, isDoubtful: true } : null;
-  // `Paid: no` in a new section about Okafor is not the line of the deleted section about Meier.
+  // The same text in a different section is not a move: `Paid: no` in a new section about Okafor is unrelated to the
+  // one in a deleted section about Meier.
   if (!hasSameParent && hasReplacedParent(from, to, mover, parents)) return null;
-  // Monday's tick does not belong to the same task that was typed again for Thursday.
+  // A retyped line is not a move: ticking Monday's task must not tick the same task retyped under Thursday.
   const isTyped = isTypedAgain(to, mover, base) && !wasCarried(from, to, mover, histories);
   if (isTyped && (changesTick || !hasSameParent)) return null;
   return { ...move, isDoubtful: changesTick && !hasSameParent };
@@ -156,7 +157,7 @@ function applyMoves(moves: readonly Move[], { orders, oldOrder, stamp }: Aligned
     if (isDoubtful) to.finding = 'doubt';
     vacate(from);
     if (leftBehind !== null) {
-      // The emptied or reused line of the mover is now a new line of that side.
+      // The line that the mover emptied or overwrote now counts as a new line on that side.
       [from.lines[mover], from.isChanged[mover], from.base] = [leftBehind, true, null];
       from.result = [{ ...leftBehind, stamp }];
     }

@@ -108,7 +108,7 @@ function arrange(gap: Gap, stamp: Stamp, areTwoAmounts: AmountTest): LinePlace[]
   const remaining = runs.sort((a, b) => rankOf(a, gap) - rankOf(b, gap) || leaningOf(a, gap) - leaningOf(b, gap));
   const splitParts = new Set([...ofAbove, ...ofBelow]);
   const between = [...items, ...remaining].flat().filter((place) => !splitParts.has(place));
-  // One block can have parts of both lines.
+  // Deduplicate, because one block can contain parts of both the line above and the line below.
   return [...new Set([quotes, start, ofAbove, between, ofBelow].flat())];
 }
 

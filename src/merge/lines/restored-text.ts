@@ -23,7 +23,7 @@ import { WordBag } from '../words/word-bag.ts';
 import { areFilledDifferently, isEntry, isTelling } from './blocks.ts';
 import { keepOnce, type AmountTest } from './equal-lines.ts';
 
-/** Includes lines that were later changed or added within it. */
+/** The lines written by one edit, including any that were later changed or inserted among them. */
 type Block = readonly LinePlace[];
 type Twins = Both<LinePlace>;
 
@@ -134,8 +134,8 @@ function isRestoredText(twins: readonly Twins[], { wasDeleted }: AlignedLines): 
 }
 
 /**
- * One block must be contained in the other, and have no empty field that the other fills in. Two lists of amounts are
- * both kept.
+ * Whether two new blocks are the same text. One must be contained in the other, with no empty field that the other
+ * fills in. Two lists of amounts never count as the same.
  */
 function isOneNewText(
   blocks: Both<Block>,

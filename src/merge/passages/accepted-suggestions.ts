@@ -11,7 +11,7 @@ import type { DiffBudget } from '../words/diff-budget.ts';
 import { hasWordsInPlace } from '../words/later-base.ts';
 import type { Both } from '../words/sides.ts';
 
-/** Bounded because each suggestion rescans the whole passage. */
+/** The maximum number of threads to examine, because each suggestion rescans the whole passage. */
 const maxThreads = 200;
 
 /**

@@ -47,7 +47,7 @@ export function withComments(
   };
   const [a, b] = merged.versions;
   if (a !== b) return { ...merged, versions: [versionOf(0, a), versionOf(1, b)] };
-  // The side that has changed the words knows best where the marks belong.
+  // Take the marks' positions from the side that changed the words, since it has the best information.
   const text = versionOf(withoutCriticMarks(texts[0]) === withoutCriticMarks(base ?? '') ? 1 : 0, a);
   return { ...merged, versions: [text, text] };
 }
@@ -92,7 +92,10 @@ function positionsIn(after: string, before: string, budget: DiffBudget): (mark: 
   };
 }
 
-/** A mark before a bullet, or before a row's first pipe, would turn it into plain text. */
+/**
+ * Moves a position past the line's marker. A comment mark before a bullet, or before a row's first pipe, would turn the
+ * line into plain text.
+ */
 function afterMarker(text: string, position: number): number {
   const start = position === 0 ? 0 : text.lastIndexOf('\n', position - 1) + 1;
   const { marker, body } = splitMarker(text.slice(start));
@@ -115,7 +118,7 @@ function arranged(marks: readonly PlacedMark[], old: readonly PlacedMark[]): Pla
     const gathered = [...starts.filter((start) => start.at >= at), ...tail].map((mark) => ({ ...mark, at }));
     return [...starts.filter((start) => start.at < at).map((start) => [start]), gathered];
   });
-  // One commented range ends before the next one starts.
+  // At the same position, close one commented range before opening the next.
   const place = (group: readonly PlacedMark[]): number =>
     2 * (group[0]?.at ?? 0) + Number(group.at(-1)?.type === 'start');
   return groups.sort((a, b) => place(a) - place(b)).flat();

@@ -121,8 +121,8 @@ function fromMergedBases(
 }
 
 /**
- * Two people who type `- bus ticket` into the same empty item may mean two tickets. If it includes a number, they
- * usually do.
+ * Whether two people independently typed the same entry into an empty item. Two `- bus ticket` entries may mean two
+ * tickets, and usually do if they include a number.
  */
 function isSameEntryOfTwoPeople(base: string, { lines }: Passage, texts: Both<string>): boolean {
   const isOneEdit = sameEdit(lines[0][0]?.edit ?? null, lines[1][0]?.edit ?? null);

@@ -20,15 +20,15 @@ export interface Passage {
   readonly host: LinePlace;
   readonly places: readonly LinePlace[];
   readonly base: string | null;
-  /** One side can only be empty if the passage is a paragraph. */
+  /** Each side's lines. A side can only have none if the passage is a paragraph. */
   readonly lines: Both<readonly StampedLine[]>;
   /** The lines are whole paragraphs, whose line breaks count as spaces. */
   readonly areParagraphs?: true;
 }
 
 /**
- * `quoted` holds the lines of second versions. They repeat another line's words, so they are never part of a split or
- * join.
+ * Finds the passages that both sides changed. `quoted` holds the lines of conflicts' second versions, which repeat
+ * other lines' words and so never count as part of a split or join.
  */
 export function changedPassages(
   alignment: AlignedLines,

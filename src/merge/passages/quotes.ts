@@ -48,7 +48,10 @@ export function unquoted(line: string): string {
   return line.replace(/^> ?/, '');
 }
 
-/** If Bo and Chen both chose “eight”, one quote is enough. Only versions that this merge has touched are compared. */
+/**
+ * Removes duplicate versions from a conflict: if Bo and Chen both wrote “eight”, one quote is enough. Only compares
+ * versions that this merge has touched.
+ */
 export function withoutRepeatedQuotes(
   lines: readonly StampedLine[],
   stamp: Stamp,

@@ -25,7 +25,7 @@ export function guardEntries(base: string, texts: Both<string>, merged: MergedTe
 /** `two-entries` keeps both lines, `two-versions` creates a conflict, and `doubt` keeps the merged line with a notice. */
 type Risk = 'two-entries' | 'two-versions' | 'doubt' | null;
 
-/** Judges the other side's change against the words that `side` has changed. */
+/** Assesses the risk of applying the other side's change to a line that `side` has reworded. */
 function riskInLine(base: string, texts: Both<string>, side: Side): Risk {
   const [own, other] = [texts[side], texts[otherSide(side)]];
   const words = [wordsIn(base), wordsIn(own)] as const;
@@ -40,7 +40,10 @@ function riskInLine(base: string, texts: Both<string>, side: Side): Risk {
   return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'doubt' : null;
 }
 
-/** The first cell containing letters identifies a row. A number before it is just a row counter. */
+/**
+ * Like `riskInLine`, for a table row. A row is identified by its first cell that contains letters, since a number
+ * before that is just a row counter.
+ */
 function riskInRow(base: string, texts: Both<string>, side: Side): Risk {
   const [old, own, other] = [cellsOf(base), cellsOf(texts[side]), cellsOf(texts[otherSide(side)])];
   const nameAt = Math.max(

@@ -14,10 +14,13 @@ import { mergePassage, textOf } from './merge-passage.ts';
 import { changedPassages, type Passage } from './passages.ts';
 import { quotesIn, unquoted, type Quote } from './quotes.ts';
 
-/** Returns the name and time for the heading of a second version. */
+/**
+ * Returns the author name and local time for an edit. A conflict shows them in the heading above its quoted
+ * alternative.
+ */
 export type Signer = (edit: EditName) => VersionAuthor;
 
-/** A quote that a side has from an earlier merge. */
+/** A conflict's quoted alternative that one side already has from an earlier merge. */
 interface OldQuote extends Quote<LinePlace> {
   readonly side: Side;
 }
@@ -219,8 +222,8 @@ function versionAround(
 }
 
 /**
- * Chen changed “We” to “All” without knowing that the line has a conflict between “at ten” and “at eight”. The change
- * is applied to the quote too, so that it survives either choice.
+ * Applies a change to both versions of a conflict that its author had not seen. If Chen changes “We” to “All” in a line
+ * that now has a conflict between “at ten” and “at eight”, the change survives either choice.
  */
 function updateUnseenQuotes(passage: Passage, { quotesAt, isQuoted, budget, stamp }: Context): void {
   const { host, places, lines } = passage;
@@ -241,7 +244,7 @@ function withoutQuoteMark(line: StampedLine): StampedLine {
   return { ...line, text: unquoted(line.text) };
 }
 
-/** The committed version comes first or, failing that, the older one. */
+/** Chooses which side of a conflict is shown first: the committed one or, failing that, the older one. */
 export function sideThatComesFirst([a, b]: Both<StampedLine | undefined>): Side {
   const rank = (line: StampedLine | undefined): number =>
     line?.edit && !isLogWriter(line.stamp.writer) ? line.edit.atMs + 1 : 0;

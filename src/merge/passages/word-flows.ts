@@ -11,7 +11,7 @@ import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.
 import { sentencesOf, WordBag } from '../words/word-bag.ts';
 
 export const maxLinesInPassage = 100;
-/** Fewer words than this often match by chance, unless they make up most of a line. */
+/** How many shared words it takes to link two lines. Fewer often match by chance, unless they make up most of a line. */
 const tellingWords = 3;
 
 /** The words that a side removed from a line and added to it. */
@@ -127,8 +127,9 @@ export class WordFlows {
   }
 
   /**
-   * A line that replaces a deleted one may be unrelated, however similar it looks. But a verbatim part of the deleted
-   * line indicates a split, and an existing line that gained all its sentences indicates a join.
+   * Whether text moved verbatim between two lines. A line that replaces a deleted one may be unrelated, however similar
+   * it looks. But a verbatim part of the deleted line indicates a split, and an existing line that gained all its
+   * sentences indicates a join.
    */
   #isLiteral(from: LinePlace, to: LinePlace, side: Side): boolean {
     const [old, text] = [sentencesOf(from.base ?? ''), sentencesOf(textOn(to, side))];

@@ -45,7 +45,10 @@ export class LineHistories {
     return this.#notes.every(({ clock }) => hasSeen(clock, stamp));
   }
 
-  /** A merge can append an old text to the list, so the last entry isn't necessarily the newest. */
+  /**
+   * Returns a line's merge base. A merge can append an old text to the list, so the last entry isn't necessarily the
+   * newest.
+   */
   baseOf(id: LineId): EarlierLine | undefined {
     return newest(this.#latestCommonTexts(id)) ?? newest(this.#commonTexts(id));
   }
@@ -154,7 +157,10 @@ export class LineHistories {
   }
 }
 
-/** Both lists are oldest first. The authors' clocks are only used if neither list contains the other's last text. */
+/**
+ * Returns the newest text in two lists, each sorted oldest first. The authors' clocks are only used if neither list
+ * contains the other's last text.
+ */
 function newest([first, second]: Both<readonly EarlierLine[]>): EarlierLine | undefined {
   const [a, b] = [first.at(-1), second.at(-1)];
   if (a === undefined || b === undefined) return a ?? b;

@@ -21,7 +21,7 @@ export interface LinePlace {
   readonly id: LineId;
   /** The only side that has a line at this position, or null if both have one. */
   owner: Side | null;
-  /** Null if the side deleted the line or never had it. */
+  /** The line on each side, or null if that side deleted it or never had it. */
   readonly lines: [StampedLine | null, StampedLine | null];
   /** True if the other side hasn't seen this side's line. */
   readonly isChanged: [boolean, boolean];
@@ -30,7 +30,7 @@ export interface LinePlace {
   baseDoubts: BaseDoubts;
   /** The side whose only change is an automatic update of link titles, which loses to any change by a user. */
   readonly linkUpdate: Side | null;
-  /** Begins as the result of the state machine's merge, except that it is empty if both sides changed the line. */
+  /** The merged lines. Initially what the state machine's merge would produce, or empty if both sides changed the line. */
   result: readonly StampedLine[];
   /** Lines that follow the result, whatever becomes of it. */
   readonly appended: StampedLine[];
@@ -70,7 +70,7 @@ export interface AlignedLines {
   readonly histories: LineHistories;
   /** The step of the merge. A line that a rule rewrites or chooses gets this stamp. */
   readonly stamp: Stamp;
-  /** In the order of the result. */
+  /** All places, in the order in which they appear in the result. */
   places: LinePlace[];
   /** The places of each side's lines, in the order of that side. */
   readonly orders: Both<LinePlace[]>;

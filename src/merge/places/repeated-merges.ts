@@ -18,7 +18,7 @@ import { WordBag } from '../words/word-bag.ts';
 import { groupBy } from './group-by.ts';
 import type { LineHistories } from './line-histories.ts';
 
-/** Beyond these bounds, the result of a merge counts as a change. */
+/** Limits on the search for repeated merges. Beyond them, a merge's result is treated as an ordinary change. */
 const maxRuns = 200;
 const maxDroppedLines = 100;
 const maxMergesInRow = 8;
@@ -55,8 +55,8 @@ export function repeatedMerges(
 }
 
 /**
- * A committed note doesn't record the inputs of its merges, but a draft knows if someone changed or deleted this exact
- * line.
+ * Whether someone has already changed or deleted this exact line. A draft records that, whereas a committed note
+ * doesn't even record the inputs of its merges.
  */
 function wasSettled(line: StampedLine, side: Side, histories: LineHistories): boolean {
   // Laptops in different time zones generate different headings for the same conflict.
@@ -84,9 +84,9 @@ function mergedRuns(note: StampedNote, lines: readonly StampedLine[], histories:
     if (!byMerge.has(stampKey(line.stamp))) continue;
     const [above, own] = [lines[i - 1], inputsAt(line, line.stamp)];
     let run = runs.at(-1);
-    // A line with an input from each side was merged by itself.
+    // A line with an input from each side was merged independently of its neighbours, so it starts a new run.
     if (run === undefined || run.lines.at(-1) !== above || own.length > 1) runs.push((run = { lines: [], inputs: [] }));
-    // A quote comes from the line above it.
+    // A conflict's quote was produced from the inputs of the line above it.
     const quoted = above !== undefined && isVersionHeading(line.text) ? inputsAt(above, line.stamp) : [];
     run.lines.push(line);
     run.inputs.push(...own, ...quoted.filter((input) => !run.inputs.includes(input)));

@@ -47,7 +47,10 @@ export function uncommentedVersions(notes: Both<StampedNote>): Both<StampedNote>
 
 const withoutMarks = (line: StampedLine): StampedLine => ({ ...line, text: withoutCriticMarks(line.text) });
 
-/** A line with an unchanged text and a new stamp was chosen by a merge, which is more than a comment. */
+/**
+ * Whether two lines differ only in comment markup. Identical texts don't count: a new stamp on unchanged text means
+ * that a merge chose the line.
+ */
 function differsOnlyInMarks(a: StampedLine, b: StampedLine): boolean {
   return a.text !== b.text && withoutCriticMarks(a.text) === withoutCriticMarks(b.text);
 }
@@ -75,7 +78,10 @@ function baseIfOnlyCommented(
   return histories.commonStepAfter(base) === undefined && histories.rivalsOf(base).length === 0 ? base : line;
 }
 
-/** The base keeps suggestions that both sides have decided, so that text accepted by both is not duplicated. */
+/**
+ * Strips all comments except the suggestions that both sides have decided. The base needs those, so that text accepted
+ * by both is not duplicated.
+ */
 function withOnlyDecidedSuggestions(text: string, presentMarks: ReadonlySet<string>): string {
   const marks = criticMarksIn(text);
   const decided = threadsOf(marks).threads.filter(

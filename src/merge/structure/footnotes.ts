@@ -1,5 +1,5 @@
 /**
- * A label has one definition. If both sides have taken the same label for a new footnote, one of them gets a free number:
+ * Keeps footnote labels unique. If both sides used the same label for a new footnote, one is renumbered:
  *
  *     side 0            side 1            result
  *     Cats purr.[^1]    Cats purr.        Cats purr.[^1]

@@ -109,7 +109,7 @@ function settleProperty(alignment: AlignedLines, property: ContestedProperty, cl
   );
 }
 
-/** The merge isn't to blame for a flaw that one side already had. */
+/** Whether the merged text is still a single valid property. Errors that one side already had are ignored. */
 function isOneProperty(text: string, { versions }: ContestedProperty): boolean {
   const wasValid = versions.every(({ lines }) => propertiesInYaml(textOf(lines)) !== null);
   const [only, ...more] = (wasValid ? propertiesInYaml(text) : propertiesByLine(text)) ?? [];
@@ -136,7 +136,7 @@ function isQuoted(lines: readonly string[], { places }: AlignedLines): boolean {
   return note.includes(`)\n${lines.map((line) => `${quoteMark}${line}\n`).join('')}`);
 }
 
-/** The first place gets all lines. */
+/** Replaces the combined result of several places, storing all the lines in the first. */
 function replaceResult(places: readonly LinePlace[], lines: readonly StampedLine[]): void {
   for (const [i, place] of places.entries()) {
     place.result = i === 0 ? lines : [];

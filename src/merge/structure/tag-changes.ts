@@ -1,4 +1,4 @@
-/** Infers from a line's texts which tags a side renamed or removed. */
+/** Infers which tags a side renamed or removed, by comparing versions of a line. */
 import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
 import { isWithin, renamedTag } from '../../markdown/tags/tag-names.ts';
 import { taggedLines, tagsOnlyIn, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
@@ -8,7 +8,7 @@ import { groupBy } from '../places/group-by.ts';
 import type { AlignedLines } from '../places/places.ts';
 import type { Side } from '../words/sides.ts';
 
-/** Limited because each change rescans the whole note. */
+/** The maximum number of tag changes, limited because each one rescans the whole note. */
 export const maxChanges = 32;
 
 /** A renamed or removed tag, which must apply to the lines of the other side too. */
@@ -90,8 +90,8 @@ function gainedTags(before: TaggedLine, after: TaggedLine): string[] {
 }
 
 /**
- * Parses a line that is known to contain tags out of context, trying it as body text, a property and a property's list
- * item.
+ * Parses a line without its surrounding note. It is known to contain tags, so this tries it as body text, as a
+ * property, and as a property's list item.
  */
 function taggedAlone(text: string): TaggedLine {
   const notes = [[text.trim()], ['---', text, '---'], ['---', 'tags:', text, '---']];

@@ -12,7 +12,7 @@ import type { Both } from '../words/sides.ts';
 /** A list's items as written, by tag key. */
 type TagItems = ReadonlyMap<string, string>;
 
-/** A comment, link or variable wouldn't survive reformatting the list. */
+/** Matches a comment, link or variable in a tag list, none of which would survive reformatting it. */
 const moreThanTags = /(?:^|\s)#\s|\[\[|[{|>]/;
 
 export const isPlainTagList = (property: string): boolean => !moreThanTags.test(property);
@@ -22,14 +22,17 @@ export function mergedTags(base: string, texts: Both<string>): TagItems {
   return new Map([...first, ...second].filter(([key]) => !old.has(key) || (first.has(key) && second.has(key))));
 }
 
-/** A tag may be missing if it is a prefix of another, because the word merge can tell when it was only half typed. */
+/**
+ * Whether the property lists exactly the wanted tags. One that is a prefix of another may be missing, because the word
+ * merge can tell when a tag was only half typed.
+ */
 export function hasTags(property: string, wanted: TagItems): boolean {
   const keys = itemsOf(property).map(([key]) => key);
   const isKept = (key: string): boolean => keys.some((each) => each.startsWith(key));
   return new Set(keys).size === keys.length && keys.every((key) => wanted.has(key)) && [...wanted.keys()].every(isKept);
 }
 
-/** Uses one tag per line if either side does. */
+/** Formats the merged tag list, with one tag per line if either side uses that style. */
 export function tagListLines(name: string, tags: TagItems, texts: Both<string>): string[] {
   const dash = /^ *- /m.exec(texts.join('\n'))?.[0];
   const items = [...tags.values()];

@@ -38,7 +38,10 @@ export function mergeGroup(base: readonly string[], { from, to, changes }: Chang
   return changes.length > 1 && gluesWords ? null : texts.join('');
 }
 
-/** Returns both changes if they only touch, one change if they overlap, or null if they do not fit together. */
+/**
+ * Combines two changes. Returns both if they are merely adjacent, a single change if they overlap, or null if they
+ * conflict.
+ */
 function fitTogether(base: readonly string[], left: WordChange, right: WordChange): WordChange[] | null {
   const onlyTouch = right.from >= left.to && right.to > left.from;
   if (onlyTouch) return sideBySide(left, right);
@@ -48,7 +51,10 @@ function fitTogether(base: readonly string[], left: WordChange, right: WordChang
   return [{ from: left.from, to: Math.max(left.to, right.to), insert: tokensOf(insert), isRewrite }];
 }
 
-/** In `We meet at nine`, replacing “nine” with “ten” and appending “ sharp” gives `We meet at ten sharp`. */
+/**
+ * Applies two adjacent changes if they are compatible. In `We meet at nine`, replacing “nine” with “ten” and appending
+ * “ sharp” gives `We meet at ten sharp`.
+ */
 function sideBySide(left: WordChange, right: WordChange): WordChange[] | null {
   if (!fitsNextTo(left, right) || !fitsNextTo(right, left)) return null;
   const insert = continuation(left.insert, right.insert);
@@ -91,7 +97,7 @@ function combinedText(base: readonly string[], a: WordChange, b: WordChange): st
   return a.from === a.to ? bothInsertions(base[a.from - 1] ?? '', texts) : null;
 }
 
-/** Starts the next entry of an enumeration. */
+/** Matches the comma or semicolon that introduces the next entry of an inline list. */
 const separator = /^\s*[,;，、；]/;
 
 /**
@@ -120,7 +126,7 @@ function bothInsertions(previous: string, texts: Both<string>): string | null {
   return first + (needsSpace ? ' ' : '') + second;
 }
 
-/** Returns true if `start` consists of whole entries or sentences, which both sides have then written. */
+/** Whether `start`, the prefix that both sides inserted, consists of complete list entries or sentences. */
 function endsAtEntry(start: string, rest: string): boolean {
   const isWholeSentence = /[。！？]$|[.!?]\s$/.test(start) || (/[.!?]$/.test(start) && /^\s/.test(rest));
   return isWholeSentence || rest.trim() === '' || (separator.test(start) && separator.test(rest));
@@ -130,7 +136,8 @@ function endsAtEntry(start: string, rest: string): boolean {
 const readingOrder = ['closing-mark', 'words', 'last-words', 'stop', 'next-words', 'opening-mark'] as const;
 
 /**
- * After `Bring tea`, “. Then go.” and “ and cups” give `Bring tea and cups. Then go.` Ties are broken alphabetically.
+ * Orders two insertions so that they read naturally. After `Bring tea`, “. Then go.” and “ and cups” give `Bring tea
+ * and cups. Then go.` Ties are broken alphabetically.
  */
 function inReadingOrder(previous: string, [a, b]: Both<string>): Both<string> {
   const rank = (text: string): number => readingOrder.indexOf(partOfSentence(previous, text));

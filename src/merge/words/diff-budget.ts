@@ -9,7 +9,7 @@ export class DiffBudget {
     return Math.max(0, this.#remaining);
   }
 
-  /** Returns false if the work must be skipped. */
+  /** Charges comparisons to the budget. Returns false if it is exhausted, in which case the caller must skip the work. */
   spend(comparisons: number): boolean {
     this.#remaining -= comparisons;
     return this.#remaining >= 0;

@@ -7,7 +7,10 @@ import { hasWords, tokensOf } from '../../notes/text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import { applied, smallestChanges, type WordChange } from './word-changes.ts';
 
-/** A shorter prefix, such as the “a” of “apples”, could happen to be someone else's word. */
+/**
+ * The shortest prefix that counts as evidence. A shorter one, such as the “a” of “apples”, could be someone else's
+ * word.
+ */
 const shortestTellingText = 4;
 
 /** Returns true if `other` has each change from `base` to `typed`, possibly with further words after it. */
@@ -38,7 +41,10 @@ function wordsOf({ insert }: WordChange): string {
   return ` ${insert.filter((token) => token.trim() !== '').join(' ')} `;
 }
 
-/** For `Bring tea`, `Bring tea and milk` and `Bring green tea and mi`, returns `Bring tea and mi`. */
+/**
+ * Adds to `base` the partly typed insertions that `other` received from the typist. For `Bring tea`, `Bring tea and
+ * milk` and `Bring green tea and mi`, returns `Bring tea and mi`.
+ */
 export function withTypedBeginnings(base: string, typed: string, other: string, budget: DiffBudget): string {
   const own = changesOf(base, typed, budget);
   const beginnings = changesOf(base, other, budget).filter((change) => {

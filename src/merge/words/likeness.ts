@@ -22,7 +22,10 @@ export function isReplaced(base: string, text: string): boolean {
   return added.length > 0 && lost.length > 0 && 2 * weigh(lost) >= weigh(before.words);
 }
 
-/** True for “towl” and “towel”, or “teh” and “the”, but never for numbers. */
+/**
+ * Whether one word is a spelling correction of the other, like “towl” and “towel”, or “teh” and “the”. Numbers never
+ * are.
+ */
 export function isRespelling(a: string, b: string): boolean {
   if (/\d/.test(a + b)) return false;
   const lettersOf = (word: string): string => Array.from(word).sort().join('');

@@ -1,4 +1,7 @@
-/** A *split* puts line breaks between two words, perhaps with bullets or whole new lines. A *join* takes them away. */
+/**
+ * Merges changes to line breaks. A *split* inserts line breaks between two words, possibly along with bullets or whole
+ * new lines. A *join* removes them.
+ */
 import { hasWords } from '../../notes/text/tokens.ts';
 import { isBlank, hasBodyText } from './line-syntax.ts';
 import { forBoth, otherSide, type Both } from './sides.ts';

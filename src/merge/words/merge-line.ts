@@ -15,7 +15,7 @@ import { mergeWords } from './merge-words.ts';
 import { agreed, isAgreed, unmerged, type MergedText } from './merged-text.ts';
 import { forBoth, type Both, type Side } from './sides.ts';
 
-/** The texts have several lines if a side has split or joined lines. */
+/** Merges one base line. Each text can span several lines if a side has split or joined lines. */
 export function mergeLine(base: string, texts: Both<string>, budget: DiffBudget): MergedText {
   if (texts[0] === texts[1] || texts[1] === base) return agreed(texts[0]);
   if (texts[0] === base) return agreed(texts[1]);
@@ -35,7 +35,10 @@ function filledByBoth(base: string, texts: Both<string>, merged: MergedText): Me
   return { ...unmerged(texts), areTwoEntries: true };
 }
 
-/** `- [x] Book the bus` and `- [ ] Book the bus for 14` give `- [x] Book the bus for 14`. */
+/**
+ * Merges the marker and the body separately, so `- [x] Book the bus` and `- [ ] Book the bus for 14` give `- [x] Book
+ * the bus for 14`.
+ */
 function mergeText(base: string, texts: Both<string>, budget: DiffBudget): MergedText {
   const [old, parts] = [splitMarker(base), forBoth((side) => splitMarker(texts[side]))];
   const marker = mergeMarker(old.marker, [parts[0].marker, parts[1].marker]);
@@ -67,8 +70,8 @@ function mergeMarker(base: Marker, [a, b]: Both<Marker>): string | null {
 }
 
 /**
- * From `| bus | 12 | open |`, the rows `| bus | 15 | open |` and `| bus | 12 | paid |` give `| bus | 15 | paid |`. Returns null
- * unless all three texts are rows with the same number of cells.
+ * Merges a table row cell by cell. With the base `| bus | 12 | open |`, the rows `| bus | 15 | open |` and `| bus | 12
+ * | paid |` give `| bus | 15 | paid |`. Returns null unless all three are rows with the same number of cells.
  */
 function mergeRow(base: string, texts: Both<string>, budget: DiffBudget): MergedText | null {
   const [old, a, b] = [base, ...texts].map((text) => (text.includes('\n') ? null : rowOf(text)));
@@ -85,7 +88,10 @@ function mergeRow(base: string, texts: Both<string>, budget: DiffBudget): Merged
   return { versions: forBoth(versionOf), needsReading: cells.some((cell) => cell.needsReading) };
 }
 
-/** Alignment padding isn't a change. Two values for an empty cell, such as “Dan” and “Daniela”, conflict. */
+/**
+ * Merges one cell, ignoring alignment padding. Two different values for an empty cell conflict, even “Dan” and
+ * “Daniela”.
+ */
 function mergeCell(base: string, cells: Both<string>, budget: DiffBudget): MergedText {
   const [old, a, b] = [base.trim(), cells[0].trim(), cells[1].trim()];
   if (a === b) return agreed(changedOne(base, cells));
@@ -102,7 +108,10 @@ function mergeRulerCell(base: string, cells: Both<string>): MergedText {
   return agreed(realigned ?? changedOne(base, cells));
 }
 
-/** If both sides changed the text, either may win. Sorting, here and above, makes the winner independent of who merges. */
+/**
+ * Returns whichever text differs from the base. If both do, either may win, and sorting (here and above) makes the
+ * winner independent of who merges.
+ */
 function changedOne(base: string, texts: Both<string>): string {
   return texts.filter((text) => text !== base).sort()[0] ?? base;
 }

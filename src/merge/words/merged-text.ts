@@ -14,7 +14,7 @@ export function agreed(text: string): MergedText {
   return { versions: [text, text], needsReading: false };
 }
 
-/** Returns both texts as they are, for a person to choose. */
+/** Reports a conflict, leaving both texts unchanged for the user to choose between. */
 export function unmerged(texts: Both<string>): MergedText {
   return { versions: texts, needsReading: false };
 }

@@ -36,10 +36,13 @@ export function changesInOneName(base: readonly string[], changes: readonly Side
   });
 }
 
-/** True for `bus 3`, `two coffees` and `打车三十元`. List numbering doesn't count, nor do spelled-out numbers in prose. */
+/**
+ * Whether a line contains a number, as in `bus 3`, `two coffees` and `打车三十元`. List numbering doesn't count, nor do
+ * spelled-out numbers in prose.
+ */
 export function hasNumber(line: string): boolean {
   const words = definedLabel(line) === undefined ? WordBag.of(line.replace(references, ' ')).words : [];
-  // `三明治` is a sandwich.
+  // A Chinese numeral only counts before a unit: `三明治` (sandwich) merely starts with the character for three.
   const isSpelledOut = (word: string, i: number): boolean =>
     isNumber(word) && word !== 'one' && (!isUnspaced(word) || chineseUnit.test(words[i + 1] ?? ''));
   return words.some((word, i) => /\p{N}/u.test(word) || (isSpelledOut(word, i) && !isProse(line)));

@@ -32,7 +32,7 @@ export class WordBag {
   }
 }
 
-/** Returns the words of each sentence or cell of a line, like a `WordBag`, but in their order. */
+/** Returns the words of each sentence or cell in a line, normalised as in `WordBag` but kept in order. */
 export function sentencesOf(line: string): string[] {
   const tokens = tokensOf(bodyOf(line)).filter((token) => hasWords(token) || endsSentence(token));
   const sentences = tokens.map((token) => (endsSentence(token) ? '\n' : `${token} `)).join('');

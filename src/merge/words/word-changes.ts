@@ -5,7 +5,7 @@ import { endsSentence, hasWords, isUnspaced, weightOf } from '../../notes/text/t
 import type { DiffBudget } from './diff-budget.ts';
 import type { Side } from './sides.ts';
 
-/** Replaces the tokens `from` up to `to` of the base. */
+/** Replaces the base's tokens in the range [`from`, `to`). */
 export interface WordChange {
   readonly from: number;
   readonly to: number;
@@ -22,7 +22,10 @@ const maxChangedTokens = 1_000;
 /** This many changes in a line are found even when the budget is exhausted, since that takes linear time. */
 const freeChangedTokens = 8;
 
-/** From `We take the red bus` to `We take the blue train`, there is one change: “red bus” becomes “blue train”. */
+/**
+ * Diffs two texts, combining adjacent changes into phrases. From `We take the red bus` to `We take the blue train`,
+ * there is one change: “red bus” becomes “blue train”.
+ */
 export function wordChanges(base: readonly string[], changed: readonly string[], budget: DiffBudget): WordChange[] {
   const phrases = joinWhere(base, differences(base, changed, budget), (last, next) =>
     isCoincidence(base.slice(last.to, next.from)),
@@ -134,7 +137,10 @@ function startsSentence(base: readonly string[], at: number): boolean {
   return previous === undefined || endsSentence(previous);
 }
 
-/** Returns the sentences that lost more than two thirds of their letters. The rest may be equal by chance. */
+/**
+ * Returns the sentences that lost more than two thirds of their letters. Whatever remains may only match by
+ * coincidence.
+ */
 function rewrittenSentences(base: readonly string[], changes: readonly WordChange[]): WordChange[] {
   const isRemoved = new Uint8Array(base.length);
   for (const { from, to, insert } of changes) {

@@ -69,7 +69,10 @@ export function unwrapped(text: string): string {
   return unwrap(text).text;
 }
 
-/** Merges the texts without their line breaks. A rewritten paragraph takes no words from the other side. */
+/**
+ * Merges the texts with their hard wrapping removed. The other side's words are never merged into a rewritten
+ * paragraph.
+ */
 export function mergeWrapped(
   base: string,
   texts: Both<string>,
@@ -127,7 +130,7 @@ function unwrap(source: string): Unwrapped {
   return { text: done.join('') + last, breaks };
 }
 
-/** Chinese and Japanese break between any two characters. */
+/** Whether joining two wrapped lines needs a space. Chinese and Japanese wrap between any two characters, without one. */
 function needsSpace(left: string, right: string): boolean {
   return ![left.slice(-1), right.slice(0, 1)].some(
     (end) => isUnspaced(end) || /[\u3000-\u303f\uff00-\uffef]/.test(end),
@@ -152,7 +155,7 @@ function movedBreaks({ text, breaks }: Unwrapped, after: string, budget: DiffBud
   return new Map(Array.from(breaks, ([at, source]) => [positionOf(at), source]));
 }
 
-/** Skips a break whose space has gone, or that would create an empty line or a list. */
+/** Reinserts the line breaks, skipping any whose space was deleted, or that would create an empty line or a list item. */
 function wrap(text: string, breaks: LineBreaks): string {
   let [result, done] = ['', 0];
   for (const [position, source] of [...breaks].sort(([a], [b]) => a - b)) {
