@@ -32,7 +32,7 @@ export const limits = {
   notes: 10_000,
   registerNameLength: 200,
   registerBytes: 65_536,
-  /** Not counting Raftpad's own registers. */
+  /** The number of registers, not counting Raftpad's own. */
   registers: 10_000,
   nameLength: 80,
   visitorNameLength: 40,
@@ -84,11 +84,14 @@ export const limits = {
   rosterEntries: 1_000,
   /** Former names per member. The oldest is dropped first. */
   formerNames: 10,
-  /** People share colours if the cluster has more members. */
+  /** The number of member colours. In a larger cluster, some people share one. */
   colors: 9,
   /** Open invites per member, so that no member can use up those of the others. */
   openInvites: 16,
-  /** All invites. Ended ones are remembered, to tell a late newcomer the reason. */
+  /**
+   * The total number of invites. Closed ones are remembered, so that a latecomer can be told why theirs no longer
+   * works.
+   */
   invites: 200,
   inviteMs: 7 * 24 * 60 * 60_000,
 } as const;
@@ -101,7 +104,7 @@ interface Timed {
   readonly atMs?: number;
 }
 
-/** `removed` is the thread was deleted along with its text. */
+/** How a thread was closed. `removed` means that it was deleted along with its text. */
 export const threadOutcomes = ['resolved', 'accepted', 'rejected', 'removed'] as const;
 export type ThreadOutcome = (typeof threadOutcomes)[number];
 
@@ -158,7 +161,10 @@ export type Command =
   | { readonly type: 'pin-note'; readonly note: NoteId; readonly pinned: boolean; readonly sequence: number }
   /** Marks a merge warning as reviewed (from feature level 4). Like a pin, this does not count as a change. */
   | { readonly type: 'settle-doubt'; readonly note: NoteId; readonly doubt: number; readonly sequence: number }
-  /** Follows an edit that removed comments, from feature level 6 on. Like a pin, this does not count as a change. */
+  /**
+   * Records the threads that the preceding edit closed (from feature level 6). Like a pin, this does not count as a
+   * change.
+   */
   | {
       readonly type: 'record-threads';
       readonly note: NoteId;
@@ -177,8 +183,9 @@ export type Command =
       readonly visitor?: string;
     } & Timed)
   /**
-   * Removes the notes that were deleted up to the log index `upTo`. The person has not seen later ones. From feature level 6 on,
-   * `only` limits the command to one note, and `tombstone` is the encoded tombstone that this note left in another epoch.
+   * Permanently deletes the notes that were moved to the bin up to log index `upTo`, sparing later ones that the user
+   * has not seen. From feature level 6, `only` restricts it to one note, and `tombstone` carries that note's encoded
+   * tombstone from another epoch.
    */
   | { readonly type: 'empty-bin'; readonly upTo: number; readonly only?: NoteId; readonly tombstone?: Uint8Array }
   /**

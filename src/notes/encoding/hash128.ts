@@ -65,7 +65,7 @@ export class Hasher {
     return spread(finalMix(words[0]), finalMix(words[1]), finalMix(words[2]), finalMix(words[3]));
   }
 
-  /** Requires a multiple of four words. */
+  /** Mixes the buffered words into the state. Their count must be a multiple of four. */
   #mix(): void {
     const words = this.#waiting;
     let h1 = this.#h1;
@@ -93,7 +93,7 @@ export class Hasher {
 
 export const zeroHash: Hash128 = [0, 0, 0, 0];
 
-/** Adds word by word, modulo 2^32. The order does not matter, and `subtractHashes` removes a hash again. */
+/** Adds two hashes word by word, modulo 2^32. The sum is order-independent, and `subtractHashes` reverses it. */
 export function addHashes(a: Hash128, b: Hash128): Hash128 {
   return [(a[0] + b[0]) | 0, (a[1] + b[1]) | 0, (a[2] + b[2]) | 0, (a[3] + b[3]) | 0];
 }

@@ -26,9 +26,12 @@ interface ChangedLines {
 }
 
 const excerptLength = 100;
-/** A heading further above says little about the change. */
+/** How many lines to search upwards for a heading. A more distant one says little about the change. */
 const linesToHeading = 100;
-/** Chinese and Japanese have no spaces between words, so their changes are not widened. A figure such as 1,200.50 is one word. */
+/**
+ * Patterns for widening a change to whole words. They exclude Chinese and Japanese, which have no spaces between words,
+ * and treat a figure such as 1,200.50 as one word.
+ */
 const wordStart = /(?:[\p{Lu}\p{Ll}\p{N}]|(?<=\d)[.,:](?=\d|$))*$/u;
 const wordEnd = /^(?:[\p{Lu}\p{Ll}\p{N}]|(?<=^|\d)[.,:](?=\d))*/u;
 const wordLength = 30;
@@ -83,7 +86,10 @@ function changedLines({ revision, after }: DescribedStep): ChangedLines[] {
   );
 }
 
-/** Lines with comments are compared afresh, because their splices may cut through marks, or replace a passage with itself. */
+/**
+ * Strips the comments from changed lines. Such lines are diffed again, because their splices may cut through markup, or
+ * replace a passage with itself.
+ */
 function withoutComments(lines: ChangedLines): ChangedLines {
   const { start, text, splices } = lines;
   const parts = splices.map(({ from, insert }, i) => text.slice(splices[i - 1]?.to ?? 0, from) + insert);

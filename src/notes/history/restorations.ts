@@ -8,7 +8,7 @@ import type { RevisionStep } from '../revisions/versions.ts';
  * below feature level 7, so the only proof is an older version with the same text, apart from comments.
  */
 export class Restorations {
-  /** By log index. */
+  /** The revisions that may be restores, by log index. */
   readonly #candidates = new Map<number, { readonly text: Text; readonly length: number }>();
   readonly #proven = new Set<number>();
   /** The length of the text without comments, relative to the first candidate. It rules out most versions without reading them. */

@@ -71,7 +71,7 @@ export class EditWindow {
     return this.#weight;
   }
 
-  /** Copies `record`. Returns the records that were dropped, oldest first. */
+  /** Appends a copy of `record`. Returns the records that were evicted, oldest first. */
   push(record: Uint8Array, weight: number): readonly Uint8Array[] {
     const isFull = this.#end === this.#weights.length || this.#offsetOf(this.#end) + record.length > this.#bytes.length;
     if (isFull) this.#moveToNewArrays(record.length);

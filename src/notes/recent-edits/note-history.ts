@@ -77,7 +77,7 @@ export class NoteHistory {
     return false;
   }
 
-  /** Later changes of the note do not affect the result. */
+  /** Returns an immutable view of the edits, unaffected by later changes to the note. */
   capture(): PackedEdits {
     return this.#window.capture();
   }
@@ -113,7 +113,7 @@ export class NoteHistory {
   }
 }
 
-/** Returns the sum of the hashes of all edits. `known` already contains the first ones. */
+/** Sums the hashes of all edits, resuming from the partial sum in `known`. */
 function* sumOf({ version, bytes, offsets }: PackedEdits, known: HistorySum): Generator<void, Hash128> {
   const missing = version - known.upTo;
   const reader = new ByteReader(bytes.subarray(offsets.at(-1 - missing)));

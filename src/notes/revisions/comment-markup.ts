@@ -16,8 +16,8 @@ export function changesOnlyComments(change: AppliedChange): boolean {
 }
 
 /**
- * Splits a change of comments into two steps that touch only marks: removing the old ones, and inserting the new ones.
- * A script or a merge may replace the passage too, whose words must keep their author.
+ * Splits a comment-only change into two steps that touch nothing but markup: removing the old marks and inserting the
+ * new ones. A script or merge may have rewritten the commented text too, but its words must keep their author.
  */
 export function markupSteps(change: AppliedChange): TypedChange[][] {
   const { start, was, is } = changedLines(change);
@@ -47,7 +47,10 @@ function changedLines({ changes, before, after }: AppliedChange): { start: numbe
   };
 }
 
-/** Like `changesOnlyComments` for an editor's change, which adds and removes whole marks. An ordinary keystroke costs almost nothing. */
+/**
+ * A faster `changesOnlyComments` for changes from an editor, which only adds and removes whole marks. An ordinary
+ * keystroke costs almost nothing.
+ */
 export function editsOnlyComments(edit: AppliedChange): boolean {
   const { changes, before, after } = edit;
   return (deletesMarks(changes, before) || deletesMarks(changes.invertedDesc, after)) && changesOnlyComments(edit);

@@ -31,7 +31,7 @@ export interface ChangeSize {
 }
 
 export const maxPieces = 3;
-/** About two lines of English, or a paragraph of Chinese. */
+/** The number of characters that makes a deletion large: about two lines of English, or a paragraph of Chinese. */
 const largeDeletion = 150;
 const fewWords = 20;
 
@@ -72,7 +72,7 @@ function countedLength(deleted: string, rules: LevelRules): number {
   return (rules.versionsIgnoreComments ? withoutCriticMarks(deleted) : deleted).length;
 }
 
-/** Returns true if the text after a piece has characters that the text before the piece lacks. */
+/** Whether a piece inserted any text. */
 export function addsText({ reverse }: Revision): boolean {
   return reverse.splices.some(({ from, to }) => to > from);
 }

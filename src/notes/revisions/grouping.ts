@@ -62,8 +62,8 @@ export function takesComments(pieces: Pieces | null, rules: LevelRules): pieces 
 }
 
 /**
- * Adds a change of comments to the newest revision, whose authors and time remain those of its text. After a pause, the revision is
- * marked as finished, because the commenter's next keystroke would otherwise look like uninterrupted writing.
+ * Adds a comment-only change to the newest revision, without changing its authors or time. After a pause, the revision
+ * is marked as finished, because the commenter's next keystroke would otherwise look like uninterrupted writing.
  */
 export function withComments(
   pieces: Pieces,
@@ -162,7 +162,7 @@ function groupByFirstAuthor(
   if (!rules.separatesDeletions) return { ended: [], pieces: extendLast(pieces) };
 
   if (first.kind === 'restore') {
-    // A large restoration arrives in several edits, which all have the same time.
+    // A large restore is split into several edits, which share one timestamp.
     const isPart = first.authors[0]?.editor === editor && first.atMs === atMs && !deletesMost(size);
     return isPart ? { ended: [], pieces: extendLast(pieces) } : endAll();
   }

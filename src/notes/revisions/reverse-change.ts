@@ -43,7 +43,7 @@ export function extendReverse(reverse: ReverseChange, changes: ChangeSet, text: 
     if (from >= to) return { from, to: from, insert: '' };
     const bytes = encoder.encode(text.sliceString(from, to));
     textBytes += bytes.length;
-    // A copy, because a slice of a string keeps the whole line in memory.
+    // Copy the text, because a string slice would keep the whole line in memory.
     return { from, to, insert: decodeText(bytes) };
   };
 

@@ -74,7 +74,7 @@ export class Revisions {
     throw damaged('the newest revision of a note is invalid');
   }
 
-  /** The size that counts for the budgets. The result of `encode` is never longer. */
+  /** The size charged against the history budgets. It is an upper bound on the length of `encode`'s result. */
   get bytes(): number {
     let bytes = this.#records.length;
     for (const { authors, reverse, typed } of this.#newest ?? [])
@@ -121,7 +121,7 @@ export class Revisions {
     return this.#with({ ended: this.#ended(text), pieces: [emptyRevision(kind, by)] }, rules);
   }
 
-  /** Makes the next change of the text begin a revision, as it does after a restore anyway. */
+  /** Forces the next text change to start a new revision. After a restore, that happens anyway. */
   finished(rules: LevelRules): Revisions {
     if (this.#newest === null || this.#newest[0].kind === 'restore') return this;
     const [first, ...later] = this.#newest;

@@ -10,7 +10,7 @@ import type { Revisions } from './revisions.ts';
 /** A note with all its versions, at one moment. Later commands do not affect it. */
 export interface NotePast {
   readonly text: Text;
-  /** The same object as long as neither the text nor a revision changes, except for `Revisions.none`. */
+  /** Keeps its identity until the text or a revision changes. The exception is the shared `Revisions.none`. */
   readonly revisions: Revisions;
   /** Ordered by editor index. */
   readonly editors: readonly EditorId[];
@@ -21,7 +21,7 @@ export interface RevisionStep {
   readonly revision: Revision;
   readonly after: Text;
   readonly before: Text;
-  /** Leads from `after` to `before`. */
+  /** The change that turns `after` back into `before`. */
   readonly back: ChangeSet;
 }
 
@@ -52,7 +52,10 @@ export function* earlierPassages(past: NotePast, length: number): Generator<stri
   }
 }
 
-/** Only a forged snapshot contains an invalid record. The history then ends at this record. */
+/**
+ * Decodes a record, or returns null if it is invalid, which cuts the history off there. Only a forged snapshot can
+ * contain such a record.
+ */
 function validRevision(record: Uint8Array, after: Text): Revision | null {
   try {
     return readRevision(record, after.length);

@@ -35,7 +35,8 @@ export function acrossLines(byLine: ChangeSet, before: Text): ChangeSet {
     const replaced = Math.min(deleted, inserted);
     if (replaced === 0 || to - from + newTo - newFrom > longestComparedLine) return splices;
     const byWord = splicesOfWords(before.sliceString(from, to), after.sliceString(newFrom, newTo), from, withinPassage);
-    // Different lines share a few words by chance. A cursor must not follow these into another line.
+    // Only use the word diff if it keeps enough text. Unrelated lines share a few words by chance, and a cursor must
+    // not follow those into another line.
     const kept = deleted - deletedLength(byWord);
     return 2 * kept >= replaced ? byWord : splices;
   });
@@ -67,7 +68,7 @@ function passagesOf(changes: ChangeSet, before: Text, after: Text): ChangedPassa
   return passages;
 }
 
-/** Returns true if a line that is not empty lies between the lines of two positions. */
+/** Whether there is a non-empty line strictly between the lines of two positions. */
 function hasTextBetween(text: Text, first: number, second: number): boolean {
   const end = text.lineAt(second).number;
   for (let number = text.lineAt(first).number + 1; number < end; number += 1)

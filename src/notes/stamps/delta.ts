@@ -18,9 +18,9 @@ export interface NoteDelta {
   readonly formerTitles?: StampedNote['formerTitles'];
   readonly clock: VersionVector;
   readonly repeated: readonly RepeatedEdit[];
-  /** All lines of the draft. A line that `base` has seen has only its ID, and step 0 as its stamp. */
+  /** All the draft's lines. Those that `base` already includes are sent as just an ID, with step 0 as their stamp. */
   readonly runs: LineRuns;
-  /** The texts of the other lines. */
+  /** The texts of the lines that `base` does not include. */
   readonly texts: readonly string[];
   /** The versions to add to the note's history, oldest first. The last is the draft itself. */
   readonly versions: readonly DraftVersion[];
@@ -30,7 +30,7 @@ export interface NoteDelta {
   readonly doubts: readonly DraftDoubt[];
 }
 
-/** `committed` is null if the log does not have the note. */
+/** Returns what a draft adds to the committed note. `committed` is null if the note is not in the log. */
 export function deltaOf(
   draft: StampedNote,
   committed: StampedNote | null,

@@ -112,7 +112,7 @@ export function splicesOfWords(old: string, text: string, at: number, { word, pa
     const kept = hasComments && commentMark.test(longer + shorter) ? -1 : longer.indexOf(shorter);
     if (kept === -1) splices.push({ from, to, insert });
     else if (shorter === deleted) {
-      // A word that is being typed has grown.
+      // The word was only extended, so keep its existing characters in place.
       splices.push(
         { from, to: from, insert: insert.slice(0, kept) },
         { from: to, to, insert: insert.slice(kept + deleted.length) },

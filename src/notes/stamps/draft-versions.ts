@@ -20,7 +20,7 @@ import { linesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
 
 export interface DraftVersion {
-  /** The first edit of each author, and the last edit of all. */
+  /** Each author's first edit in this version, plus the final edit overall. */
   readonly edits: readonly EditName[];
   /** The reverse delta to the previous version. Empty for the first version, which follows the committed text. */
   readonly back: readonly Splice[];
@@ -37,14 +37,14 @@ interface LineEvent {
   readonly id: LineId;
   readonly text: string | null;
   readonly edit: EditName | null;
-  /** Never before the previous event of the line, whatever the authors' clocks say. */
+  /** The event's time, clamped so that it never precedes the line's previous event, whatever the authors' clocks say. */
   readonly atMs: number;
   /** Breaks ties between events with the same time. Also never decreases for a given line. */
   readonly sequence: number;
   readonly wasEmpty: boolean;
-  /** Refers to the previous text with its line break, but without comments. */
+  /** The change, relative to the line's previous text including its line break and excluding comments. */
   readonly change: TypedChange<string>;
-  /** The number of texts of this line that merges have replaced so far. See `inRounds`. */
+  /** How many times a merge has replaced this line's text so far. See `inRounds`. */
   readonly round: number;
 }
 
@@ -115,9 +115,9 @@ function eventsOf(
 const bareLine = (text: string | null): string => (text === null ? '' : `${withoutCriticMarks(text)}\n`);
 
 /**
- * Ensures that any text replaced by a merge is in some version, so that a bad merge can be undone. Bo's `may not be
- * opened` is in round 0, with all his other lines. The merged `may not be kept shut` is in round 1, which counts as
- * written at the end of round 0.
+ * Groups events into rounds, so that any text replaced by a merge appears in some version and a bad merge can be
+ * undone. For example, Bo's `may not be opened` is in round 0 with all his other lines. The merged `may not be kept
+ * shut` is in round 1, which is dated at the end of round 0.
  */
 function inRounds(events: readonly LineEvent[]): LineEvent[][] {
   const rounds = [events.filter(({ round }) => round === 0)];
@@ -198,7 +198,7 @@ export function orderOf(
     if (below.has(id) || !below.has(above)) return;
     below.set(id, below.get(above) ?? null).set(above, id);
   };
-  // Undo the newest edit first, and each edit from the top.
+  // Undo the edits newest first, going through each edit's lines from top to bottom.
   const lastTexts = new Map(earlier.map((line) => [line.id, line]));
   const deleted = earlier.filter((line) => lastTexts.get(line.id) === line);
   for (let end = deleted.length, start = end - 1; end > 0; end = start--) {

@@ -5,7 +5,10 @@ import type { Stamp } from './version-vector.ts';
 import { isMechanical, type EditName, type LineId, type StampedLine } from './lines.ts';
 
 export interface EarlierLine extends StampedLine {
-  /** The line above it at that time, to put a deleted line back into an earlier version. */
+  /**
+   * The line that was above this one at the time. Used to position a deleted line when reconstructing an earlier
+   * version.
+   */
   readonly above: LineId | null;
   /** The step that changed or deleted this text. */
   readonly until: Stamp;
@@ -17,7 +20,10 @@ export const earlierLimits = { lines: 30_000, textLength: limits.noteLength } as
 const pauseMs = 2_000;
 const fewWords = 20;
 
-/** False for the intermediate text between two keystrokes. Any other writer that changes that text will keep it anyway. */
+/**
+ * Whether a replaced line should be remembered. The intermediate text between two keystrokes is not, since any other
+ * writer that changes it will keep a copy anyway.
+ */
 export function isWorthKeeping(line: StampedLine, { stamp, edit, text }: StampedLine): boolean {
   if (line.stamp.writer !== stamp.writer || edit === null || line.edit?.editor !== edit.editor) return true;
   if (line.edit.visitor !== edit.visitor || isMechanical(edit) || isMechanical(line.edit)) return true;

@@ -117,7 +117,7 @@ export function decodeNoteDelta(encoding: Uint8Array, newest: StampFormat = 4): 
   });
 }
 
-/** Appends the stamps of a committed note. `editors` are known to the reader, and need no bytes. */
+/** Appends a committed note's stamps. The reader already knows `editors`, so their names are not written. */
 export function writeStamps(bytes: ByteWriter, note: StampedNote, editors: Iterable<EditorId>): void {
   new StampWriter(bytes, editors).stamps(note);
 }

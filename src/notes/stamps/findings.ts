@@ -35,7 +35,7 @@ export function unreportedFindings(
     .slice(-2 * maxFindingsPerKind);
 }
 
-/** `doubtAt` is the start of the first line with a warning. */
+/** Summarises a merge's findings. `doubtAt` is the start of the first line with a warning. */
 export function summarize(
   findings: readonly MergeFinding[],
   note: StampedNote,

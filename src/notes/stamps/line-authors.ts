@@ -1,7 +1,10 @@
 import { authorId, authorOf, type Author } from '../text/author-ids.ts';
 import type { StampedNote } from './stamped-note.ts';
 
-/** Whole lines, without the last line break. `by` is null if the author is not known. */
+/**
+ * A range of whole lines with the same last author, excluding the final line break. `by` is null if the author is
+ * unknown.
+ */
 export interface AuthorRange {
   readonly from: number;
   readonly to: number;

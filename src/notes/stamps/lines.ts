@@ -3,7 +3,7 @@ import type { Author } from '../text/author-ids.ts';
 import { firstStamp, sameStamp } from './version-vector.ts';
 import type { Stamp } from './version-vector.ts';
 
-/** Unique within a version of a note. The lines that one edit creates have consecutive IDs. */
+/** A line's ID, unique within a version of a note. Lines created by the same edit have consecutive IDs. */
 export type LineId = number;
 
 /**

@@ -9,7 +9,10 @@ export type IndexPair = readonly [before: number, after: number];
 /** Returns pairs in ascending order. */
 export type Pairing<Line> = (before: readonly Line[], after: readonly Line[]) => IndexPair[];
 
-/** Pairs equal lines first, so that pasting over the whole text changes little. Any two empty lines look alike, so they come later. */
+/**
+ * Matches old lines to new ones. Identical lines are matched first, so that pasting over the whole text changes little.
+ * Empty lines are matched later, because they are all identical.
+ */
 export function pairTexts(before: readonly string[], after: readonly string[]): IndexPair[] {
   return pairInTurn(before, after, textPairings);
 }
@@ -99,8 +102,8 @@ function firstNotBelow(length: number, isBelow: (index: number) => boolean): num
 const maxComparisons = 400;
 
 /**
- * Pairs changed lines with their successors. In a split or join, the longest part continues the line. An empty line has no successor,
- * because two people who fill it write two lines.
+ * Matches each changed line to its new version. After a split or join, the longest part keeps the line's identity. An
+ * empty line is never matched, because two people who type into it are writing two different lines.
  */
 export function successors(before: readonly string[], after: readonly string[]): IndexPair[] {
   if (before.length === 1 && after.length === 1) return before[0] === '' ? [] : [[0, 0]];

@@ -13,7 +13,10 @@ export interface RepeatedEdit {
   readonly lines: readonly number[];
 }
 
-/** Beyond these limits, a line can be duplicated if someone changed or deleted it after the edit. */
+/**
+ * Limits on how many replayed edits, and lines per edit, are remembered. Beyond them, a line can be duplicated if
+ * someone changed or deleted it after the edit.
+ */
 export const repeatLimits = { edits: 32, lines: 256 } as const;
 
 export function repeatedEdit(edit: EditName, wasProposed: boolean, written: readonly StampedLine[]): RepeatedEdit {

@@ -21,11 +21,11 @@ export interface StampedNote {
   /** The titles that a draft has replaced, oldest first. The state machine keeps those of a committed note. */
   readonly formerTitles?: readonly string[] | undefined;
   readonly text: Text;
-  /** Has as many lines as `text`. */
+  /** The ID and stamp of every line in `text`. */
   readonly runs: LineRuns;
   readonly clock: VersionVector;
   readonly repeated: readonly RepeatedEdit[];
-  /** Oldest first. Empty in a committed note. */
+  /** The earlier texts of changed and deleted lines, oldest first. Empty in a committed note. */
   readonly earlier: readonly EarlierLine[];
   /** The merge warnings, oldest first. Empty in a committed note, where the state machine keeps them. */
   readonly doubts: readonly DraftDoubt[];
@@ -67,7 +67,7 @@ export function stampWhole(title: string, text: Text, stamp: Stamp): StampedNote
 
 /** Returns the lines in [`from`, `to`), indexed from 0. */
 export function linesOf({ text, runs }: Pick<StampedNote, 'text' | 'runs'>, from = 0, to = text.lines): StampedLine[] {
-  // A merge reads whole notes many times, and `toJSON` takes a third of the time.
+  // Use `toJSON` for whole notes, which a merge reads many times. It is three times as fast as `iterLines`.
   const texts = to - from === text.lines ? text.toJSON() : [...text.iterLines(from + 1, to + 1)];
   const lines: StampedLine[] = [];
   for (const { id, count, stamp, edit } of runs.slice(from, to))

@@ -1,6 +1,9 @@
 /** Writers, stamps and version vectors. docs/development/merging.md explains them. */
 
-/** Whatever puts edits in order: one epoch's log, or a laptop under a random name. 1 to 32 letters, digits, `-` or `_`. */
+/**
+ * Identifies something that orders edits: one epoch's log, or a laptop under a random name. Consists of 1 to 32
+ * letters, digits, `-` or `_`.
+ */
 export type Writer = string;
 
 /** Identifies one of a writer's steps in a note: an edit, a rename or a merge. Steps are numbered from 1. */
@@ -8,8 +11,8 @@ export interface Stamp {
   readonly writer: Writer;
   readonly step: number;
   /**
-   * From feature level 3 on: the step of the log that committed this one. A version vector that has seen that step has seen this one, even if
-   * it has forgotten the writer.
+   * The log step that committed this step (from feature level 3). A version vector that includes the log step also
+   * includes this one, even if it has pruned the writer.
    */
   readonly logged?: Stamp;
 }
@@ -27,7 +30,7 @@ export const maxWriters = 2 * usualWriters;
 
 const logPrefix = 'log-';
 
-/** `epoch` must differ between the epochs of a log. */
+/** Returns the log's writer name. `epoch` must be unique to each epoch. */
 export function logWriter(epoch: number): Writer {
   return logPrefix + epoch.toString(36);
 }
@@ -71,12 +74,12 @@ function hasVouchingLog(clock: VersionVector): boolean {
   return false;
 }
 
-/** Ignores `logged`, which a draft may lack for the same step. */
+/** Compares two stamps, ignoring `logged`, which a draft's copy of the same stamp may lack. */
 export function sameStamp(a: Stamp, b: Stamp): boolean {
   return a.step === b.step && a.writer === b.writer;
 }
 
-/** The same for two stamps if `sameStamp` is true. */
+/** Returns a map key for a stamp, consistent with `sameStamp`. */
 export function stampKey({ writer, step }: Stamp): string {
   return `${writer} ${step}`;
 }

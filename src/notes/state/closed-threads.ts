@@ -21,7 +21,10 @@ export function applyThreadChanges(threads: readonly ClosedThread[], changes: Th
   return withinBudget(remaining);
 }
 
-/** Two people who close a thread concurrently may have seen different replies, so all comments are kept. */
+/**
+ * Combines two records of the same closed thread. People who close it concurrently may have seen different replies, so
+ * all comments are kept.
+ */
 function mergeClosings(earlier: ClosedThread, later: ClosedThread): ClosedThread {
   const hasOnlyReplies = !later.comments.includes(earlier.comments[0] ?? '');
   // As in the text, an acceptance wins over someone else's rejection.

@@ -12,7 +12,10 @@ export interface Invite {
   readonly publicKey: Uint8Array;
   /** The member that created the invite. */
   readonly inviter: string;
-  /** Each member measures this time from the moment when it applies the command, because clocks may differ by hours. */
+  /**
+   * How long the invite is valid. Each member counts from when it applies the command, because clocks may differ by
+   * hours.
+   */
   readonly durationMs: number;
   readonly state: InviteState;
 }
@@ -25,7 +28,10 @@ export type InviteState =
   /** The newcomer became a member. Removing it does not make the invite valid again. */
   | { readonly type: 'used'; readonly member: string }
   | { readonly type: 'expired'; readonly member: string }
-  /** `isAutomatic`, from feature level 6 on: the invite only ended because its inviter lost its membership. */
+  /**
+   * `isAutomatic` (from feature level 6) means that the invite was only revoked because its inviter stopped being a
+   * member.
+   */
   | { readonly type: 'revoked'; readonly member: string; readonly isAutomatic?: true };
 
 export const inviteKeyBytes = 32;
@@ -60,7 +66,7 @@ export class InviteTable {
     const { id, publicKey, durationMs } = invite;
     if (!/^[0-9a-f]{32}$/.test(id) || this.#invites.has(id)) return 'bad-id';
     if (publicKey.length !== inviteKeyBytes || !(durationMs > 0 && durationMs <= limits.inviteMs)) return 'bad-invite';
-    // A copy, because the bytes may belong to a larger buffer.
+    // Copy the key, because it may be a view of a larger buffer.
     this.#invites.set(id, { ...invite, publicKey: new Uint8Array(publicKey) });
     return null;
   }
@@ -134,7 +140,7 @@ export function isOpen({ state }: Invite): boolean {
   return state.type === 'open' || state.type === 'claimed';
 }
 
-/** Revocations and removals must also cover an invite that is only closed because of a repair or a recovery. */
+/** Whether an invite is open, or only closed because of a repair or recovery. Revocations and removals must cover both. */
 export function isOpenOrReopenable(invite: Invite, rules: LevelRules): boolean {
   return isOpen(invite) || (rules.reopensInvites && isRevokedAsInviter(invite));
 }

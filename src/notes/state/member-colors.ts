@@ -5,8 +5,8 @@ import { limits } from '../types.ts';
 import type { NoEffectReason } from '../types.ts';
 
 /**
- * The colours of the current members, as numbers from 0. The log decides them, so every window shows the same colour for
- * a person.
+ * Assigns each current member a colour index. The assignment is derived from the log, so a person has the same colour
+ * in every window.
  */
 export class MemberColors {
   readonly #colors = new Map<string, number>();

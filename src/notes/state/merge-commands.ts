@@ -7,7 +7,10 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import { limits, type NoteId } from '../types.ts';
 import type { MergeCommand } from './staged-merges.ts';
 
-/** A part must cross a slow link within an election timeout, or no leader will last long enough to commit it. */
+/**
+ * The target size of each part. A part must cross a slow link within an election timeout, or no leader will last long
+ * enough to commit it.
+ */
 const wantedPartBytes = 32 * 1024;
 
 interface MergeOptions extends Pick<MergeCommand, 'onlyIfCovers'> {

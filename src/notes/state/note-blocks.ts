@@ -86,7 +86,7 @@ function* textBlocks(block: ByteWriter, text: Text): Generator<Uint8Array> {
   }
 }
 
-/** A block ends when it reaches `historyBlockBytes`, so that equal histories have equal blocks. */
+/** Splits the history into blocks. Each ends as soon as it reaches `historyBlockBytes`, so the encoding is canonical. */
 function* historyBlocks({ bytes, offsets }: PackedEdits): Generator<Uint8Array> {
   let [start = 0] = offsets;
   for (const end of offsets) {

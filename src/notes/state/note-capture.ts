@@ -17,7 +17,10 @@ export interface EditorProgress {
   readonly version: number;
   /** The time of the last accepted edit on the editor's clock, or 0. */
   readonly atMs: number;
-  /** From feature level 6 on: the last rename, or edit in a merged draft. Only the note's tombstone needs it. */
+  /**
+   * The editor's last rename, or last edit in a merged draft (from feature level 6). Only used for the note's
+   * tombstone.
+   */
   readonly otherEdit?: { readonly sequence: number; readonly atMs: number };
 }
 
@@ -29,7 +32,7 @@ export interface HeldChange {
   readonly changedAtMs: number;
 }
 
-/** A note at one moment. Its values are shared with the note and never change. */
+/** An immutable view of a note at one point in time. It shares its data with the note. */
 export interface NoteCapture extends HeldChange {
   readonly id: NoteId;
   readonly title: string;
@@ -47,9 +50,9 @@ export interface NoteCapture extends HeldChange {
   readonly revisions: Revisions;
   /** Null at feature level 1. */
   readonly stamps: NoteStamps | null;
-  /** Oldest first, and the current title last. Empty at feature level 1. */
+  /** The note's titles, oldest first and ending with the current one. Empty at feature level 1. */
   readonly titles: readonly HeldTitle[];
-  /** Oldest first. Empty below feature level 4. */
+  /** The merge warnings, oldest first. Empty below feature level 4. */
   readonly doubts: readonly Doubt[];
   /** Oldest first. Empty below feature level 6. */
   readonly closedThreads: readonly ClosedThread[];

@@ -23,7 +23,7 @@ type Editors = ReadonlyMap<EditorId, unknown>;
  */
 export type SnapshotOrigin = 'own' | 'outside';
 
-/** Keeps `bytes`. Throws a `SnapshotError` if they are invalid. */
+/** Wraps encoded stamps without copying `bytes`. Throws a `SnapshotError` if they are invalid. */
 export function packedStamps(bytes: Uint8Array, text: Text, editors: Editors, origin: SnapshotOrigin): NoteStamps {
   const names = editors.keys();
   return { clock: origin === 'own' ? readClock(bytes, names) : verifiedClock(bytes, text, names), bytes };

@@ -497,7 +497,7 @@ function hashOfAll(tombstones: ReadonlyMap<NoteId, Tombstone>): Hash128 {
   const hasher = new Hasher().number(tombstones.size);
   for (const [id, tombstone] of tombstones) {
     hasher.text(id);
-    // A blank one must not change the digests of the released feature levels.
+    // Skip blank tombstones, so that digests at the released feature levels stay the same.
     if (tombstone.clock.size > 0) writeTombstone(hasher, tombstone);
   }
   return hasher.finish();

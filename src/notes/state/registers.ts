@@ -12,7 +12,7 @@ export type RegisterResult =
 
 interface Register {
   value: Uint8Array;
-  /** True while the value is a view of its command. */
+  /** Whether the value still points into its command's buffer, rather than being a copy. */
   isBorrowed: boolean;
   /** The hash of name and value, if known. */
   hash: Hash128 | null;
@@ -35,8 +35,8 @@ const ownNames: readonly string[] = Object.values(ownRegisters);
 export const maxRegisters = limits.registers + ownNames.length;
 
 /**
- * Small named values. Until the next snapshot, a value is a view of its command, which remains in the log anyway. This
- * avoids copies of values that are soon replaced. Never change the bytes of a value.
+ * Small replicated key–value pairs. Until the next snapshot, a value points into its command's buffer, which the log
+ * retains anyway. This avoids copying values that are soon overwritten. Never modify a value's bytes.
  */
 export class Registers {
   readonly #registers = new Map<string, Register>();
@@ -47,7 +47,7 @@ export class Registers {
 
   set(name: string, value: Uint8Array): RegisterResult {
     const register = this.#registers.get(name);
-    // An existing register has a valid name.
+    // Only a new register's name needs validating.
     if (register === undefined && !isName(name)) return refused('bad-name');
     if (!(value instanceof Uint8Array) || value.length > limits.registerBytes) return refused('too-large');
     if (register !== undefined) {

@@ -42,7 +42,10 @@ export class RevisionBudget {
     if (index !== null) this.#queue.splice(this.#placeOf(note, index), 0, { index, note });
   }
 
-  /** A binary search. The ID decides between equal indexes, which only a forged snapshot can contain. */
+  /**
+   * Finds a note's position in the queue by binary search. Ties, which only a forged snapshot can contain, are broken
+   * by ID.
+   */
   #placeOf({ id }: Note, index: number): number {
     let low = 0;
     for (let high = this.#queue.length; low < high;) {

@@ -42,7 +42,7 @@ export class StagedMerges {
     );
     const before = part !== 0 && earlier?.delta === delta && earlier.parts === parts ? earlier.received : [];
     if (part !== before.length) return 'edit-out-of-order';
-    // A copy, because `data` may be a view of a much larger buffer.
+    // Copy `data`, because it may be a view of a much larger buffer.
     const merge = { member, note, delta, parts, received: [...before, { index, data: new Uint8Array(data) }] };
     const refusal = faultOf(merge);
     if (refusal !== null) return refusal;
@@ -75,7 +75,7 @@ export function* stagedBlocks(block: ByteWriter, merge: StagedMerge): Generator<
   for (const { data } of merge.received) yield data;
 }
 
-/** Receives one block of `stagedBlocks` at each `yield`. */
+/** Parses the output of `stagedBlocks`, receiving one block per `yield`. */
 export function* parseStaged(): Generator<void, StagedMerge, Uint8Array> {
   const head = new ByteReader(yield);
   const [member, note, delta, parts] = [head.text(), head.text(), head.number(), head.number(limits.mergeParts)];

@@ -173,7 +173,7 @@ export class StateCapture {
   }
 }
 
-/** Keeps only what shows whether a later state of the note has changed: its pin, version vector and sequence numbers. */
+/** Strips a note down to what is needed to detect later changes: its pin, version vector and sequence numbers. */
 function withoutContent({ id, pinned, stamps, editors, changedIndex }: NoteCapture): NoteCapture {
   const blank = Note.create(
     { type: 'create-note', note: id, title: '' },

@@ -15,7 +15,7 @@ export class DigestCapture {
     this.#parts = [...parts];
   }
 
-  /** Returns the digest after steps of a few milliseconds at most. See `NotesState.digest`. Call this once. */
+  /** Computes the digest, yielding at least every few milliseconds. See `NotesState.digest`. Can only be called once. */
   *steps(): Generator<void, string> {
     const hasher = new Hasher();
     for (const part of this.#parts) {

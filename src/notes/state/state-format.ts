@@ -50,7 +50,7 @@ export const magic: Uint8Array = new TextEncoder().encode('RPNOTES');
 export const cutLength = 16_384;
 /** A block of edits ends with the record that reaches this length. */
 export const historyBlockBytes = 32_768;
-/** A shorter block, which may be empty, ends the stamps of a note. */
+/** The size of a block of stamps. A shorter (possibly empty) block marks the end of a note's stamps. */
 export const stampBlockBytes = 1024 * 1024;
 export const deletedPerBlock = 1_000;
 /** The length of a note ID in bytes. */

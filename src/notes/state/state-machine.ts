@@ -220,7 +220,7 @@ export class NotesState {
     return this.#notebook.isMoved(note);
   }
 
-  /** True if the deletion of this note would push no other note out of the bin. */
+  /** Whether this note can be deleted without evicting another from the bin. */
   fitsInBin(id: NoteId): boolean {
     return this.#notebook.fitsInBin(id);
   }
@@ -253,7 +253,10 @@ export class NotesState {
     return this.#notebook.doubtsOf(id);
   }
 
-  /** Oldest first, including threads that have been reopened. Returns the same array until they change. */
+  /**
+   * Returns a note's closed threads, oldest first, including any that have been reopened. The array keeps its identity
+   * until they change.
+   */
   closedThreadsOf(id: NoteId): readonly ClosedThread[] {
     return this.#notebook.closedThreadsOf(id);
   }
@@ -351,7 +354,7 @@ export class NotesState {
     return this.#roster.clusterName;
   }
 
-  /** Commands of a higher level have no effect. */
+  /** The cluster's feature level. Commands that need a higher one have no effect. */
   get featureLevel(): number {
     return this.#roster.featureLevel;
   }

@@ -31,11 +31,11 @@ import type { EditorId, HeldTitle, NoEffectReason, NoteId } from '../types.ts';
 const newestRules = rulesOf(supportedFeatureLevel);
 /** The largest blocks contain edits or revisions. */
 const maxBlockBytes = Math.max(historyBlockBytes + maxRecordBytes + 8, newestRules.noteRevisionBytes);
-/** Each line can have a run with a new writer and a new editor. */
+/** An upper bound on a note's encoded stamps. In the worst case, every line has a different writer and editor. */
 const maxStampBytes = 512 * limits.noteLength;
 const headerLength = magic.length + 1;
 
-/** Receives one block at each `yield`. */
+/** A generator-based parser that is fed one block per `yield`. */
 type BlockParser<Result> = Generator<void, Result, Uint8Array>;
 
 /** Restores the state from a snapshot. Throws a `SnapshotError`. */
@@ -156,7 +156,7 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
     const reader = new ByteReader(block);
     const name = reader.text();
     if (registers.get(name) !== null) throw damaged('a register exists twice');
-    // A copy, because the queue reuses the memory of the block.
+    // Copy the value, because the queue reuses the block's memory.
     const set = registers.set(name, new Uint8Array(block.subarray(reader.position)));
     if (set.type !== 'set') throw damaged('a register exceeds a limit');
   }
@@ -296,7 +296,7 @@ function readTitles(reader: ByteReader, present: string): HeldTitle[] {
 }
 
 function* parseStamps(): BlockParser<Uint8Array> {
-  // Copies, because the queue reuses the memory of a block.
+  // Copy each block, because the queue reuses its memory.
   const first = new Uint8Array(yield);
   if (first.length < stampBlockBytes) return first;
   const stamps = new ByteWriter();
@@ -340,7 +340,7 @@ function* parseText(units: number): BlockParser<Text> {
   let length = 0;
   while (length < units) {
     const piece = decodeText(yield);
-    // Only one form is valid: full blocks, except the last one and those that keep a surrogate pair together.
+    // Enforce the canonical encoding: every block must be full, unless it is the last or would split a surrogate pair.
     const full = Math.min(cutLength, units - length);
     if (piece.length !== full && piece.length !== cutLength - 1) throw damaged('a text has the wrong length');
     if (piece.includes('\r')) throw damaged('a text contains a carriage return');

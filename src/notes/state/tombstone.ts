@@ -29,7 +29,7 @@ export function tombstoneOf({ stamps, editors }: NoteCapture): Tombstone {
   return { clock: stamps?.clock ?? new Map(), lastEdits: lastEdits.filter(({ sequence }) => sequence > 0) };
 }
 
-/** Returns a tombstone that proves what either one proves, within the limits of a snapshot. */
+/** Returns the union of two tombstones, truncated to the snapshot format's limits. */
 export function joinTombstones(a: Tombstone, b: Tombstone): Tombstone {
   const clock = new Map(a.clock);
   for (const [writer, step] of b.clock) clock.set(writer, Math.max(step, clock.get(writer) ?? 0));
@@ -37,7 +37,10 @@ export function joinTombstones(a: Tombstone, b: Tombstone): Tombstone {
   return { clock: new Map([...clock].slice(-maxWriters)), lastEdits: lastEdits.slice(-maxEdits) };
 }
 
-/** The time must match too, because a laptop with an outdated outbox can reuse a sequence number. */
+/**
+ * Whether the deleted note contained this edit. Its time must match too, because a laptop with a stale outbox can reuse
+ * a sequence number.
+ */
 export function containedEdit({ lastEdits }: Tombstone, edit: EditName | null): boolean {
   return lastEdits.some((last) => sameEdit(last, edit));
 }

@@ -46,7 +46,7 @@ export function splicesOf(changes: ChangeSet): Splice[] {
   return splices;
 }
 
-/** Returns no halves for a single character. */
+/** Splits a change in half. Returns an empty list if it is a single character. */
 function halvesOf(part: readonly Splice[], before: Text): (readonly Splice[])[] {
   const [only] = part;
   if (only === undefined) return [];

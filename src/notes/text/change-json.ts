@@ -21,7 +21,7 @@ export function parseChangesOfAnyLength(json: unknown): ChangeSet | null {
 }
 
 export function changesToJson(changes: ChangeSet): WireChange {
-  // CodeMirror declares `any`, but documents this type.
+  // CodeMirror types the result as `any`, but documents this shape.
   return changes.toJSON() as WireChange;
 }
 
@@ -70,7 +70,7 @@ function isPart(part: unknown): boolean {
   const items: readonly unknown[] = part;
   const [deleted, ...lines] = items;
   if (!isLength(deleted) || !lines.every(isLine)) return false;
-  // Editors never create a part without effect, and CodeMirror's mapping does not expect one.
+  // Reject no-op parts. Editors never create them, and CodeMirror's mapping does not expect them.
   return deleted > 0 || lines.length > 1 || (lines.length === 1 && lines[0] !== '');
 }
 

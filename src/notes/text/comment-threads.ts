@@ -25,7 +25,7 @@ export interface CommentThread {
   readonly key: string;
   /** In document order, without duplicates. */
   readonly comments: readonly NoteComment[];
-  /** Several if a line has a conflict, or if a reply got separated from its thread. */
+  /** The thread's occurrences. There are several if its line has a conflict, or if a reply got separated from it. */
   readonly places: readonly [ThreadPlace, ...ThreadPlace[]];
 }
 
@@ -89,7 +89,7 @@ export function threadSplices(from: number, passage: string, id: string | null, 
   ];
 }
 
-/** Omits the places that have only replies. */
+/** Returns the occurrences that include the thread's first comment, omitting those with only replies. */
 export function wholePlacesOf({ comments, places }: CommentThread): ThreadPlace[] {
   return places.filter(({ tail }) => tail.some(({ source }) => source === comments[0]?.source));
 }

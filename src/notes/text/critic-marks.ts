@@ -43,7 +43,7 @@ const signed = new RegExp(`^${signaturePattern}`);
 
 export const passageEnd = '==}';
 
-/** A label tells the starts of overlapping passages apart. */
+/** Returns the mark that opens a passage. The optional label distinguishes overlapping passages. */
 export const passageStart = (label: string | null): string => (label === null ? '{==' : `{>>#${label}<<}{==`);
 export const labelOf = (start: CriticMark): string | null =>
   start.source === '{==' ? null : start.source.slice(4, 10);

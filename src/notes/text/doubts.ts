@@ -8,7 +8,7 @@ import type { EditorId } from '../types.ts';
 import { wholePairsLength } from './unicode.ts';
 
 export interface Doubt {
-  /** Does not depend on who merges. */
+  /** A deterministic ID, which is the same whichever laptop does the merge. */
   readonly id: number;
   /**
    * The start of `text` in the note, or null if it was deleted. The warning is then hidden until a paste or undo
@@ -98,7 +98,7 @@ export function withinLimit<Each extends Doubt>(doubt: Each): Each {
 }
 
 interface Insertion {
-  /** In the text after the edit. */
+  /** The position in the text after the edit. */
   readonly from: number;
   readonly text: string;
 }

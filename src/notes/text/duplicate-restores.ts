@@ -10,8 +10,8 @@ import {
 } from './restored-text.ts';
 
 /**
- * `restore` means that this laptop is restoring a version, and `merge` a change whose ranges may differ between
- * laptops.
+ * Where an edit came from. `restore` means that this laptop is restoring a version, and `merge` is a change whose
+ * ranges may differ between laptops.
  */
 export type EditSource = 'own' | 'restore' | 'other' | 'merge';
 
@@ -24,13 +24,14 @@ interface RecentInsertion extends TrackedInsertion {
 const unnoticedMs = 10_000;
 const maxInsertions = 200;
 const maxDeletions = 20;
-/** Small corrections must not evict an accidental deletion from the list. */
+/** Shorter deletions are not tracked, so that small corrections cannot evict an accidental deletion from the list. */
 const shortestDeletion = 4;
 
 /**
- * Follows the local text of one note, and finds text that this laptop and another one restored at the same time.
+ * Watches a note's local text for passages that this laptop and another restored concurrently.
  *
- * Example: Bo deletes a paragraph. He presses Ctrl+Z while Ana restores the last version, and the log takes both edits.
+ * For example, Bo deletes a paragraph, then presses Ctrl+Z just as Ana restores the previous version. The log accepts
+ * both edits, so the paragraph appears twice.
  */
 export class DuplicateRestores {
   #text: Text;

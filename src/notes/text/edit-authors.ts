@@ -50,7 +50,10 @@ export function joinedAuthors(first: AuthoredChanges, next: AuthoredChanges): Wi
     : null;
 }
 
-/** `later` is the authors of `next`, with their places in the text before `first`. */
+/**
+ * Whether `next` deletes text that someone else typed in `first`. `later` holds the authors of `next`, with positions
+ * mapped to the text before `first`.
+ */
 function deletesTextOfOther(first: AuthoredChanges, next: AuthoredChanges, later: WithAuthors): boolean {
   let deletes = false;
   next.changes.iterChangedRanges((from, to) => {

@@ -26,14 +26,14 @@ export function fold(text: string): string {
 function foldCharacter(character: string): string {
   let folded = cache.get(character);
   if (folded !== undefined) return folded;
-  // Upper case first: only this turns "ß" into "ss", and the two small sigmas into one.
+  // Convert to upper case first, which is what maps "ß" to "ss" and unifies the two lower-case sigmas.
   folded = character.normalize('NFKD').replace(ignored, '').toUpperCase().toLowerCase();
   folded = plainForms[folded] ?? folded;
   if (cache.size < maxCached) cache.set(character, folded);
   return folded;
 }
 const cache = new Map<string, string>();
-/** More than the characters of any real group of notes. */
+/** The cache size, which exceeds the number of distinct characters in any realistic set of notes. */
 const maxCached = 20_000;
 
 /** Maps a range of `fold(text)` back to `text`, widened to whole characters with their accents. */

@@ -27,7 +27,7 @@ export function insertedRanges(edits: readonly AcceptedEdit[], self: EditorId): 
 
 class InsertedBy extends RangeValue {
   readonly id: EditorId;
-  /** Text beside the range does not belong to it. */
+  /** Text inserted at either boundary does not extend the range. */
   override startSide = 1;
   override endSide = -1;
 

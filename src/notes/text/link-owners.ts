@@ -72,7 +72,7 @@ function presentKey({ titles }: NoteTitles): string {
   return titleKey(titles.at(-1)?.title ?? '');
 }
 
-/** Another spelling of the same title continues its claim. */
+/** Returns a note's claims on titles. Renaming it to a title with the same key keeps the existing claim. */
 function claimsOf({ note, titles }: NoteTitles): TitleClaim[] {
   return titles
     .map(({ title, index }) => ({ note, key: titleKey(title), index }))

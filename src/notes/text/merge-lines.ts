@@ -8,7 +8,7 @@ export interface MergedLines {
   readonly quoting: ChangeSet;
 }
 
-/** One side replaced the lines `from` up to `to` of the base, and has `growth` more lines afterwards. */
+/** One side's replacement of the base lines [`from`, `to`). `growth` is the net number of lines added. */
 interface LineChange {
   readonly side: 'theirs' | 'own';
   readonly from: number;
@@ -43,7 +43,7 @@ export function mergeLines(base: Text, theirs: Text, own: Text, author: VersionA
   return { text: merged.length === 0 ? Text.empty : Text.of(merged), quoting: ChangeSet.of(marks, own.length) };
 }
 
-/** Returns the merged lines, or null if a person must choose. */
+/** Returns the merged lines, or null on a conflict. */
 function withoutConflict(
   base: readonly string[],
   theirs: readonly string[],

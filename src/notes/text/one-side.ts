@@ -5,7 +5,7 @@ import { applyChanges } from './apply-changes.ts';
 export class OneSide {
   changes: ChangeSet;
   #text: Text;
-  /** Takes the excluded changes out of `#text`. */
+  /** The change that would remove the excluded changes from `#text`. */
   #undo: ChangeSet;
 
   constructor(base: Text) {

@@ -17,7 +17,7 @@ export interface TextChange {
 export interface ThreadRemoval {
   /** The whole thread before the change. */
   readonly thread: CommentThread;
-  /** Never empty. */
+  /** The comments that were removed. Never empty. */
   readonly removed: readonly NoteComment[];
   /** True if the text still has comments of this thread. */
   readonly isPartial: boolean;
@@ -89,5 +89,8 @@ function outcomeOf({ comments, places }: CommentThread, { before, after, changes
   return isAccepted ? 'accepted' : 'removed';
 }
 
-/** Accepting may adjust spaces and Markdown syntax to keep the note's structure intact. */
+/**
+ * Strips whitespace and Markdown syntax for comparison, because accepting a suggestion may adjust them to preserve the
+ * note's structure.
+ */
 const wordingOf = (markdown: string): string => markdown.replace(/<br>|\]\([^()]*\)|[\s\\|*_~=`#>[\]-]/g, '');

@@ -11,7 +11,10 @@ export interface TrackedInsertion extends RestoredRange {
   readonly text: string;
 }
 
-/** If two people type a single character or line break at the same position, both are intended. */
+/**
+ * The shortest text that counts as a duplicate restore. If two people type a single character or line break at the same
+ * position, both are intended.
+ */
 const shortestMend = 2;
 
 export function insertionsIn(changes: ChangeSet): TrackedInsertion[] {

@@ -102,8 +102,8 @@ function headingAbove(text: Text, below: number): number | null {
 }
 
 /**
- * The second version is reinserted, so it survives even if someone concurrently keeps the first. Other quotes are left
- * alone.
+ * Returns the edit that resolves a conflict, leaving other quoted versions alone. A chosen second version is
+ * reinserted, so it survives even if someone concurrently keeps the first.
  */
 export function keepVersion({ from, quotesAbove, heading, to, second }: TwoVersions, choice: VersionChoice): Splice {
   if (choice === 'first') return { from: Math.max(0, heading.from - 1), to, insert: '' };

@@ -131,7 +131,10 @@ const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}\p{N}
 
 const wordsAndSigns = (text: string): string[] => text.match(token) ?? [];
 
-/** Returns the change of `before` in whole words: from `at nine sharp` to `at noon sharp`, it replaces `nine` with `noon`. */
+/**
+ * Returns the whole-word splice that turns `before` into `after`. From `at nine sharp` to `at noon sharp`, it replaces
+ * `nine` with `noon`.
+ */
 export function differingWords({ before, after }: SuggestedWording): Splice {
   const { start, end } = commonTokenEnds(wordsAndSigns(before), wordsAndSigns(after));
   return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
@@ -153,7 +156,7 @@ export function replacedWords(rewording: SuggestedWording): Splice {
 /** A thread occurs once per version of a conflicted line. This bounds the work if a text repeats it thousands of times. */
 const maxPlaces = 16;
 
-/** Omits the places that enclose an earlier one. */
+/** Returns a thread's occurrences, omitting any that enclose an earlier one. */
 function placesOf(thread: CommentThread): ThreadPlace[] {
   const whole = wholePlacesOf(thread).slice(0, maxPlaces);
   return whole.filter(({ from }, i) => from > (whole[i - 1]?.to ?? -1));
@@ -172,10 +175,13 @@ export function changeAt(place: PassageRange, rewording: SuggestedWording, note:
   };
 }
 
-/** Other threads' marks may lie between a passage and the adjacent words. */
+/** Extra characters to read around a passage, since other threads' marks may separate it from the adjacent words. */
 const roomForMarks = 500;
 
-/** Returns true if `sharp` already follows the passage of `"nine" → "nine sharp"`. A merge can bring an accepted thread back. */
+/**
+ * Whether a suggested insertion has already been made, for example if `sharp` follows the passage of `"nine" → "nine
+ * sharp"`. This happens when a merge resurrects an accepted thread.
+ */
 function isInserted({ from, to }: PassageRange, { before, after }: SuggestedWording, note: SlicedText): boolean {
   if (!after.startsWith(before) && !after.endsWith(before)) return false;
   const [wanted, reach] = [wordsAndSigns(after), after.length + roomForMarks];

@@ -30,16 +30,16 @@ export function tagKey(name: string): string {
   return name.normalize('NFC').toLowerCase();
 }
 
-/** A note with `trip/spain` also has the tag `trip`. */
+/** Adds the ancestors of nested tags: a note tagged `trip/spain` also has the tag `trip`. */
 export function withParentTags(tags: readonly string[]): string[] {
   const parentsOf = (name: string): string[] => Array.from(name.matchAll(/\/|$/g), ({ index }) => name.slice(0, index));
   return [...new Set(tags.flatMap(parentsOf))];
 }
 
-/** In a paragraph, these marks would reverse the text after a link. */
+/** Bidirectional control characters. Inside a link, they would reverse the rest of the paragraph. */
 const directionMarks = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
-/** A link refers to the notes whose title has the same key as the title in the link. link-owners.ts chooses one of them. */
+/** Normalises a title for link matching. If several notes have the same key, link-owners.ts chooses between them. */
 export function titleKey(title: string): string {
   return title.replace(directionMarks, '').normalize('NFKC').trim().toLowerCase();
 }
@@ -55,7 +55,7 @@ export function titleInLink(title: string): string {
     .replace(/[[\]|\\]|#(?=\S)/g, fullWidth);
 }
 
-/** Returns `＃` for `#`. */
+/** Returns the full-width form of an ASCII character, such as `＃` for `#`. */
 export const fullWidth = (sign: string): string => String.fromCharCode(sign.charCodeAt(0) + 0xfee0);
 
 /**
@@ -68,7 +68,7 @@ export function frontMatterEnd(text: Text): number {
 }
 
 function parseLink(source: string, from: number): NoteLink {
-  // A table needs `\|` instead of `|`. The `#` of `[[C# basics]]` belongs to the title.
+  // Inside a table, the `|` is escaped as `\|`. The `#` in `[[C# basics]]` is part of the title.
   const [target = '', label = null] = source.slice(2, -2).split(/\\?\|(.*)/);
   const [title = '', heading = null] = target.split(/#([^\s#].*)/);
   return { from, to: from + source.length, title, heading, label };

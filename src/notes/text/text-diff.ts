@@ -73,7 +73,7 @@ export function longDifferences(before: string, after: string): ChangedPlace[] |
   return places;
 }
 
-/** Each matcher fills the gaps of the previous one. Empty lines come last, because any two of them look alike. */
+/** Each matcher runs on the gaps left by the previous one. Empty lines are matched last, because they are all identical. */
 const lineMatchers: readonly LineMatcher[] = [
   equalLines(hasText),
   uniqueLines,
@@ -149,7 +149,7 @@ function uniqueIndexes(lines: readonly string[]): Map<string, number | null> {
 }
 
 function equalLines(isWanted: (line: string) => boolean): LineMatcher {
-  // Without the lines that only one text has, even thousands of changed lines stay within the limit.
+  // Drop lines that occur in only one text, so that even thousands of changed lines stay within the diff's limit.
   const candidates = (lines: readonly string[], other: ReadonlySet<string>): NumberedLine[] =>
     [...lines.entries()].filter(([, line]) => other.has(line) && isWanted(line));
   return (before, after) =>

@@ -10,7 +10,7 @@ const apostrophes = `'’`;
 const letter = String.raw`(?:(?!${unspaced})[\p{L}\p{N}\p{M}\u200c\u200d])`;
 const pictograph = String.raw`\p{Extended_Pictographic}[\p{M}\p{Emoji_Modifier}\u{e0020}-\u{e007f}]*`;
 
-/** Each pattern that can fail has a maximum length, so the time is linear. */
+/** Every alternative that can fail has a bounded length, so tokenising takes linear time. */
 const token = new RegExp(
   [
     '(?<ticks>`{1,9})[^`\\n].{0,500}?(?<!`)\\k<ticks>(?!`)', // code

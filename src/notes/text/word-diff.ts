@@ -138,7 +138,10 @@ class WordDiff {
     return { fromA: range.fromA + start, toA: range.toA - end, fromB: range.fromB + start, toB: range.toB - end };
   }
 
-  /** True if the changes of a sentence move a phrase, or leave too few of its words to be read one by one. */
+  /**
+   * Whether a sentence should be shown as replaced outright, because a word-by-word diff would be hard to read. That is
+   * the case if a phrase has moved, or if too few of the original words remain.
+   */
   #isRewritten(changes: readonly Difference[], range: Difference): boolean {
     const phrases = changes.map((change) => this.#textsOf(change).map((text) => wordsOf(text.toLowerCase())));
     const movesPhrase = phrases.some(([removed = [], inserted = []]) => {
@@ -183,7 +186,10 @@ class WordDiff {
   }
 }
 
-/** A sentence includes its full stop and the spaces after it. The last one is the unfinished rest, which may be empty. */
+/**
+ * Splits text into sentences, each including its full stop and trailing spaces. The last item is the unterminated
+ * remainder, which may be empty.
+ */
 function sentencesOf(text: string): string[] {
   const sentences: string[] = [];
   let rest = '';
@@ -203,7 +209,10 @@ function startsOf(parts: readonly string[], first: number, separatorLength: numb
   return starts;
 }
 
-/** Punctuation, the `000` of `1 000 500` or a single Chinese character is too little to separate two changes. */
+/**
+ * Whether the unchanged text between two changes is too small to separate them: punctuation, the `000` in `1 000 500`,
+ * or a single Chinese character.
+ */
 function isWithinPhrase(gap: readonly string[]): boolean {
   const words = gap.filter(hasWords);
   return words.every((word) => /^\d{3}$/.test(word)) || (gap.length === 1 && words.every(isUnspaced));
