@@ -6,11 +6,11 @@ export const editTiming = {
   lateAnswerMs: 3_000,
   /** Edits delayed this long are checked against other laptops' edits. Detecting an outage takes as long again. */
   offlineMs: 1_500,
-  /** An ordinary election is over after this time. */
+  /** The time allowed for an ordinary election. */
   electionMs: 3_000,
-  /** A majority that is connected for this long without electing a leader is not just slow. */
+  /** If a connected majority has not elected a leader after this long, we stop treating it as merely slow. */
   slowElectionMs: 30_000,
-  /** A member that has not run for this long has slept. */
+  /** If the member has not run for this long, we assume that the laptop was asleep. */
   sleepMs: 3_000,
   /** After this long, the edits made during an outage become a separate version, with their own time in the history. */
   longOutageMs: 10 * 60_000,
@@ -19,7 +19,7 @@ export const editTiming = {
 
   // The outbox
 
-  /** An edit whose caller awaits the commit is saved on this laptop if the commit takes longer. */
+  /** If a caller is waiting for the commit, its edit is only written to the outbox once this much time has passed. */
   unsavedEditMs: 1_000,
   /** The last edit of a note leaves the outbox this long after its commit. */
   committedInOutboxMs: 10_000,

@@ -33,7 +33,10 @@ export function withMergeBase(version: StampedNote, base: StampedNote, deleter: 
   return { ...version, earlier: joinEarlier(replaced, version.earlier) };
 }
 
-/** Reverts the lines in which a log has only updated links, unless `known` includes that step. They would count as someone's writing. */
+/**
+ * Reverts lines whose only change is a link update by the log, unless `known` includes that step. A merge would
+ * otherwise treat them as someone's edits.
+ */
 export function withoutLinkUpdates(version: StampedNote, base: StampedNote, known: VersionVector): StampedNote {
   const originals = new Map(linesOf(base).map((line) => [line.id, line]));
   const lines = linesOf(version).map((line) => {
@@ -67,8 +70,9 @@ export function inferredBase(theirs: StampedNote, own: StampedNote): StampedNote
 const opposite = { theirs: 'own', own: 'theirs' } as const;
 
 /**
- * Credits the steps that `shared.writer` made after `shared.step` to a log writer named after `id`. Two logs that fork within an
- * epoch use the same stamps for different edits, and each would take the other's lines for ones that it has deleted.
+ * Reassigns the steps that `shared.writer` made after `shared.step` to a new log writer derived from `id`. Two logs
+ * that fork within an epoch use the same stamps for different edits, so each would mistake the other's new lines for
+ * ones it had deleted.
  */
 export function withForkedWriter(version: StampedNote, shared: Stamp, id: number): StampedNote {
   const alias = forkedWriter(shared.writer, id);
@@ -87,7 +91,7 @@ export function withRestoredWriter(version: StampedNote, last: Stamp, id: number
   const alias = forkedWriter(last.writer, id);
   const restored = Math.min(version.clock.get(alias) ?? 0, last.step);
   if (restored === 0) return version;
-  // The newest step must remain the last one.
+  // Keep the newest step's writer last in the version vector.
   const clock = new Map(version.clock.has(last.writer) ? version.clock : [[last.writer, 0], ...version.clock]);
   clock.set(last.writer, Math.max(restored, version.clock.get(last.writer) ?? 0));
   const renamed = ({ writer, step }: Stamp): Writer => (writer === alias && step <= last.step ? last.writer : writer);
@@ -105,7 +109,7 @@ export function withBackdatedLines(version: StampedNote, shared: Stamp): Stamped
   };
 }
 
-/** Leaves the version vector to the caller. */
+/** Renames the writers in a version's stamps. The caller must update the version vector. */
 function withWriters(version: StampedNote, writerOf: (stamp: Stamp) => Writer): StampedNote {
   const renamed = (stamp: Stamp): Stamp => ({
     writer: writerOf(stamp),
@@ -131,7 +135,10 @@ export function forkedWriter(writer: Writer, id: number): Writer {
   return isVouchingLog(writer) ? vouchingLogWriter(id) : logWriter(id);
 }
 
-/** The sequence numbers of unanswered edits belong to the abandoned log. In another log, they name other edits. */
+/**
+ * Clears `wasProposed` on unacknowledged edits. Their sequence numbers belong to the abandoned log, and would refer to
+ * different edits in another one.
+ */
 export function withoutProposals(version: StampedNote): StampedNote {
   return { ...version, repeated: version.repeated.map((each) => ({ ...each, wasProposed: false })) };
 }

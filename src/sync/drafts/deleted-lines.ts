@@ -4,7 +4,10 @@ import { stepsBack, type NotePast } from '../../notes/revisions/versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { AcceptedEdit, NoteId } from '../../notes/types.ts';
 
-/** People restore recent deletions. An older identical line is more likely a recurring entry. */
+/**
+ * How far back to look for deleted lines. People restore recent deletions, so an older identical line is more likely a
+ * recurring entry.
+ */
 const searchedRevisions = 20;
 const searchedEdits = 1_000;
 

@@ -37,7 +37,7 @@ export class DraftLink {
   readonly #received = new LastVersions();
   #summaries = { second: 0, count: 0 };
 
-  /** Counts a summary. Returns false if the neighbour sends too many. */
+  /** Applies the rate limit to an incoming summary. Returns false if the neighbour has exceeded it. */
   takesSummary(nowMs: number): boolean {
     const second = Math.floor(nowMs / 1_000);
     this.#summaries = { second, count: second === this.#summaries.second ? this.#summaries.count + 1 : 1 };

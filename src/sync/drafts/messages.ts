@@ -42,9 +42,9 @@ export type DraftMessage =
   | { readonly type: 'apart'; readonly sequencer: EditorId; readonly hops: number; readonly parent: EditorId | null }
   /** The sender has a leader. */
   | { readonly type: 'led' }
-  /** One 32-bit hash for each group of notes. */
+  /** One 32-bit hash for each bucket of notes (see `groupCount`). */
   | { readonly type: 'summary'; readonly hashes: readonly number[] }
-  /** Answers a summary with all notes of the groups that differ. */
+  /** The response to a summary, listing every note in the buckets whose hashes differ. */
   | { readonly type: 'list'; readonly groups: readonly number[]; readonly notes: readonly ListedNote[] }
   | NoteMessage;
 

@@ -49,7 +49,7 @@ export class OwnWriter {
     return this.#name;
   }
 
-  /** Saved with each draft, but never sent. */
+  /** The secret behind the check values. It is saved with each draft, but never sent. */
   get secret(): number {
     return this.#secret;
   }

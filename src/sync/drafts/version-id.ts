@@ -6,7 +6,10 @@ import { groupCount, type ListedNote, type VersionId } from './messages.ts';
 const hasher = new Hasher();
 const known = new WeakMap<VersionVector, VersionId>();
 
-/** Versions with the same version vector have the same lines and title. */
+/**
+ * Returns a version's ID, a hash of its version vector. That suffices because equal vectors imply the same lines and
+ * title.
+ */
 export function versionId(clock: VersionVector): VersionId {
   let id = known.get(clock);
   if (id !== undefined) return id;
@@ -20,7 +23,7 @@ export function groupOf(note: NoteId): number {
   return Number.parseInt(note.slice(0, 2), 16) % groupCount;
 }
 
-/** Returns one hash for each group. The order of the notes does not matter. */
+/** Returns one hash per bucket of notes, independent of their order. */
 export function summaryOf(notes: readonly ListedNote[]): number[] {
   const hashes = new Array<number>(groupCount).fill(0);
   for (const { note, id } of notes) {

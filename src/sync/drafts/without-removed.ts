@@ -22,7 +22,10 @@ export interface RemovalCheck {
 }
 
 export interface CleanedDraft {
-  /** Covers the draft. Its restored lines have their former stamps, so it merges as if the removed laptops had not written. */
+  /**
+   * The cleaned version, which covers the original draft. Restored lines keep their former stamps, so it merges as if
+   * the removed laptops had never edited it.
+   */
   readonly version: StampedNote;
   readonly editors: readonly EditorId[];
   /** The title and lines that were excluded. Empty if the removed laptops only deleted text. */
@@ -34,7 +37,7 @@ export interface CleanedDraft {
 /** The successive versions of one line in a draft, oldest first. */
 type LineTexts = readonly (StampedLine | EarlierLine)[];
 
-/** A shorter piece of a line may well occur elsewhere by chance. */
+/** The shortest fragment of a line that is tracked. A shorter one could easily occur elsewhere by chance. */
 const shortestPiece = 6;
 /** Bounds the cost of searching every changed line for every piece. */
 const maxPieces = 200;

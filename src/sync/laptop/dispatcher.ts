@@ -150,7 +150,8 @@ export class Dispatcher {
     for (const note of [...this.#inUse.behind.keys()]) this.#inUse.stopWaiting(note);
     for (const open of [...this.#inUse.open.values()]) {
       open.session.log.skipUsedNumbers(this.#parts.notes);
-      // Two people can replace the same word even in the second that an election takes.
+      // Deletions always count as offline edits, since two people can replace the same word even during a one-second
+      // election.
       const wasOffline = hasBeenOffline || open.session.hasDraft || open.session.log.deletesText;
       if (wasOffline && !open.session.hasDraft) open.session.log.rememberCloseness();
       if (isInShortOutage) this.#drafts.withdraw(open, this.#index);

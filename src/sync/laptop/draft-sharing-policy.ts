@@ -6,7 +6,10 @@ import type { LogContact } from './log-contact.ts';
 import type { Neighbourhood } from './neighbourhood.ts';
 import type { NotesInUse } from './notes-in-use.ts';
 
-/** In a larger group, announcements would crowd out the election traffic. */
+/**
+ * The largest number of neighbours to contact while an election may still be running. With more, announcements would
+ * crowd out its traffic.
+ */
 const maxNeighboursAskedEarly = 8;
 
 /**
@@ -25,7 +28,10 @@ export class DraftSharingPolicy {
     this.#inUse = inUse;
   }
 
-  /** `place`: join a sequencer's tree, even if alone. `search`: only find out which neighbours are reachable. */
+  /**
+   * What this laptop should do now. `place` means joining a sequencer's tree, even if alone, and `search` means only
+   * finding out which neighbours are reachable.
+   */
   get need(): 'place' | 'search' | 'none' {
     const { hearsLeader, isInShortOutage, isLongLost, expectsLeader } = this.#contact;
     if (this.#neighbourhood.hasNoLeader || (isLongLost && !isInShortOutage)) return 'place';

@@ -8,7 +8,10 @@ import type { RouteEvent, SyncState } from './route.ts';
 /** Describes how much of the group a laptop is connected to. A leader counts only while it has a majority. */
 export type GroupReach = 'leader' | 'majority' | 'minority';
 
-/** Methods must not re-enter `LocalNotes` to change its state. */
+/**
+ * The services that `LocalNotes` needs from the member. These methods must not re-enter `LocalNotes` to change its
+ * state.
+ */
 export interface LocalHost {
   /** Wall-clock time, which keeps running while the laptop sleeps. */
   now(): number;
@@ -85,7 +88,7 @@ export interface WithheldLines {
   readonly title: string;
   /** The names of the removed laptops. */
   readonly names: readonly string[];
-  /** Empty if they only deleted text, or if the lines are too long for a log entry. */
+  /** The withheld text. Empty if those laptops only deleted text, or if it is too long for a log entry. */
   readonly text: string;
 }
 

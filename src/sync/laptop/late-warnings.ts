@@ -22,8 +22,8 @@ interface ProposedWarnings {
 }
 
 /**
- * The log drops a warning whose text changed while it was in flight. If a passage changes this often, someone is
- * reading it anyway.
+ * How many times to propose a warning. The log drops one whose text changed while it was in flight, and a passage that
+ * changes this often is being read anyway.
  */
 const maxAttempts = 8;
 /**

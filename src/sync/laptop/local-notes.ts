@@ -167,7 +167,7 @@ export class LocalNotes {
     this.#dispatcher.reachChanged(reach);
   }
 
-  /** Answers `LocalHost.catchUp`. */
+  /** Call this when the catch-up requested through `LocalHost.catchUp` has completed. */
   caughtUp(): void {
     this.#dispatcher.caughtUp();
   }

@@ -31,7 +31,7 @@ export class LogContact {
   /** When this laptop stopped following the log, or null if it is following now. */
   #behindSinceMs: number | null = -Infinity;
   #awakeAtMs: number;
-  /** Since when this laptop has been continuously connected to its leader or to a majority. */
+  /** The start of this laptop's current unbroken connection to its leader or to a majority. */
   #reachedSinceMs: number | null = null;
 
   constructor(parts: LaptopParts, neighbourhood: Pick<Neighbourhood, 'hasNoLeader'>) {

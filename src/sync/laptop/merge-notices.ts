@@ -8,7 +8,7 @@ import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
 export class MergeNotices {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
-  /** Oldest first. */
+  /** When the user was last notified about each note, oldest first. */
   readonly #notifiedAtMs = new Map<NoteId, number>();
 
   constructor(parts: LaptopParts, inUse: NotesInUse) {
@@ -25,7 +25,7 @@ export class MergeNotices {
     else if (committed !== null) this.tell(note, committed, findings);
   }
 
-  /** `version` is the text that the note's pending edits apply to. */
+  /** Notifies the user of a merge's findings. `version` is the text that the note's pending edits apply to. */
   tell(note: NoteId, version: StampedNote, findings: readonly MergeFinding[]): void {
     if (findings.length === 0 || this.#wasJustNotified(note)) return;
     const { host } = this.#parts;

@@ -191,7 +191,7 @@ export class Neighbourhood {
     });
   }
 
-  /** A laptop with a leader shares only committed notes. */
+  /** Returns the notes to compare with neighbours. A laptop with a leader only shares committed ones. */
   #notes(): NoteId[] {
     const committed = this.#parts.notes.texts().map(({ note }) => note);
     const drafts = this.hasNoLeader ? [...this.#inUse.open].filter(([, { session }]) => session.hasDraft) : [];

@@ -26,7 +26,7 @@ export interface LaptopParts {
 
 export interface NoteInUse {
   readonly session: NoteSession;
-  /** Outlives the note, so that notices about its deletion can name it. */
+  /** The note's title, kept here so that notices can still name the note after it is deleted. */
   title: string;
   /** The number of clients that have the note open. */
   clients: number;
@@ -71,8 +71,8 @@ export class NotesInUse {
   }
 
   /**
-   * `unsent` comes from a damaged outbox. Commands may be missing from it, so its text is shown to the user rather than
-   * sent.
+   * Restores sessions from the outbox. `unsent` holds entries salvaged from a damaged outbox. They may be incomplete,
+   * so their text is shown to the user rather than sent.
    */
   restore(entries: OutboxEntries, unsent: OutboxEntries): void {
     for (const [note, saved] of savedSessions(entries)) {
@@ -265,7 +265,7 @@ export class NotesInUse {
     this.#end(session, 'unknown-note');
   }
 
-  /** The note could not be created. */
+  /** Called when the log refuses to create the note. */
   rejected({ session, title }: NoteInUse, reason: NoEffectReason): void {
     const text = session.text.length > 0 ? session.text.toString() : title;
     if (text !== '') this.reportLost(session.note, title, { text, reason });
@@ -321,7 +321,10 @@ export class NotesInUse {
     }
   }
 
-  /** If no base text was saved, the pending changes are all that remains of the note. */
+  /**
+   * Rescues a permanently deleted note's text from its outbox entry. If no base text was saved, only the pending
+   * changes remain.
+   */
   #rescueSaved(note: NoteId, saved: unknown): void {
     const text = savedText(saved) ?? unsentText(saved);
     const wasCommitted = containedEdit(this.#parts.notes.tombstone(note), soleSentEdit(saved));
@@ -347,7 +350,7 @@ export class NotesInUse {
     const open = this.enter(result.session);
     if (result.lost === null) return open;
     this.reportLost(note, open.title, result.lost);
-    // Otherwise every startup would recover the text again, even after the user has discarded it.
+    // Save the session now. Otherwise every startup would recover the text again, even after the user has discarded it.
     outbox.save(open.session);
     return open;
   }

@@ -44,7 +44,7 @@ export class OutboxWriter {
   #found: FoundText[] = [];
   #whenCached: (() => void)[] = [];
   #afterNext: (() => void)[] = [];
-  /** Null when no write is in progress. */
+  /** Effects to run after the current write, or null if none is in progress. */
   #afterCurrent: (() => void)[] | null = null;
 
   constructor(host: Pick<LocalHost, 'now' | 'wantsWrite'>) {

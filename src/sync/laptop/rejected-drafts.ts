@@ -13,7 +13,7 @@ const maxRememberedNotes = 200;
  */
 export class RejectedDrafts {
   readonly #outbox: Pick<OutboxWriter, 'put'>;
-  /** Oldest first. */
+  /** The version vector of each rejected draft, oldest first. */
   readonly #clocks = new Map<NoteId, VersionVector>();
 
   constructor(outbox: Pick<OutboxWriter, 'put'>) {

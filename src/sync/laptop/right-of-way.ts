@@ -7,7 +7,10 @@ interface Race {
   turn: { readonly proposer: EditorId; readonly sinceMs: number; readonly durationMs: number } | null;
 }
 
-/** A laptop that has lost only once might not retry, because the winning merge may have included its draft. */
+/**
+ * How many races a laptop must lose before the others yield. After just one it might not retry, because the winning
+ * merge may have included its draft.
+ */
 const minLosses = 2;
 /** Laptops running 0.5 don't give way, so after this many losses the others stop waiting in vain. */
 const maxLosses = 6;

@@ -97,8 +97,8 @@ function overlapOf(theirs: StampedNote, own: StampedNote): Overlap | null {
 }
 
 /**
- * A merge restamps a line even when it takes one side's text unchanged. If that side has kept typing since, there is no
- * real conflict.
+ * Ignores a conflict that only exists because a merge restamped one side's unchanged text, and that side has kept
+ * typing since.
  */
 function withoutFalseConflict(aligned: AlignedLine, histories: LineHistories): AlignedLine {
   if (aligned.type !== 'conflict') return aligned;
@@ -108,8 +108,8 @@ function withoutFalseConflict(aligned: AlignedLine, histories: LineHistories): A
 }
 
 /**
- * Committing another laptop's draft doesn't count as typing. Otherwise laptops that reconnect together would each wait
- * for the previous one.
+ * Whether someone typed between two versions. Committing another laptop's draft doesn't count, or laptops that
+ * reconnect together would each wait for the previous one.
  */
 function wasTyped(before: VersionVector, after: VersionVector): boolean {
   const newest = newestStamp(after);

@@ -7,7 +7,10 @@ export class UnansweredChanges {
   readonly #host: Pick<LocalHost, 'now' | 'report'>;
   readonly #sinceMs = new Map<NoteSession, number>();
   readonly #held = new Set<NoteSession>();
-  /** Pending commands count as queued, not overdue, as long as the log keeps acknowledging earlier ones. */
+  /**
+   * When the log last acknowledged a command. As long as it keeps doing so, later commands count as queued rather than
+   * overdue.
+   */
   #logAnsweredAtMs = -Infinity;
 
   constructor(host: Pick<LocalHost, 'now' | 'report'>) {

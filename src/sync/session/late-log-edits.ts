@@ -72,7 +72,10 @@ export class LateLogEdits {
     return this.edits;
   }
 
-  /** Omits what was typed after the last rebase, so that the outbox entry does not grow during an outage. */
+  /**
+   * Serialises the edits, omitting anything typed since the last rebase so that the outbox entry does not grow during
+   * an outage.
+   */
   toJSON(): object {
     const { version, own } = this.#missed;
     return {
@@ -84,7 +87,10 @@ export class LateLogEdits {
     };
   }
 
-  /** If the log accepts the edit that was in flight, it does so before any merge of its draft. */
+  /**
+   * Returns the last log version that cannot contain a merge of the shared draft. If the log accepts the edit that was
+   * in flight, it does so before any such merge.
+   */
   #lastUnsharedVersion(history: readonly AcceptedEdit[], self: EditorId): number {
     if (this.#sharedAt === null) return Infinity;
     const { version, lastSequence } = this.#sharedAt;

@@ -74,7 +74,7 @@ export class LateVisitors {
 
     const changes = parseAll(original === null ? updates : [original], firstMissed.changes.length);
     if (changes === null || changedPlaces(changes) > maxChangedPlaces) return;
-    // The original of a push includes the earlier pushes of that version.
+    // A push's `original` changes include the client's earlier pushes on the same version, so it replaces them.
     const others = this.#pushes.filter((each) => each.clientId !== clientId || each.version !== version);
     const continues = updates.every((each) => each.continues);
     this.#pushes = [...others, { clientId, version, changes, continues }].slice(0, maxWaitingPushes);
@@ -113,7 +113,10 @@ function parseAll(updates: readonly { readonly changes: unknown }[], length: num
   return all;
 }
 
-/** A warning shows what the visitor typed, so it must not become a way around the host's check of their edits. */
+/**
+ * Restricts a visitor's changes to text that the host accepted. A warning displays what they typed, which must not
+ * become a way around the host's checks.
+ */
 function onlyAcceptedText(changes: ChangeSet, present: Text): ChangeSet {
   const accepted = present.toString();
   const splices: Splice[] = [];

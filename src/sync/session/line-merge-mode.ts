@@ -4,7 +4,7 @@ import { mergeByLine } from './merge-by-line.ts';
 import type { SessionNotes } from './saved-session.ts';
 import type { SessionState } from './session-state.ts';
 
-/** The fallback for drafts at feature level 1. */
+/** Merges offline edits line by line at feature level 1, which has no drafts. */
 export class LineMergeMode {
   readonly #state: SessionState;
 

@@ -69,7 +69,10 @@ export function isEdit(command: Listed): command is Listed<WaitingEdit> {
   return command.type === 'edit-note';
 }
 
-/** Decides how each command travels. A draft takes over `text`, and a rescue also carries `metadata`. */
+/**
+ * Classifies commands. `text` commands move into a draft when one starts, and rescuing a note also carries over its
+ * `metadata` commands.
+ */
 const kinds: Record<NoteCommand['type'], 'text' | 'metadata' | 'bin'> = {
   'create-note': 'text',
   'rename-note': 'text',
@@ -186,7 +189,10 @@ export function parseWaiting(json: unknown): (Omit<PendingCommandsJson, 'command
 type JsonObject = Readonly<Record<string, unknown>>;
 type PlainCommand = Exclude<PendingCommand, WaitingEdit>;
 
-/** Every command type needs a parser, because one unreadable command discards all of its note's pending edits. */
+/**
+ * The parser for each command type. The table must be exhaustive, because one unreadable command discards all of its
+ * note's pending edits.
+ */
 const parsers: { [Type in PlainCommand['type']]: (json: JsonObject) => Extract<PlainCommand, { type: Type }> | null } =
   {
     'create-note': ({ title }) => (typeof title === 'string' ? { type: 'create-note', title } : null),

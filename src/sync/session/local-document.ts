@@ -23,7 +23,7 @@ export const ownClientIds: ReadonlySet<string> = new Set([remoteClientId, script
 /** A window that falls further behind than this must reopen the document. */
 export const localWindow = { length: 2_000, weight: 2_000_000 } as const;
 
-/** About 50 ms of rebasing. */
+/** The maximum rebasing work for a preview, which takes about 50 ms. */
 const previewedPlaces = 100_000;
 
 /** A change to the local text with its author. */
@@ -63,7 +63,7 @@ export class LocalDocument {
   readonly epoch: string;
   #text: Text;
   #version = 0;
-  /** Null until `keepUpdates`. */
+  /** The recent updates. Null until `keepUpdates` is called. */
   #window: EditWindow | null = null;
 
   #scriptText = OwnText.empty;

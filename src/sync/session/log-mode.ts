@@ -85,7 +85,10 @@ export class LogMode {
     return state.waiting.renumber(command, notes.lastSequence(state.note, state.waiting.editor));
   }
 
-  /** Call this before `guardEdits` if the edits were held. Starting a draft does the same. */
+  /**
+   * Records how closely the user was working with others. Call this before `guardEdits` if the edits were held;
+   * starting a draft does it automatically.
+   */
   rememberCloseness(): void {
     this.#state.closeness = this.#state.closenessOfWaiting();
   }

@@ -15,7 +15,10 @@ interface TextsApart {
   readonly nowMs: number;
 }
 
-/** A merge blocks the member, and rebasing over a full history can take seconds. */
+/**
+ * The maximum number of edits to rebase over. A merge blocks the member, and rebasing over a full history can take
+ * seconds.
+ */
 const maxRebasedEdits = 1_000;
 
 /**

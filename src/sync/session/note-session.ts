@@ -386,7 +386,7 @@ export class NoteSession {
     this.#state.waiting.add({ type: 'delete-note', base: null, ...moveMark({ moved }) }, atMs);
   }
 
-  /** Requires `isDeleted`. */
+  /** Cancels the pending deletion. Only call this if `isDeleted` is true. */
   withdrawDeletion(atMs: number): void {
     this.#state.waiting.withdrawDeletion(atMs);
   }

@@ -28,8 +28,8 @@ import type { Listed, NoteCommand, PendingCommand, PendingCommandsJson, WaitingE
 export const pieceLength = 32_768;
 
 /**
- * Each round lets one laptop through. If many reconnect together, they stop checking each other after this many rounds,
- * so that no edit is starved.
+ * How many times an edit made during an outage can be sent back. Each round lets one laptop through, so when many
+ * reconnect together, they eventually stop checking each other to avoid starvation.
  */
 const maxGuardedRounds = 6;
 
@@ -153,7 +153,7 @@ export class PendingCommands {
     const commands = this.#commands.filter((each) => !isEdit(each)).map((each) => knownUpTo(each, this.#version));
     if (merged?.changes.empty === false) {
       const edit = { type: 'edit-note', ...merged, continues: false, isRest: false } as const;
-      // The edit comes before a pending deletion, which it would otherwise undo.
+      // Insert the edit before any pending deletion, or it would restore the note.
       const first = this.#inFlight === null || this.#inFlight.type === 'edit-note' ? 0 : 1;
       // A restored version must not replace the text before its revision has begun.
       const at = Math.max(first, commands.findIndex(({ type }) => type === 'begin-revision') + 1);
@@ -217,12 +217,15 @@ export class PendingCommands {
     this.#inFlight = { ...this.#inFlight, ...rebased, afterBreak: true };
   }
 
-  /** Counts a command that a draft holds. */
+  /** Increments `added` for a command that went into a draft instead of this queue. */
   count(): void {
     this.#added += 1;
   }
 
-  /** Requires `deletes`. A deletion in flight may already be in the log, so it is followed by a restore instead. */
+  /**
+   * Cancels the pending deletion, so `deletes` must be true. A deletion in flight may already be in the log, so a
+   * restore is queued after it instead.
+   */
   withdrawDeletion(atMs: number): void {
     const at = this.#commands.map(({ type }) => type).lastIndexOf('delete-note');
     if (at === 0 && this.#inFlight !== null) return this.add({ type: 'restore-note' }, atMs);
@@ -388,7 +391,7 @@ export class PendingCommands {
     this.skipNumbersUpTo(sequence);
   }
 
-  /** Frees the number of a dropped edit, because the note accepts no gaps. */
+  /** Reuses a dropped edit's sequence number, because the state machine does not allow gaps. */
   reuseNumbersAfter(sequence: number): void {
     if (this.#inFlight === null) this.#sequence = sequence;
   }

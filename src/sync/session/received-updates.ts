@@ -14,7 +14,7 @@ export interface ReceivedUpdates {
   readonly end: number;
 }
 
-/** More windows than a laptop or a visitor has open at the same time. */
+/** How many windows are tracked per laptop or visitor. This is more than anyone has open at once. */
 const maxWindows = 8;
 /** The limit across all visitors. A phone may reconnect after many others have made edits. */
 const maxVisitorWindows = 128;

@@ -119,7 +119,7 @@ export class SessionState {
   /** Appends a local edit to any late edits awaiting review. */
   typed(edit: Edit): void {
     this.draft?.late?.typed(edit);
-    // In a shared draft, it builds on the text of neighbours, which belongs to neither side.
+    // An edit to a shared draft builds on neighbours' text, so it is attributed to neither side.
     if (this.draft !== null && this.late?.isShared === true) this.late.edits.received(edit.changes);
     else this.late?.edits.typed(edit);
   }
@@ -144,7 +144,7 @@ export class SessionState {
 
   restoreLateEdits(saved: unknown): void {
     this.late = LateLogEdits.restore(saved, this.document.text());
-    // Opening the session has rebased them over the rest of the log.
+    // Opening the session has already rebased these edits over the rest of the log.
     this.late?.missed(this.waiting.version);
     if (this.draft !== null) this.late?.shared(this.waiting);
   }

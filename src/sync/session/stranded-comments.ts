@@ -72,7 +72,7 @@ function runsAtEdges(line: Line): SourceRange[] {
   });
 }
 
-/** Other marks were typed or pasted, and stay where the user put them. */
+/** Whether a mark carries a thread ID. Marks without one were typed or pasted, and stay where the user put them. */
 function namesThread(mark: CriticMark): boolean {
   return (mark.type === 'start' ? labelOf(mark) : readComment(mark.source).signature) !== null;
 }
