@@ -5,7 +5,7 @@ export type Direction = 'ltr' | 'rtl';
 const rightToLeft = /[\u0590-\u08ff\u200f\ufb1d-\ufdff\ufe70-\ufefc\u{1e900}-\u{1e95f}]/u;
 const letterOrDirectionMark = /[\p{L}\u200e\u200f]/u;
 
-/** These characters can turn `Offer fdp.exe` into `Offer exe.pdf`. */
+/** Bidirectional control characters, which can make `Offer fdp.exe` display as `Offer exe.pdf`. */
 export const directionControls = /[\u202a-\u202e\u2066-\u2069]+/g;
 
 export const hasRightToLeft = (text: string): boolean => rightToLeft.test(text);

@@ -15,7 +15,7 @@ import type { SourceRange } from './parsed-note.ts';
 
 interface PlacedScalar extends SourceRange {
   readonly type: Scalar['type'];
-  /** True for `tags: {{title}}`. */
+  /** Whether spaces separate several values, as in `tags: {{title}}`. */
   readonly isSplitAtSpaces: boolean;
 }
 

@@ -1,11 +1,11 @@
 /** The KaTeX options and TeX preprocessing shared by the editor and all exports. */
 
 const longestFormula = 10_000;
-/** KaTeX needs more than 20 s for thousands of nested braces. */
+/** The maximum brace depth. KaTeX takes more than 20 s on thousands of nested braces. */
 const deepestBraces = 50;
 /**
- * Macros that call each other can expand 500 characters into megabytes. KaTeX's `\bra@ket` and `\tag@literal` also
- * define macros.
+ * Matches macro definitions, which we reject because macros that call each other can expand 500 characters into
+ * megabytes. KaTeX's `\bra@ket` and `\tag@literal` also define macros.
  */
 const definesMacro = /\\([gex]?def|(future)?let|(new|renew|provide)command)(?![a-zA-Z])|\\(bra|tag|df)@/;
 

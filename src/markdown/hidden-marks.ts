@@ -101,15 +101,15 @@ function withSpace({ from, to }: SourceRange, note: ParsedNote, shown = ''): Hid
   return mark(from, /[ \t]/.test(note.slice(to, to + 1)) ? to + 1 : to, shown);
 }
 
-/** Text after a summary begins a new line. */
+/** Returns a `<summary>` element's hidden tags. Any text after the closing tag is shown on a new line. */
 function summaryMarks({ from, to, firstChild, lastChild }: SyntaxNode, note: ParsedNote): HiddenMark[] {
   const endsLine = /^[ \t]*(?:$|\n)/.test(note.slice(to, to + 80));
   return [mark(from, firstChild?.to ?? from), mark(lastChild?.from ?? to, to, endsLine ? '' : '\n')];
 }
 
 /**
- * A space at each end is padding that separates backticks in the code from the delimiters. In a table, `\|` means a
- * pipe even in code.
+ * Returns inline code's hidden marks. These include a padding space at each end, which separates backticks in the code
+ * from the delimiters. In a table, `\|` means a pipe even in code.
  */
 function codeMarks(code: SyntaxNode, note: ParsedNote): HiddenMark[] {
   const from = code.firstChild?.to ?? code.from;
@@ -127,7 +127,10 @@ export function isInTable(node: SyntaxNode): boolean {
   return block?.name === 'Table';
 }
 
-/** A link without text shows its URL, except for an attached image, whose file name means nothing to readers. */
+/**
+ * Returns a link's hidden marks. A link without text shows its URL, except for an attached image, whose file name means
+ * nothing to readers.
+ */
 function linkMarks(link: SyntaxNode, note: ParsedNote): readonly HiddenMark[] {
   const text = linkTextOf(link);
   const isPicture = isAmong(link.name, imageNodes) && note.destinationOf(link)?.address.startsWith('attachments/');
@@ -135,7 +138,10 @@ function linkMarks(link: SyntaxNode, note: ParsedNote): readonly HiddenMark[] {
   return shown === null ? none : [mark(link.from, shown.from), mark(shown.to, link.to)];
 }
 
-/** A link shows its label, or else its target. The label of an embedded image is its size. */
+/**
+ * Returns a `[[link]]`'s hidden marks. It shows its label, or else its target. For an embedded image, the label is
+ * really a size.
+ */
 function noteLinkMarks(link: SourceRange, note: ParsedNote): readonly HiddenMark[] {
   const { from = link.from, label = null } = note.noteLinkOf(link) ?? {};
   const end = link.to - 2;

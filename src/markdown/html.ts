@@ -40,9 +40,12 @@ export interface HtmlTarget {
   linkToNote(link: Pick<NoteLink, 'title' | 'heading'>): string | null;
   /** Returns false for an image that appears as a link. */
   showsImage(address: string): boolean;
-  /** Returns safe HTML. */
+  /** Renders a formula. The result is inserted unescaped, so it must be safe HTML. */
   formula(tex: string, isBlock: boolean): string;
-  /** Returns safe HTML. `code` is the rendered source, which is shown if this method is absent. */
+  /**
+   * Renders a diagram as safe HTML. `code` is its source as an HTML code block, which is shown if this method is
+   * absent.
+   */
   diagram?(source: string, code: string): string;
   /** Returns safe HTML to insert at a comment. If this method is absent, comments are omitted. */
   comment?(position: number): string;
@@ -333,7 +336,7 @@ class HtmlWriter {
     return `${leave}<details${open}${direction}>${resume}`;
   }
 
-  /** The summary may be in the next paragraph. */
+  /** Returns the direction of the text after a tag, reading ahead because the summary may be in the next paragraph. */
   #directionAfter({ to }: SourceRange): Direction {
     return directionOf(this.#shown.textOf({ from: to, to: to + 200 })) ?? this.#open.direction;
   }

@@ -17,7 +17,7 @@ export interface Label extends SourceRange {
 export interface LabelDefinition extends Label {
   /** The text after the label, on one line and without comments. */
   readonly content: string;
-  /** A footnote can contain links and other footnotes. */
+  /** The references inside this definition. A footnote can contain links and other footnotes. */
   readonly references: readonly Label[];
 }
 

@@ -12,7 +12,8 @@ export function linkTitlesIn(text: string): (title: string, linkFrom: number) =>
   return (title, linkFrom) => {
     if (linkFrom >= propertiesTo) return titleInLink(title);
     const before = text.charAt(linkFrom - 1);
-    // Any other value may have either kind of quotation marks, or none.
+    // Unless a quote directly precedes the link, we don't know how the value is quoted, so replace every special
+    // character.
     const signs = before === '"' ? /"/g : before === "'" ? /'/g : /["':#{}@*&!%`>]|^-/g;
     return titleInLink(title).replace(signs, fullWidth);
   };

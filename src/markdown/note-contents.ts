@@ -43,7 +43,7 @@ function contents(text: string, written: readonly WrittenTag[], links: readonly 
   return { tags: [...new Set(tagNames.map(tagKey))], tagNames, links, ...(colours.length > 0 && { colours }) };
 }
 
-/** Requires a digit, because `#facade` is a word. */
+/** Whether a tag looks like a hex colour. It must contain a digit, because `#facade` is a word. */
 const looksLikeColour = (name: string): boolean => /^(?=.*\d)(?:[\da-f]{6}|[\da-f]{8})$/i.test(name);
 
 function coloursAmong(text: string, written: readonly WrittenTag[]): string[] {

@@ -58,7 +58,10 @@ function marksOfOthers({ bare, marks, threads }: CommentedNote, isOwn: CommentTe
   return JSON.stringify(others.map((mark) => [bare.positionOf(mark.from), mark.source, keys.get(mark)]));
 }
 
-/** Inserting a comment before a suggestion would turn the suggestion into a reply. */
+/**
+ * Checks that other people's threads still start with the same comment. Inserting one before a suggestion would turn
+ * the suggestion into a reply.
+ */
 function keepsFirstComments(old: CommentedNote, changed: CommentedNote, isOwn: CommentTest): boolean {
   const isBegunByOther = ({ comments: [first] }: CommentThread): boolean => first !== undefined && !isOwn(first);
   const kept = new Set(changed.threads.filter(isBegunByOther).map(({ key }) => key));

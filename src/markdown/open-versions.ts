@@ -3,7 +3,10 @@ import type { Line, Text } from '@codemirror/state';
 import { isVersionHeading, versionsAt, type TwoVersions } from '../notes/text/second-version.ts';
 import { propertyVersionsAt } from './property-versions.ts';
 
-/** The editor reads these on every keystroke. Further conflicts appear as the first ones are resolved. */
+/**
+ * The maximum number of conflicts reported, because the editor reads them on every keystroke. More appear as the first
+ * ones are resolved.
+ */
 const maxVersions = 200;
 
 export function openVersionsIn(text: Text): TwoVersions[] {

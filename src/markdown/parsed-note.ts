@@ -16,7 +16,7 @@ interface Source {
 }
 
 export interface Destination {
-  /** Without escapes and angle brackets. */
+  /** The URL, with escapes and angle brackets removed. */
   readonly address: string;
   readonly title: string;
 }
@@ -45,7 +45,7 @@ export class ParsedNote {
     return new ParsedNote(tree, { sliceString: (from, to) => text.slice(from, to) });
   }
 
-  /** Yields after each block, so that a member stays responsive. */
+  /** Parses a note, yielding after each block to keep the member responsive. */
   static *inSteps(
     text: string,
     parser: Parser = noteParser,
@@ -137,7 +137,7 @@ export class ParsedNote {
     return range.to - range.from > 1_001 ? null : (this.#definitions?.get(labelKey(this.textOf(range))) ?? null);
   }
 
-  /** Links cannot be nested. */
+  /** Whether a node contains another link, in which case it cannot be a link itself. */
   #hasInnerLink(node: SyntaxNode): boolean {
     for (const inner = node.cursor(); inner.next() && inner.from < node.to;)
       if (inner.name === 'Reference' && this.#definitionOfLabel(inner.node) !== null) return true;
@@ -200,7 +200,7 @@ export function labelRangeOf(node: SyntaxNode): SourceRange {
   return label !== null && label.to - label.from > 2 ? label : { from, to: label?.from ?? node.to };
 }
 
-/** Labels ignore case and spacing. `label` includes its brackets. */
+/** Normalises a label's case and spacing. `label` includes its brackets. */
 export const labelKey = (label: string): string =>
   label
     .slice(1, -1)

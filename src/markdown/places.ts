@@ -7,7 +7,7 @@ import { ShownText } from './shown-text.ts';
 export interface LinkPlace extends SourceRange {
   /** A heading's text, `^id` or `[^label]`. */
   readonly name: string;
-  /** Unique in the note. For a heading, the same as on GitHub. */
+  /** The URL fragment, unique within the note. Headings use the same slugs as GitHub. */
   readonly anchor: string;
 }
 
@@ -53,7 +53,7 @@ export function findPlace(places: readonly LinkPlace[], wanted: string): LinkPla
   return found ?? alike(key)[0];
 }
 
-/** Indexed because an export resolves every link. */
+/** A cached lookup table for each list of targets, because an export resolves every link. */
 const indexes = new WeakMap<readonly LinkPlace[], ReadonlyMap<string, readonly LinkPlace[]>>();
 
 function indexOf(places: readonly LinkPlace[]): Map<string, LinkPlace[]> {
@@ -90,7 +90,10 @@ export const slugOf = (text: string): string =>
     .replace(/[^\p{L}\p{M}\p{N}\s_-]/gu, '')
     .replace(/\s/g, '-') || 'section';
 
-/** An ID in a paragraph of its own names the block above it, for example a table. */
+/**
+ * Returns the block that an `^id` refers to. An ID in a paragraph of its own refers to the block above, such as a
+ * table.
+ */
 function blockOf(id: SyntaxNode): SourceRange {
   let block = id;
   while (!block.type.is('Block') && block.parent !== null) block = block.parent;

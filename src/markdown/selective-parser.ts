@@ -23,7 +23,10 @@ export class SelectiveParser {
     this.#parser = parserSkipping((text) => !mayMatch(text));
   }
 
-  /** The wanted nodes have the same positions and kinds of ancestors as in a full parse. Yields after each block. */
+  /**
+   * Parses a note, yielding after each block. The wanted nodes get the same positions and ancestor types as in a full
+   * parse.
+   */
   *parse(text: string): Generator<void, ParsedNote> {
     const { tree } = yield* ParsedNote.inSteps(this.#masked(text), this.#parser);
     return ParsedNote.of(text, tree);

@@ -14,7 +14,7 @@ export interface TableColumn {
 
 /** The editor recomputes the columns after every change, so only this many cells are sampled. */
 const cellsRead = 400;
-/** In em. Longer words, such as URLs, are wrapped. */
+/** The widest word that a column makes room for, in em. Longer ones, such as URLs, are wrapped. */
 const longestWord = 14;
 
 /** Returns the columns of a `Table`. A row can have more cells than the head, and these get columns too. */
@@ -41,7 +41,10 @@ export function columnsOf(table: SyntaxNode, note: ParsedNote): TableColumn[] {
   });
 }
 
-/** Chinese can break anywhere, but a column needs room for some characters. */
+/**
+ * Matches unbreakable words. Chinese can wrap anywhere, but is grouped in fours so that its columns don't get too
+ * narrow.
+ */
 const words = /[^\s\u2e80-\uffef]+|[\u2e80-\uffef]{1,4}/g;
 
 const widthOf = (text: string): number =>

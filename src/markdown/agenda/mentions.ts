@@ -114,7 +114,7 @@ export class GroupNames {
     return this.#wholeNames.find(({ written }) => written === name)?.name ?? name;
   }
 
-  /** True for `Berg` and `berg’s` if someone is or was Bo Berg. */
+  /** Whether a word is part of anyone's current or former name. For Bo Berg, both `Berg` and `berg’s` match. */
   hasWord(word: string): boolean {
     return this.#words.has(fold(word).replace(/'s$/, ''));
   }

@@ -6,7 +6,7 @@ const strikethrough: DelimiterType = { resolve: 'Strikethrough', mark: 'Striketh
 const highlight: DelimiterType = { resolve: 'Highlight', mark: 'HighlightMark' };
 
 const run = /([*_~=])\1*/y;
-/** Longer runs are fill-in blanks or decoration. */
+/** The longest delimiter run that counts as emphasis. Longer ones are fill-in blanks or decoration. */
 const longestRun = 16;
 
 export const emphasisRules: readonly InlineRule[] = [
@@ -28,11 +28,11 @@ function addRun(text: InlineText, marks: string, from: number, to: number): void
   const [after = ' '] = context.slice(to, to + 2);
   const opens = flanks(after, before);
   const closes = flanks(before, after);
-  // `2*3*4` is a product.
+  // `2*3*4` is multiplication, not emphasis.
   if (/^\d\*\d$/.test(before + marks + after)) return;
   if (marks.startsWith('*')) text.addDelimiter(InlineContext.emphasisAsterisk, from, to, opens, closes);
   else if (marks === '~~') text.addDelimiter(strikethrough, from, to, opens, closes);
-  // `a==b` is a comparison.
+  // `a==b` is a comparison, not a highlight.
   else if (marks === '==' && !/^[a-z\d]{2}$/i.test(before + after))
     text.addDelimiter(highlight, from, to, opens, closes);
   // An underscore within a word is part of the word.

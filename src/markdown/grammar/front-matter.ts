@@ -41,7 +41,10 @@ export function tagPropertiesOf(text: string): Pick<FrontMatter, 'source' | 'pro
   return { source, properties: properties.filter(isTagProperty) };
 }
 
-/** Returns the lines of dashes at the start of a note and the text between them, without checking that it contains properties. */
+/**
+ * Returns the `---` block at the start of a note, including its delimiters, without checking that it contains
+ * properties.
+ */
 export function possibleFrontMatter(text: string): string | undefined {
   return block.exec(text.slice(0, maxFrontMatterLength))?.[0];
 }
@@ -83,7 +86,10 @@ function keepingLastResult<Result>(compute: (source: string) => Result): (source
   };
 }
 
-/** The colon after a comment's signature would make its line look like a property. */
+/**
+ * Parses the properties, rejecting YAML that contains a comment: the colon after its signature would make the line look
+ * like a property.
+ */
 function validProperties(yaml: string): Property[] | null {
   return signature.test(yaml) ? null : propertiesInYaml(yaml);
 }
@@ -109,7 +115,10 @@ function isTextAboveRule(yaml: string, names: readonly PropertyName[]): boolean 
   return yaml.endsWith('\n\n') && paragraphs.some(({ index }) => !starts.has(index + '\n\n'.length));
 }
 
-/** Markdown would parse `["[[Plan]]", "[[Map]]"]` as the text of a single link. */
+/**
+ * Blanks out the opening bracket of a YAML list. Otherwise Markdown would parse `["[[Plan]]", "[[Map]]"]` as the text
+ * of a single link.
+ */
 const withoutListBrackets = (yaml: string): string => yaml.replace(/(?<=: )\[(?=\s{0,40}["'])/g, ' ');
 
 /** Returns the `FrontMatter` node, if any. `parser` supplies the node types and finds the links. */

@@ -148,7 +148,10 @@ const definition = new RegExp(
   String.raw`^(\[(?!\^|\s*\])(?:[^[\]\\]|\\.){1,999}\]):\s*(${address})(?:\s+(${title}))?\s*$`,
   'd',
 );
-/** Definitions are short, and every extra line retests the whole paragraph. */
+/**
+ * The maximum number of lines in a link definition. Real ones are short, and every extra line retests the whole
+ * paragraph.
+ */
 const maxLines = 5;
 
 /** `[label]: address "title"`. Replaces Lezer's rule, which treats any single word as a URL. */

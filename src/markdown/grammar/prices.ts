@@ -12,7 +12,7 @@ const signsOfProse = [
   /[^-+*/=<>| ] +\(?(?!(?:sin|cos|tan|log|ln|mod) )\p{L}{2,}[,.;:!?)]* +\(?[\p{L}\d]/u,
   // A script that formulas do not use: `$5或6$`.
   /(?![\p{sc=Latin}\p{sc=Greek}\p{sc=Common}])\p{L}|[，。、；（）]/u,
-  // The end belongs to the next price: `$5 ($)`, `$5/$`, `$5 (US$)`.
+  // An ending that introduces the next dollar sign as a currency: `$5 ($)`, `$5/$`, `$5 (US$)`.
   /(?:[(/,;:]|\b(?:US|AU|CA|HK|MX|NT|NZ|SG))$/,
 ];
 

@@ -18,7 +18,7 @@ export interface Property extends YamlRange {
   readonly values: readonly PropertyValue[];
 }
 
-/** The range includes quotation marks, and the text does not. */
+/** A property's value. Its range includes any quotation marks, but `text` does not. */
 export interface PropertyValue extends YamlRange {
   readonly text: string;
 }
@@ -31,7 +31,10 @@ export interface PropertyName extends Pick<Property, 'name' | 'from' | 'nameTo'>
 }
 
 const emptyValue = /^(?:~|null|Null|NULL)$/;
-/** People also write `tags:a`, and `tags：旅行` with a Chinese input method. */
+/**
+ * Matches a property's key. Also accepts `tags:a` without a space, and the full-width colon that Chinese input methods
+ * type in `tags：旅行`.
+ */
 const nameAtStartOfLine = /^(?:(tags?)[ \t]*[:：]|([^\s#>:-][^:\n]{0,99}):(?=\s|$))/gim;
 
 export const isTagProperty = ({ name }: Pick<Property, 'name'>): boolean => /^tags?$/i.test(name);
@@ -65,15 +68,18 @@ export function propertiesByLine(yaml: string): Property[] {
   return withEnds(named, yaml);
 }
 
-/** All YAML syntax is ASCII. With `\p{L}`, compiling the regex would block the member for up to 75 ms. */
+/**
+ * Treats nearly all non-ASCII characters as letters, since YAML syntax is pure ASCII. With `\p{L}`, compiling the regex
+ * would block the member for up to 75 ms.
+ */
 const plainLetter = String.raw`(?:\w|[^\s\x00-\x9f])`;
 const plainTag = `${plainLetter}(?:${plainLetter}|[/-])*`;
-/** `a, b` or `a b` */
+/** Matches `a, b` or `a b`. */
 const plainTags = `${plainTag}(?:,? ${plainTag})*`;
 /** One `- a` in each line, all with the same indent. */
 const plainItems = String.raw`\n( *)- ${plainTag}(?:\n\1- ${plainTag})*`;
 const plainValue = String.raw`(?: ${plainTags}| \[${plainTags}\]|${plainItems})`;
-/** Any other line could continue the value. */
+/** Requires the next line to be a new key or the end, since anything else could continue the value. */
 const beforeNameOrEnd = String.raw`(?=\n(?:\w[\w -]{0,99}:\s|$))`;
 const plainTagProperty = new RegExp(String.raw`\n[Tt]ags?:${plainValue}${beforeNameOrEnd}`, 'g');
 /** Also finds `"tags":` and an indented `tags:`, which need the YAML parser. */

@@ -15,10 +15,13 @@ interface Range {
   readonly to: number;
 }
 
-/** In characters. Smaller sections cost more at the top of the tree, larger ones cost more for each change. */
+/**
+ * The section length in characters. Smaller sections mean more top-level nodes, while larger ones take longer to
+ * reparse after a change.
+ */
 export const defaultSectionSize = 8_000;
 
-/** Node IDs are unique within one tree. The Markdown parser uses numbers below 200. */
+/** The ID must not collide with the Markdown parser's node types, which are all below 200. */
 const sectionType = NodeType.define({ id: 999, name: 'Section' });
 
 /** The tree has a `FrontMatter` node, if any, and `Section` nodes. The nodes in a section are the same as without sections. */
@@ -106,7 +109,10 @@ class SectionedParse implements PartialParse {
     return new Tree(top, this.#sections, this.#positions, this.parsedPos - this.#start);
   }
 
-  /** Starts to parse a section of about `size` characters. A second attempt gets no `oldEnd`, or it would stop there again. */
+  /**
+   * Starts parsing a section of about `size` characters. Omit `oldEnd` when retrying, or the parse would stop there
+   * again.
+   */
   #begin(size: number, oldEnd?: number): void {
     const from = this.parsedPos;
     // A section that ends where an old one ended allows the next old section to be reused.
@@ -128,7 +134,8 @@ class SectionedParse implements PartialParse {
     if (stoppedAt < this.#end) {
       const last = lastOfSeveralBlocks(tree);
       length = last === null ? 0 : this.#startOfLine(from + last) - from;
-      // A single block is longer than the section. The parser never stops within a table or code, and has found their end.
+      // A single block is longer than the section, so retry with a larger one. The parser never stops inside a table or
+      // code block, so `stoppedAt` is past its end.
       if (length <= 0) return this.#begin(Math.max(size * 4, stoppedAt - from + this.#size));
       tree = beginningOf(tree, length);
     }

@@ -41,7 +41,10 @@ export function* acceptInSteps(
   return separateSplices(aroundComments(bare, edit, new Map(removed.map((mark) => [mark, null]))));
 }
 
-/** Ends where the tree of `note` ends, so a decision in a long note does not wait for the rest to be parsed. */
+/**
+ * Strips a note's comments. Only covers the part that has been parsed, so accepting a suggestion in a long note does
+ * not wait for the rest.
+ */
 export function* bareNoteOf(note: ParsedNote): Generator<void, BareNote> {
   const bare = new BareText(note.slice(0, note.tree.length), criticMarksOf(note));
   const fragments = fragmentsAfter(TreeFragment.addTree(note.tree), ChangeSet.of(bare.marks, bare.sourceLength));

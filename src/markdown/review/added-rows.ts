@@ -96,7 +96,7 @@ function mostSimilar(lines: readonly string[], old: string): number {
   return scores.reduce((best, score, index) => (score > (scores[best] ?? 0) ? index : best), 0);
 }
 
-/** A pipe at either end means an empty cell, unless the line has more pipes than before. */
+/** Strips outer pipes if the line has more pipes than before. Otherwise a pipe at either end means an empty cell. */
 function withoutAddedBars(line: string, old: string): string {
   return [closingBar, openingBar].reduce(
     (words, edge) => (words.split(bar).length > old.split(bar).length ? words.replace(edge, '') : words),

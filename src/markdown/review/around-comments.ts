@@ -60,13 +60,19 @@ export function aroundComments(
   return [removals, insertions].reduce((all, next) => all.compose(ChangeSet.of(next, all.newLength, '\n')), ofText);
 }
 
-/** A mark before a bullet, or outside a row's outer pipes, would turn the line into plain text. */
+/**
+ * Moves a position to the nearest text that can hold a comment mark. One before a bullet, or outside a row's outer
+ * pipes, would turn the line into plain text.
+ */
 export function nearestText(state: EditorState, position: number): number {
   const text = passageIn(state, state.doc.lineAt(position));
   return text === null ? (placeNear(state, position) ?? position) : clamp(position, text);
 }
 
-/** Keeps adjacent replacements apart, because a rebase recognises equal ones only by their exact ranges. */
+/**
+ * Converts a change set to splices without merging adjacent ones, because rebasing only recognises identical
+ * replacements by their exact ranges.
+ */
 export function separateSplices(changes: ChangeSet): Splice[] {
   const splices: Splice[] = [];
   changes.iterChanges((from, to, _from, _to, text) => splices.push({ from, to, insert: text.toString() }), true);

@@ -1,4 +1,4 @@
-/** Restores the text of an earlier version without restoring the state of its review. */
+/** Restores an earlier version's text while keeping the current state of its comments and suggestions. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { commentedNote } from '../only-comments.ts';
 import type { SourceRange } from '../parsed-note.ts';
@@ -94,7 +94,7 @@ function* withThreads(text: Text, attached: readonly AttachedThread[]): Generato
   return ChangeSet.of(marks, text.length, '\n').apply(text).toString();
 }
 
-/** Highlights without a comment, and marks in code, are part of the text. */
+/** Separates a note's threads from its text. Highlights without a comment, and marks inside code, count as text. */
 function* threadedText(source: string): Generator<void, ThreadedText> {
   const threads = mayHaveCriticMarks(source) ? (yield* commentedNote(source)).threads : [];
   const marks = marksOf(threads).sort((a, b) => a.from - b.from);
@@ -108,7 +108,7 @@ const marksOf = (threads: readonly CommentThread[]): CriticMark[] =>
 const passagesOf = ({ places }: CommentThread, { bare }: ThreadedText): SourceRange[] =>
   places.map(({ from, to }) => ({ from: bare.positionOf(from), to: bare.positionOf(to) }));
 
-/** A passage that is merely swapped for its earlier wording keeps its thread. */
+/** Whether the restore removes a passage entirely. One that merely reverts to its earlier wording keeps its thread. */
 function disappears({ from, to }: SourceRange, changes: ChangeSet): boolean {
   if (from === to) return changes.touchesRange(from) === 'cover';
   let isGone = false;
@@ -129,10 +129,13 @@ function detached({ comments, places: [place] }: CommentThread, { bare }: Thread
   };
 }
 
-/** Identifies a thread in a text and in a record alike, even if its first comment was edited. */
+/** Returns a key that matches a thread in the text to its closed-thread record, even if its first comment was edited. */
 const identityOf = (firstComment = ''): string => readComment(firstComment).signature?.thread ?? firstComment;
 
-/** A record is preferred to the version's own copy of a thread, because it also has the later replies. */
+/**
+ * Returns the threads that were deleted along with their text. Prefers the closed-thread record to the version's own
+ * copy, because it includes later replies.
+ */
 function deletedThreads(
   now: ThreadedText,
   then: ThreadedText,
@@ -159,7 +162,10 @@ function restoredPassage(thread: DetachedThread, then: ThreadedText, { changes, 
   return match !== null && isRestored(match) ? passageIn(state, match) : null;
 }
 
-/** A rewritten sentence is replaced as a whole, but may still contain the passage that was at `position`. */
+/**
+ * Searches for a passage in the text that replaced `position`. A rewritten sentence is replaced as a whole, but may
+ * still contain it.
+ */
 function withinReplacement(passage: string, position: number, { changes, state }: BareEdit): SourceRange | null {
   let found: SourceRange | null = null;
   changes.iterChanges((start, end, newStart, _newEnd, inserted) => {

@@ -10,12 +10,15 @@ export interface PlacedTag extends SourceRange, Omit<WrittenTag, 'range'> {
   readonly isWord: boolean;
 }
 
-/** The Notion importer writes this label. */
+/** Matches a leading `Tags:` label, such as the Notion importer writes. */
 const label = /^[\s*]*(?:tags?|标签)\**[:：]\**/i;
 /** Matches an underline that turns the previous line into a heading or a table header. */
 const underline = /\n[ \t]*(?:=+|--+|[-:]*\|[-:| ]*)[ \t]*(?:\n|$)/y;
 
-/** `#trip, #food` and `Tags: #trip` are lines of tags. `- #trip`, `**#trip**` and `Pack #trip` are not. */
+/**
+ * Whether a line consists only of tags, like `#trip, #food` and `Tags: #trip`, but unlike `- #trip`, `**#trip**` and
+ * `Pack #trip`.
+ */
 export function isLineOfTags(line: string): boolean {
   const start = label.exec(line)?.[0].length ?? 0;
   for (const { 0: word, index } of line.slice(start).matchAll(/#?[^\s,，、#]+|#/g))
@@ -23,7 +26,10 @@ export function isLineOfTags(line: string): boolean {
   return line.includes('#');
 }
 
-/** Skips tags without a range. Scans each line only once, because a line can contain 300,000 tags. */
+/**
+ * Classifies each tag by its position, skipping those without a range. Scans each line only once, because a line can
+ * contain 300,000 tags.
+ */
 export function placedTags(text: string, tags: readonly WrittenTag[]): PlacedTag[] {
   let line = { to: -1, isOfTags: false };
   return tags.flatMap(({ range, ...tag }) => {

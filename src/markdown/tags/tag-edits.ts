@@ -39,7 +39,7 @@ export function applyTagEdit(names: readonly string[], edit: TagEdit): string[] 
   }
 }
 
-/** A note that moves from `trip` to `trip/spain` keeps `trip/spain/food`. */
+/** Whether a move removes this tag. Moving a note from `trip` to `trip/spain` keeps its `trip/spain/food`. */
 function isLeftBehind(name: string, from: string, to: string): boolean {
   return isWithin(name, from) && !(isWithin(to, from) && isWithin(name, to));
 }
@@ -55,7 +55,10 @@ export function* tagChanges(text: Text, edit: TagEdit): Generator<void, ChangeSe
   return (yield* planTagEdit(text, edit))?.changes ?? null;
 }
 
-/** Returns null if the result would not have exactly the wanted tags, for example because a name would be too long. */
+/**
+ * Plans a tag edit. Returns null if the result would not have exactly the wanted tags, for example because a name would
+ * be too long.
+ */
 export function* planTagEdit(text: Text, edit: TagEdit): Generator<void, TagEditPlan | null> {
   const source = text.toString();
   const tags = yield* writtenTags(source);
@@ -119,7 +122,7 @@ function* splicesFor(text: string, tags: readonly WrittenTag[], edit: TagEdit): 
   }
 }
 
-/** The new tag replaces the first old one that isn't part of a sentence. */
+/** Returns the splices for a move. The new tag replaces the first old one that isn't part of a sentence. */
 function* moves(text: string, tags: readonly PlacedTag[], from: string, to: string): Generator<void, Splice[]> {
   const goes = ({ name }: PlacedTag): boolean => isLeftBehind(name, from, to);
   if (tags.some((tag) => !goes(tag) && isWithin(tag.name, to))) return removalSplices(text, tags, goes);
@@ -140,7 +143,7 @@ function joinLastTags(text: string, tags: readonly PlacedTag[], tag: string): Sp
 /** Adds a final newline, so that typing at the end of the note doesn't extend the new tag. */
 const lineEndAt = (text: string, position: number): string => (position === text.length ? '\n' : '');
 
-/** Merging two tags never leaves a duplicate in a list: `#trip #travel` becomes `#travel`. */
+/** Returns the splices for a rename, removing any resulting duplicates from lists: `#trip #travel` becomes `#travel`. */
 function renames(text: string, tags: readonly PlacedTag[], from: string, to: string): Splice[] {
   const twice = new Set(twiceAfterRename(text, tags, from, to));
   const renamed = tags.filter((tag) => isWithin(tag.name, from) && !twice.has(tag));

@@ -6,7 +6,7 @@ import type { Splice } from '../../notes/text/splices.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import type { PlacedTag } from './lines-of-tags.ts';
 
-/** Enough of a line to find the separators. A line may have a million characters. */
+/** How many characters around a tag to search for separators. The whole line could have a million. */
 const contextLength = 200;
 
 /** `tags` must be all the tags in the text, in document order. The returned splices may overlap. */
@@ -39,7 +39,10 @@ export function removalSplices(text: string, tags: readonly PlacedTag[], goes: (
   return [...hashes, ...removals, ...hyphens];
 }
 
-/** Without a comma, spaces would separate tags. So `tags: trip, New York` becomes `tags: New-York`. */
+/**
+ * Hyphenates a multi-word tag if removing the last comma would split it in two: `tags: trip, New York` becomes `tags:
+ * New-York`.
+ */
 function keepingWhole(text: string, tag: PlacedTag, removals: readonly Splice[]): Splice[] {
   if (text.slice(tag.from, tag.to) === tag.name) return [];
   const from = removals.find((removal) => removal.to === tag.from)?.from ?? tag.from;

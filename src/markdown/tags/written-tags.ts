@@ -20,7 +20,7 @@ export interface WrittenTag {
   readonly range: SourceRange | null;
 }
 
-/** Most paragraphs have no tag, and need no parsing. */
+/** A quick pre-check that avoids parsing the many paragraphs without tags. */
 export const mayHaveTags = (text: string): boolean => text.includes('#') && /#[^\s#]/.test(text);
 const parser = parserSkipping((text) => !mayHaveTags(text));
 

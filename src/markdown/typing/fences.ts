@@ -138,7 +138,7 @@ function blockBeginning(state: EditorState, line: Line): FencedBlock | null {
   const fence = opening.exec(state.sliceDoc(from, line.to))?.[0];
   if (fence === undefined) return null;
   const isCode = /^[`~]/.test(fence);
-  // A formula or a remark without an end is a paragraph.
+  // An unclosed formula or remark is parsed as a paragraph.
   const node = nodeAround(state, from, 1, isCode ? ['FencedCode'] : ['BlockFormula', 'Comment', 'Paragraph']);
   if (node?.from !== from) return null;
   const closing = isCode ? node.getChildren('CodeMark')[1] : node.name === 'Paragraph' ? null : node.lastChild;

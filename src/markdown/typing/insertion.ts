@@ -103,7 +103,7 @@ function intoFrame(state: EditorState, frame: Frame, at: number, text: string): 
   return { at: frame.last.to, text: inNewLine };
 }
 
-/** Nine digits and a full stop. */
+/** The length of the longest list marker: nine digits and a full stop. */
 const longestMarker = 10;
 
 /**

@@ -30,7 +30,7 @@ const fenced: NodeNames = ['BlockFormula', 'Comment'];
 
 /** The maximum number of lines checked below a change. */
 const reach = 100;
-/** Each attempt to repair a line parses the text again. */
+/** The maximum number of failed repairs, limited because each attempt reparses the text. */
 const maxFailures = 3;
 
 export const keepKinds: Extension = EditorState.transactionFilter.of((transaction) => {

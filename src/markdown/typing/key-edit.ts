@@ -8,7 +8,10 @@ export interface KeyEdit extends SourceRange {
   readonly event: string;
 }
 
-/** Excludes commands that change marks deliberately, and IME composition, which would be cancelled if its text moved. */
+/**
+ * The user events that the typing rules apply to. Excludes commands that change marks deliberately, and IME
+ * composition, which would be cancelled if its text moved.
+ */
 export const textEvents = /^(?:input(?:\.type|\.paste|\.drop)?|delete\.\w+)$/;
 
 /** Unlike `isUserEvent`, this tests the whole name of the event. */

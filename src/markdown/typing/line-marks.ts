@@ -8,7 +8,10 @@ import { syntaxTree } from './syntax.ts';
 /** In `> - [x] done`, `outer` is `> `, `marker` is `- ` and `box` is `[x] `. */
 export interface LineMarks {
   readonly line: Line;
-  /** The marks of the quotes and items around the innermost item. Without an item, all marks before a heading. */
+  /**
+   * The prefix from the quotes and items that enclose the innermost item. If the line starts no item, everything before
+   * any heading mark.
+   */
   readonly outer: string;
   /** `- ` or `12. `. Empty unless the line begins an item. */
   readonly marker: string;
@@ -23,7 +26,10 @@ export interface LineMarks {
 /** Matches a list marker and checkbox at the start of text that is not yet in the note. */
 export const itemStart = /^ *((?:[-+*]|\d{1,9}[.)]) )(\[[ xX]\] )?/;
 
-/** A marker counts only with its space, because `*` and `#` also begin bold text and tags. */
+/**
+ * Parses the marks of the line at a position. A marker only counts if a space follows it, because `*` and `#` also
+ * start bold text and tags.
+ */
 export function lineMarksAt(state: EditorState, position: number): LineMarks {
   const line = state.doc.lineAt(position);
   let end = 0;

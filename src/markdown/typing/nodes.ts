@@ -19,7 +19,10 @@ export function closest(node: SyntaxNode | null, names: NodeNames): SyntaxNode |
   return node;
 }
 
-/** A long note is parsed incrementally, and marks are only hidden in the parsed part. */
+/**
+ * Whether the syntax tree reaches a position. Long notes are parsed incrementally, and marks are only hidden in the
+ * parsed part.
+ */
 export const isParsed = (state: EditorState, position: number): boolean => syntaxTree(state).length >= position;
 
 export const contains = (outer: SourceRange, { from, to }: SourceRange): boolean =>
@@ -45,7 +48,10 @@ export function without(range: SourceRange, holes: readonly SourceRange[]): Sour
   return from < range.to ? [...parts, { from, to: range.to }] : parts;
 }
 
-/** Excludes IME composition in progress. `composition.ts` applies the rules before and after it. */
+/**
+ * Whether a transaction is a user's text edit. Excludes IME composition in progress, which `composition.ts` handles
+ * before and after.
+ */
 export const isTextKey = (transaction: Transaction): boolean =>
   transaction.docChanged &&
   !transaction.isUserEvent('input.type.compose') &&

@@ -79,7 +79,7 @@ export function pairsIn(note: ParsedNote, range: SourceRange): Pair[] {
       else if (name === 'InlineFootnote') pairs.push({ kind, from, to, open: '^[', close: ']' });
       else if (name !== 'BlockFormula' || !note.textOf(node).includes('\n')) {
         const [open, close] = [note.textOf(first), note.textOf(last)];
-        // The text of `[label]` and of `[](address)` says where the link leads.
+        // In `[label]` and `[](address)`, the visible text is also the destination, so it must not be split.
         const isLabel = /^\](?:\[\])?$/.test(close);
         const pair = { kind: isLabel || open.includes('](') ? 'unit' : kind, from, to, open, close } as const;
         pairs.push(isLabel ? { ...pair, label: note.textOf(textOf(pair)) } : pair);

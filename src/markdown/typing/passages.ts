@@ -20,7 +20,10 @@ export function passageIn(state: EditorState, range: SourceRange): SourceRange |
   return { from: edgeAt(state, from, 'from'), to: edgeAt(state, to, 'to') };
 }
 
-/** The mark of a line counts as text until a space follows it, and so do the closing marks of a heading. */
+/**
+ * Removes block syntax from a range. Line markers not yet followed by a space, and a heading's closing `#`s, would
+ * otherwise count as text.
+ */
 function withoutBlockMarks(state: EditorState, text: SourceRange): SourceRange[] {
   const names: NodeNames = ['CalloutMark', 'FootnoteLabel', 'TaskMarker', 'ListMark', 'HeaderMark'];
   const marks = [nodeAround(state, text.from, 1, names), nodeAround(state, text.to, -1, names)];
@@ -30,14 +33,14 @@ function withoutBlockMarks(state: EditorState, text: SourceRange): SourceRange[]
   );
 }
 
-/** A mark before a link definition or a block's `%%` would turn it into a paragraph. */
+/** Whether comment marks can go here. One before a link definition or a block's `%%` would turn it into a paragraph. */
 function takesComments(state: EditorState, { from, to }: SourceRange): boolean {
   const node = nodeAround(state, from, 1, ['LinkReference', 'Comment']);
   const isBlock = node !== null && (node.name !== 'Comment' || state.doc.lineAt(node.from).to < node.to);
   return !isBlock && withoutCriticMarks(state.sliceDoc(from, to)).trim() !== '';
 }
 
-/** A passage includes URLs, attachments, tags, code and formulas either whole or not at all. */
+/** Moves a passage's edge out of any URL, attachment, tag, code or formula, which can only be commented on as a whole. */
 function edgeAt(state: EditorState, position: number, side: keyof SourceRange): number {
   const pairs = pairsAround(state, position);
   const link = pairs.find(

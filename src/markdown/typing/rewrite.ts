@@ -4,7 +4,7 @@ import type { SourceRange } from '../parsed-note.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
 import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
 
-/** Each attempt parses the text again. */
+/** Limits repair attempts, because each one reparses the text. */
 const repairAttempts = 6;
 
 /**
@@ -31,7 +31,10 @@ export class Rewrite {
     this.pairs = pairs;
   }
 
-  /** All steps as one change. Marks that were removed and restored stay untouched, so that the edits of others merge. */
+  /**
+   * All steps combined into one change. Marks that were removed and then restored are left untouched, so that
+   * concurrent edits merge cleanly.
+   */
   get changes(): ChangeSet {
     const changes: ChangeSpec[] = [];
     this.#changes.iterChanges((from, to, _from, _to, insert) => {
@@ -209,7 +212,7 @@ export class Rewrite {
   #moveMark(pair: Pair, way: 'grow' | 'shrink'): boolean {
     const text = textOf(pair);
     const inner = this.doc.sliceString(text.from, text.to);
-    // These four are lengths.
+    // The lengths of the words just outside the pair, and of the punctuation just inside it.
     const wordBefore = lengthOf(/[\p{L}\p{N}\p{M}]*$/u, this.doc.sliceString(Math.max(0, pair.from - 100), pair.from));
     const wordAfter = lengthOf(/^[\p{L}\p{N}\p{M}]*/u, this.doc.sliceString(pair.to, pair.to + 100));
     const [firstPunctuation, lastPunctuation] = [
@@ -243,7 +246,7 @@ export class Rewrite {
   #removeEmpty(): boolean {
     const empty = this.pairs.filter((pair) => {
       const { from, to } = textOf(pair);
-      // A picture needs no caption.
+      // Keep an attachment's marks even if its text is empty, since a picture needs no caption.
       const isEmpty = from === to || (pair.kind === 'unit' && this.doc.sliceString(from, to).trim() === '');
       return isEmpty && pair.kind !== 'symbol' && !pair.close.includes('](attachments/');
     });

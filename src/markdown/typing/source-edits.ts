@@ -48,7 +48,10 @@ function isTypingRowOfDashes(state: EditorState, table: Frame): boolean {
   return isJustTyped(state, head) && state.doc.lineAt(head).number === table.first.number + 1;
 }
 
-/** CodeMirror copies the whole line if nothing is selected, and pastes such a line above the line of the cursor. */
+/**
+ * Detects a line-wise paste. With nothing selected, CodeMirror copies the whole line, and later pastes it above the
+ * cursor's line.
+ */
 function pastesWholeLine(state: EditorState, { from, to, text, event }: KeyEdit): boolean {
   const isAboveCursor = to === state.doc.lineAt(from).from && from !== state.selection.main.head;
   return event === 'input.paste' && isAboveCursor && text.endsWith('\n');

@@ -15,7 +15,7 @@ export interface Cell extends SourceRange {
 
 export interface Place {
   readonly table: SyntaxNode;
-  /** Excludes the delimiter row. */
+  /** The table's rows, excluding the delimiter row. */
   readonly rows: readonly (readonly Cell[])[];
   readonly row: number;
   readonly column: number;
@@ -39,7 +39,7 @@ export function tableOf(state: EditorState, { from, text }: Line): SyntaxNode | 
   return text === '' ? null : nodeAround(state, from + text.trimEnd().length, -1, ['Table']);
 }
 
-/** Also works for the delimiter row, which the parser does not split. */
+/** Returns a row's cells. Also works for the delimiter row, which the parser does not split. */
 export function cellsOf(state: EditorState, line: Line): Cell[] {
   const row = tableOf(state, line)?.childBefore(line.to);
   if (row === null || row === undefined) return [];

@@ -12,7 +12,7 @@ interface Piece {
   readonly type: Run['type'];
   readonly text: string;
   readonly address?: string;
-  /** Marks, and the address of a link. */
+  /** The formatting that encloses this piece: style marks and any link URL. */
   readonly wrappers: readonly string[];
 }
 
@@ -68,7 +68,7 @@ function piecesOf(runs: readonly Run[], addresses: PictureAddresses): Piece[] {
 const characters = (text: string, wrappers: readonly string[]): Piece[] =>
   Array.from(text.replaceAll('\u00a0', ' '), (character) => ({ type: 'text', text: character, wrappers }));
 
-/** The app loads nothing from the web, so a picture in a link would only hide the link. */
+/** Converts a picture. The app never loads web images, so one inside a link would only obscure the link. */
 function picturePieces({ description }: Picture, address: string | undefined, wrappers: readonly string[]): Piece[] {
   const isStored = address?.startsWith('attachments/') === true;
   if (address === undefined || (!isStored && description !== '' && wrappers.some(isLink)))
