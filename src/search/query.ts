@@ -18,7 +18,7 @@ const phrase = `[${quote}][^${quote}]*[${quote}]?`;
 const term = new RegExp(`(?:-|tag[:：])*${phrase}|\\S+`, 'gi');
 const tagOperator = /^(-?)tag[:：](.*)$/isu;
 const taskOperator = /^(-?)is[:：]task$/iu;
-/** `--force`, `->` and the bullet of `- milk` are text. */
+/** Matches the hyphen that excludes a term. `--force`, `->` and the bullet in `- milk` are searched for literally. */
 const exclusion = new RegExp(String.raw`^-(?=[\p{L}\p{N}\p{Extended_Pictographic}#@${quote}])`, 'u');
 
 export function plainQuery(text: string): SearchQuery {

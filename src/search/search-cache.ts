@@ -23,7 +23,7 @@ export class SearchCache {
     this.texts = new KeptResults(maxLength * parsedShare, 'keep new', (text) => SearchedText.of(text));
   }
 
-  /** Forgets all other notes. */
+  /** Evicts every note that is not in `notes`. */
   retain(notes: readonly { readonly note: NoteId }[]): void {
     if (this.sieves.isEmpty && this.texts.isEmpty) return;
     const kept = new Set(notes.map(({ note }) => note));

@@ -15,7 +15,7 @@ export interface TextMatch {
   readonly context: string;
 }
 
-/** Attachment hashes and comment signatures would match almost any short number. */
+/** Text to exclude from searches. Attachment hashes and comment signatures would match almost any short number. */
 const generatedText = new RegExp(String.raw`[\da-f]{64}|${signaturePattern}`, 'gi');
 /** A query containing a hash or such punctuation may really be looking for generated text. */
 const technicalWord = /[\da-f]{8}|[[\]*`|=~<>]|\w[./:]+\w/;

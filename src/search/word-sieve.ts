@@ -11,7 +11,10 @@ const letteredMarks = new RegExp(
   String.raw`\]\((?:[^()\n]|\([^()\n]*\))*\)|\[\[[^[\]|]*\||\|\d+(?:x\d+)?(?=\])|${hiddenTagPattern}|&#?\w+;|\{>>(?:(?!\{>>)[^])*?<<\}`,
   'g',
 );
-/** Only the grammar knows whether the second brackets are a hidden label within a word. */
+/**
+ * Matches `[a][b]` in the middle of a word. Only the parser can tell whether the second bracket pair is a hidden link
+ * label.
+ */
 const labelInWord = /\]\[[^[\]]*\][^\s.,;:()]/;
 const otherMarks = /[*_~=`[\]\\$^<>!{}]+/g;
 const anyMark = /[*_~=`[\]\\$^<>!&]/;
@@ -41,7 +44,7 @@ export class WordSieve {
     return this.#joined.length + this.#removed.length;
   }
 
-  /** See `sieveParts` for `parts`. */
+  /** Whether the note might contain all the `parts`, which come from `sieveParts`. */
   mayContain(parts: readonly string[]): boolean {
     return this.#passesAll || parts.every((part) => this.#joined.includes(part) || this.#removed.includes(part));
   }

@@ -58,7 +58,10 @@ export function wordRanges(text: string, words: readonly string[]): readonly Tex
 }
 
 const excerptLength = 200;
-/** Short enough to keep the match visible in a narrow list, even in Chinese. */
+/**
+ * How many characters an excerpt shows before the match: few enough to keep it visible in a narrow list, even in
+ * Chinese.
+ */
 const lengthBefore = 30;
 
 /** Returns an excerpt of the line around a match, with a leading ellipsis if it starts mid-line. */
