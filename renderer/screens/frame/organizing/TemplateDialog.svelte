@@ -79,7 +79,7 @@
     app.isChoosingTemplate = false;
   }
 
-  /** The offered template becomes a note, so that the group can change it. */
+  /** Returns a template's text. The built-in meeting template is also saved as a note, so that the group can edit it. */
   async function textOf(template: string): Promise<string> {
     if (template !== offered) return (await app.connection.call('notes.read', { note: template, local: true })).text;
     const { title, text } = t.templates.minutes;
