@@ -12,7 +12,10 @@ export class ApiError extends Error {
   }
 }
 
-/** Keeps the `too-large` code that existing scripts expect. The response's `data.limit` identifies the limit. */
+/**
+ * The limit on the number of notes has been reached. Uses the `too-large` code that existing scripts expect, and
+ * identifies the limit in the response's `data.limit`.
+ */
 export class NoteLimitError extends ApiError {
   constructor() {
     const most = limits.notes.toLocaleString('en');
@@ -23,7 +26,10 @@ export class NoteLimitError extends ApiError {
   }
 }
 
-/** The response includes `data.canSetAside`, meaning that `backup.save` would succeed with `setAside`. */
+/**
+ * An existing file blocks the backup. The response includes `data.canSetAside`, meaning that `backup.save` would
+ * succeed with `setAside`.
+ */
 export class BackupInTheWayError extends ApiError {
   constructor(message: string) {
     super('other-backup', message);

@@ -62,7 +62,7 @@ export async function rejectInviteOfLaterEpoch(
   const id = Buffer.from(inviteIdOf(publicKey.raw, invitation)).toString('hex');
   const mayBeOld = (): boolean => {
     const invites = lifecycle.readyCluster?.parts.notes.invites();
-    // A full table has dropped its oldest invites.
+    // If the invite table is full, this invite may have been evicted from it.
     return invites === undefined || invites.length >= limits.invites || invites.some((invite) => invite.id === id);
   };
   const isLeftBehind = (): boolean => rejoinOffers(lifecycle.readyCluster?.status() ?? null).length > 0;
@@ -84,7 +84,7 @@ export async function rejectInviteOfLaterEpoch(
 
 async function create({ lifecycle }: Member, name: string): Promise<string> {
   const phase = lifecycle.phase();
-  // An empty group with the old name would look as if the notes were lost.
+  // Don't create the group again, because an empty one with the old name would look as if the notes were lost.
   if (phase.type === 'removed' || phase.type === 'copied') {
     const what =
       phase.type === 'removed' ? `was removed from the group “${phase.clusterName}”` : 'is a copy of another one';

@@ -237,7 +237,7 @@ export class Member {
     this.lifecycle.cluster?.parts.shutdown.wake();
   }
 
-  /** Gives up leadership and the vote first, so that the other members can continue immediately. */
+  /** Shuts down, first giving up leadership and this laptop's vote so that the others can continue immediately. */
   async stop(): Promise<void> {
     this.#parts.diskWait.stop();
     this.networkReports.stop();

@@ -122,7 +122,8 @@ export class Cluster {
     if (this.parts.documents.waitingNotes().length > 0) await consensus.read(timeoutMs);
     const { leader } = consensus.status();
     if (leader !== null && members.includes(leader)) {
-      // This saves the others an election timeout. If it fails, the leader hands over after its removal instead.
+      // Transferring leadership first saves the others an election timeout. If it fails, the leader hands over after
+      // its removal instead.
       await consensus.transferLeadership(null, Math.min(timeoutMs, transferTimeoutMs)).catch((error: unknown) => {
         if (!(error instanceof ApiError)) throw error;
       });

@@ -15,7 +15,10 @@ import type { Consensus } from '../raft/consensus.ts';
  */
 export type ShutdownResult = 'resting' | 'last' | 'alone' | 'late' | 'keeping';
 
-/** Allows for slow disks. A leadership transfer and a membership change normally take milliseconds. */
+/**
+ * The time limit for a graceful shutdown, allowing for slow disks. A leadership transfer and a membership change
+ * normally take milliseconds.
+ */
 export const shutdownLimitMs = 2_000;
 const pollMs = 10;
 

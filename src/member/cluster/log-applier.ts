@@ -47,7 +47,10 @@ export class LogApplier implements Replica {
     admissions.configurationChanged();
   }
 
-  /** The saved commit index can lag, so an entry that empties the bin may be committed although the replay has not reached it. */
+  /**
+   * Whether an unapplied entry empties the bin. The saved commit index can lag, so it may be committed even though
+   * replay has not reached it.
+   */
   #hasUnappliedPurge(): boolean {
     const { consensus, notes } = this.#parts;
     const { appliedIndex, lastIndex } = consensus.status();
@@ -191,7 +194,10 @@ export class LogApplier implements Replica {
     }
   }
 
-  /** A rejoin rescues a note just before purging it. The log does not record who restored a note, so everyone is told. */
+  /**
+   * Notifies the user that a rejoin rescued a note just before purging it. The log does not record whose changes were
+   * rescued, so everyone is told.
+   */
   #reportRescued(former: NoteId): void {
     const note = heldNoteId(former);
     const title = this.#parts.notes.document(note)?.title;
@@ -213,7 +219,10 @@ export class LogApplier implements Replica {
     });
   }
 
-  /** Every member checks the same rule when it applies the command, so a leader cannot exclude a member. */
+  /**
+   * Proposes the highest feature level that all members support. Each member rechecks this when applying the command,
+   * so a leader cannot lock anyone out.
+   */
   #raiseFeatureLevel(): void {
     const { notes, consensus } = this.#parts;
     if (notes.featureLevel >= supportedFeatureLevel) return;
@@ -317,7 +326,10 @@ export function readCommand(payload: Uint8Array, featureLevel: number): ReturnTy
   }
 }
 
-/** Keystrokes stay well below this size, even with a whole room typing. */
+/**
+ * The size above which a batch of entries counts as bulk data. Keystrokes stay well below it, even with a whole room
+ * typing.
+ */
 const bulkBytes = 16 * 1024;
 
 /**

@@ -12,7 +12,7 @@ export function nearbyStatus(peers: readonly NearbyPeer[]): NearbyStatus {
   const clusters = new Map<string, ClusterWithLaptops>();
   const alone: Laptop[] = [];
   for (const peer of peers) {
-    // An announced member does not reveal which cluster it is in.
+    // A member running with `--announce` does not reveal which cluster it is in.
     if (isBlank(peer)) continue;
     if (peer.cluster === null) {
       alone.push(laptop(peer));

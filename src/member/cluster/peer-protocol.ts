@@ -142,7 +142,8 @@ export class PeerProtocol {
       return this.restored.emit({ session, from, isPair });
     }
     network.send(from, { type: 'started', start: starts.own() });
-    // See `createConsensus`.
+    // Raft messages to this peer were held back until now (see `createConsensus`), so tell the core that it is
+    // reachable.
     if (wasHeldBack) consensus.input({ type: 'peer-connected', peer: from });
   }
 

@@ -36,7 +36,10 @@ interface PurgeTarget {
 /** How long connected followers have to fetch the old entries. After that, they need a full snapshot. */
 const catchUpMs = 3_000;
 const retryMs = 5_000;
-/** The app gives a member four seconds to stop, and handing over leadership may take two. */
+/**
+ * How long shutdown waits for a purge. The app gives a member four seconds to stop, and handing over leadership may
+ * take two.
+ */
 const finishLimitMs = 1_500;
 
 /**
@@ -102,8 +105,8 @@ export class Purge {
     const { consensus, snapshots, documents } = this.#options;
     // No snapshot can be taken before the current term is durable.
     await consensus.persistCommitIndex();
-    // Otherwise a restart from the clean snapshot could mistake a committed edit in the outbox for unsent work, and
-    // rescue it.
+    // Sync the outbox first. Otherwise a restart from the clean snapshot could mistake a committed edit in it for
+    // unsent work, and rescue it.
     await documents.syncOutbox();
     const target = this.#target;
     if (target === null) return;

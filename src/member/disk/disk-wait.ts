@@ -22,7 +22,7 @@ export class DiskWait {
     this.#clock = clock;
   }
 
-  /** Nothing waits during startup, which reports the failure instead. */
+  /** Enables waiting. Until this is called, failures are reported immediately, so that startup does not hang. */
   start(): void {
     this.#phase = 'running';
   }
@@ -32,7 +32,10 @@ export class DiskWait {
     this.#phase = 'stopping';
   }
 
-  /** `step` must be safe to repeat. Rethrows permanent failures, and throws `PostponedError` after `stop`. */
+  /**
+   * Runs `step` until it succeeds, so it must be idempotent. Rethrows permanent failures, and throws `PostponedError`
+   * after `stop`.
+   */
   async retry<Result>(step: () => Promise<Result>): Promise<Result> {
     for (let attempt = 1; ; attempt += 1) {
       try {

@@ -21,7 +21,10 @@ const pollFullMs = 1_000;
  */
 const ampleBytes = 10 * 1024 ** 3;
 const pollAmpleMs = 60_000;
-/** Limits how long changes are accepted after the data directory has gone, without a system call per commit. */
+/**
+ * How often to check that the data directory is still in place. This bounds how long changes are accepted after it
+ * disappears, without a system call per commit.
+ */
 const placeCheckMs = 5_000;
 
 type DiskFiles = Pick<FileLayer, 'freeSpace' | 'displacedFiles'>;

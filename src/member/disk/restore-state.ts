@@ -88,7 +88,7 @@ export async function restoreStateFrom(
   }
   return restorer.finish();
 }
-/** A few milliseconds' worth of work. */
+/** How much to restore before yielding to the event loop, which takes a few milliseconds. */
 const bytesPerTurn = 128 * 1024;
 
 /** Restores a state while its snapshot is still arriving. Do not use the state before the snapshot is installed. */

@@ -71,7 +71,10 @@ export interface SnapshotPolicy {
   readonly trailingBytes?: number | undefined;
 }
 
-/** Startup replays every entry after the snapshot, but only reads the trailing ones. Those cover a busy team's working day. */
+/**
+ * Startup has to replay every entry after the snapshot, whereas the trailing entries before it are only read. We keep
+ * enough of those to cover a busy team's working day.
+ */
 export const defaultSnapshotPolicy: SnapshotPolicy = {
   everyEntries: 50_000,
   everyBytes: 8 * 1024 * 1024,
@@ -91,7 +94,7 @@ export interface SnapshotTransfer {
 
 /** Gives the disk time to recover after a failed write. */
 const retryTakeMs = 5_000;
-/** The receiver limits how often we may try. */
+/** The delay before resending a snapshot, since the receiver rate-limits attempts. */
 const retrySendMs = 1_000;
 
 /**
@@ -280,7 +283,7 @@ export class Snapshots {
     this.#expected = effect;
   }
 
-  /** Replaces any earlier request. */
+  /** Registers a snapshot that this member has requested, replacing any earlier request. */
   want(wanted: WantedSnapshot): void {
     this.#wanted = wanted;
   }

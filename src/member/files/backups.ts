@@ -132,7 +132,7 @@ export class Backups {
   }
 }
 
-/** History is not imported, so neither are images that only earlier versions use. */
+/** Imports the images that the notes currently use. History is not imported, so images in earlier versions are skipped. */
 async function importImages({ parts }: Cluster, file: BackupFile, notes: NotesState): Promise<void> {
   const shown = await collectReferences(parts.clock, referencesInTexts(notes));
   for await (const [content, described] of attachmentsOf(file)) {

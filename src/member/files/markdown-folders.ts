@@ -84,7 +84,8 @@ export class MarkdownFolders {
   }
 
   planReview(path: string, text: string, note: NoteId | undefined): Promise<Results['reviews.plan']> {
-    // Read together with the text, so that a thread that is closed or reopened while this waits appears in one of the two.
+    // Read the closed threads at the same time as the text, so that a thread closed or reopened while this job is
+    // queued still appears in one of them.
     const closed = note === undefined ? [] : listClosedThreads(this.#options.lifecycle.requireNotes().parts, note);
     return this.#options.work.run('reading', async () => {
       const { planWordReview } = await import('./import/word-import.ts');
@@ -92,7 +93,7 @@ export class MarkdownFolders {
     });
   }
 
-  /** Also cancels queued imports. */
+  /** Cancels the running import and any queued ones. */
   cancelImports(): void {
     this.#cancellation.abort();
     this.#cancellation = new AbortController();

@@ -4,7 +4,7 @@ import type { LaptopClock, Timer } from '../../system/clock.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
 import { addressesFile, ClusterFile } from './cluster-file.ts';
 
-/** A whole room may arrive at once. */
+/** The minimum interval between writes, since a whole room of laptops may connect at once. */
 const leastIntervalMs = 1_000;
 
 /** Persists the network's `AddressBook`. The first change is written immediately, and later ones are batched. */

@@ -37,7 +37,8 @@ export function bootstrapFromNotes(notes: NotesState, backup: BackupFile, cluste
   const { index } = backup;
   return async (directory, self) => {
     await restoreImages(directory, backup);
-    // The command that names the cluster follows later. A crash before its commit must not restore the earlier name.
+    // Name the cluster in the snapshot too. The command that does so is committed later, and a crash before then must
+    // not bring back the old name.
     notes.apply({ type: 'name-cluster', name: clusterName }, { index, member: self });
     const term = asTerm(1);
     const snapshot: SnapshotMetadata = {

@@ -132,7 +132,7 @@ export class ClusterFile<Contents extends object> {
     return saved?.cluster === cluster ? (this.#schema.safeParse(saved).data ?? null) : null;
   }
 
-  /** Null removes the file. A failure is only logged. */
+  /** Writes the file, or deletes it if `contents` is null. Failures are only logged. */
   async save(cluster: string, contents: Contents | null): Promise<void> {
     const { path, files } = this.#directory;
     const file = join(path, this.#name);

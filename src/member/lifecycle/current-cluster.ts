@@ -59,7 +59,7 @@ export class CurrentCluster {
   readonly transitions: Transitions;
   /** Emitted before the cluster starts. */
   readonly entered = new Emitter<Cluster>();
-  /** Emitted after an exit. */
+  /** Emitted after this laptop leaves a cluster. */
   readonly left = new Emitter<void>();
   /** Emitted when `exit` or `reopen` has stopped a cluster. */
   readonly stopped = new Emitter<Cluster>();
@@ -97,7 +97,8 @@ export class CurrentCluster {
   async enter(opened?: OpenedCluster): Promise<Cluster> {
     const { clock, random, record, directory, diskWait, network, starts, events, metrics, foundTextStore } =
       this.#parts;
-    // The cluster remembers the sequence numbers of this laptop's last session, and would ignore reused ones as duplicates.
+    // Start a new session, because the cluster remembers the last one's sequence numbers and would ignore reused ones
+    // as duplicates.
     await diskWait.retry(() => record.startSession());
     const { cluster: identity, session, repair, diverged = null } = record.file;
     if (identity === null) throw new Error('no cluster to enter');

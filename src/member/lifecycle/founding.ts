@@ -136,7 +136,7 @@ export class Founding {
     });
   }
 
-  /** The decision is already in `member.json`, so a restart will finish creating the cluster. */
+  /** Halts the member. The new cluster is already recorded in `member.json`, so a restart will finish creating it. */
   #halt(error: unknown): ApiError {
     const message = `The new cluster could not start: ${messageOf(error)}. Its notes are safe, and Raftpad will try again at the next startup.`;
     const failure = new ApiError('storage-failed', message);

@@ -41,7 +41,7 @@ export class LastSeen {
     this.#skipped = new ClockJumpDetector(clock);
   }
 
-  /** If the file is missing or corrupt, the two-week count starts over. */
+  /** Starts tracking. If the saved file is missing or corrupt, every member's two weeks of absence are counted from now. */
   async start(current: CurrentCluster, events: MemberEvents): Promise<void> {
     const { path, files } = this.#directory;
     await removeTemporaries(path, fileName, files);
@@ -50,7 +50,7 @@ export class LastSeen {
       if (current.cluster !== null) this.#look(current.cluster.parts);
     };
     const stopListening = events.statusChanged.listen(look);
-    // The status of an idle cluster may not change for weeks.
+    // Trigger status updates periodically, because an idle cluster's may not change for weeks.
     const remind = (): void => {
       events.updateStatus();
       timer = this.#clock.after(saveIntervalMs, remind).unref();

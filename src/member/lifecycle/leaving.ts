@@ -108,7 +108,7 @@ export class Leaving {
       .catch((error: unknown) => this.#parts.events.halt(error));
   }
 
-  /** The other members still count this laptop as a member. */
+  /** Leaves without telling the others, who will still count this laptop as a member. */
   async #leaveDuringRepair(): Promise<string> {
     const { cluster } = this.#parts.record.file;
     if (cluster === null) throw noClusterError();
@@ -204,7 +204,10 @@ export class Leaving {
   }
 }
 
-/** Each note with pending changes becomes recovered text, at up to three bytes per character. */
+/**
+ * Estimates the disk space needed to leave. Each note with pending changes is saved as recovered text, at up to three
+ * bytes per character.
+ */
 function bytesToLeave({ parts: { documents } }: Cluster): number {
   const lengths = documents.waitingNotes().map((note) => documents.local(note)?.text.length ?? 0);
   return lengths.reduce((bytes, length) => bytes + 3 * length, recordBytes);

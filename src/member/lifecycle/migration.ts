@@ -52,7 +52,7 @@ export class Migration {
     if (!saved.isMerged) {
       await waitUntil(cluster.parts, () => record.file.repair === undefined && cluster.hasFinalRole());
       const folder = join(directory.leftPath, copy.folder);
-      // This is a new member, so the copy's removals do not count.
+      // This laptop is a new member, so the removals recorded in the copy are not carried over.
       if ((await mergeAbandonedEpoch(this.#parts, cluster, folder, { needsApproval: true })) === null) return;
       // The log rejects lines from a removed laptop, so only offer the removal once they are committed.
       await waitUntil(cluster.parts, () => cluster.parts.documents.waitingNotes().length === 0);

@@ -17,7 +17,7 @@ import { listCopiedDirectories } from './copies/copied-directories.ts';
 
 /** The parts of a data directory that a member has with or without a cluster. */
 export interface OpenedMember {
-  /** Locked. Release the lock after everything else is closed. */
+  /** The locked data directory. Release its lock after everything else is closed. */
   readonly directory: DataDirectory;
   readonly privateKey: Uint8Array;
   readonly record: MemberRecord;

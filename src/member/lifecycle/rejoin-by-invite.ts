@@ -62,7 +62,7 @@ export class RejoinByInvite {
     this.#attempt?.cancel();
   }
 
-  /** An invite admits anyone, so only the earlier hellos show whether the other epoch had excluded this laptop. */
+  /** Whether the other epoch had excluded this laptop. An invite admits anyone, so only the earlier hellos can tell us. */
   #needsApproval({ laptops }: RejoinTarget): boolean {
     return this.#parts.network
       .nearby()

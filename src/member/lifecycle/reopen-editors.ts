@@ -12,7 +12,7 @@ export function reopenEditorsWithCluster(lifecycle: Lifecycle, events: MemberEve
   });
   events.statusChanged.listen(() => {
     if (stale.size === 0 || lifecycle.readyCluster?.parts.events.isOver !== false) return;
-    // The empty epoch matches no open document.
+    // An empty epoch matches no open document, which forces editors to reopen it.
     for (const note of stale)
       events.documentChanged.emit({ type: 'pending', note, epoch: '', version: 0, pending: [] });
     stale.clear();

@@ -14,7 +14,7 @@ import type { ClusterBootstrap } from './cluster-bootstrap.ts';
 
 const stagedPath = ({ path }: DataDirectory): string => join(path, 'staged');
 
-/** Throws ApiError. Always call `discardStaged` afterwards, even on failure. */
+/** Writes a new cluster's files to `staged/`. Throws ApiError. Always call `discardStaged` afterwards, even on failure. */
 export async function stageCluster(
   directory: DataDirectory,
   self: MemberId,
@@ -46,7 +46,7 @@ export async function adoptStaged(directory: DataDirectory): Promise<void> {
   await files.syncDirectory(stagedPath(directory));
 }
 
-/** Never rejects, because this is retried at the next startup. */
+/** Deletes `staged/`. Never rejects, because this is retried at the next startup. */
 export async function discardStaged(directory: DataDirectory): Promise<void> {
   await directory.files.removeTree(stagedPath(directory)).catch((error: unknown) => {
     logger.error(`the files of an unfinished cluster could not be removed: ${messageOf(error)}`);

@@ -93,7 +93,7 @@ export class ViewedFile {
     const { files } = this.#parts.directory;
     await removeTemporaries(this.#folder, '', files).catch(nullIfMissing);
     const content = await readOptionalJson(this.#path, viewedContent, files);
-    // Individual notes cannot be erased from a damaged file.
+    // Delete a corrupt file outright, since individual notes cannot be erased from it.
     if (content === null) await files.remove(this.#path).catch(nullIfMissing);
     return (this.#stored = content ?? { clusterId: null, texts: [] });
   }

@@ -6,7 +6,7 @@ export function logRaftEvent(event: TraceEvent): void {
   switch (event.type) {
     case 'role': {
       const leader = event.leader === null || event.role === 'leader' ? '' : `, leader is ${event.leader}`;
-      // A member without a majority becomes a pre-candidate again after every election timeout.
+      // Log pre-candidacy at debug level, because a member without a majority repeats it after every election timeout.
       const level = event.role === 'pre-candidate' ? 'debug' : 'info';
       return logger[level](`${event.role} in term ${event.term}${leader}`);
     }

@@ -14,7 +14,7 @@ import { limits, type ChangeJson, type Command } from '../../notes/types.ts';
 import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 
-/** Raise the level of a command when its meaning changes after a release. */
+/** Returns the feature level that a command requires. Raise it if the command's meaning changes after a release. */
 function levelOf(command: LogCommand): number {
   const { type } = command;
   if (type === 'reopen-invite' || (type === 'empty-bin' && command.only !== undefined)) return 6;

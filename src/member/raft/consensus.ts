@@ -22,7 +22,7 @@ import { Proposals, type AppliedCommand } from './proposals.ts';
 import { RaftDriver, type AppliedPosition, type Replica } from './raft-driver.ts';
 import type { TimeLimit } from '../shared/time-limits.ts';
 
-/** At this factor, cursors still update twice a second. */
+/** The most that non-essential traffic is slowed down by. At this factor, cursors still update twice a second. */
 const maxSlowness = 5;
 
 export interface ConsensusOptions {

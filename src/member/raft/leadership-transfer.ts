@@ -12,7 +12,7 @@ export interface LeadershipTransferOptions {
   readonly clock: LaptopClock;
 }
 
-/** The core completes or gives up a transfer within an election timeout. */
+/** The retry delay is short, because the core completes or abandons a transfer within an election timeout. */
 const retryMs = 50;
 /** A busy laptop may miss its first chance to be elected. Any more attempts would block edits for too long. */
 const maxAttemptsToElect = 2;

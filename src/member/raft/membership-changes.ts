@@ -30,7 +30,7 @@ export interface MembershipChangesOptions {
   readonly clock: LaptopClock;
 }
 
-/** A temporary refusal usually clears within one commit. */
+/** The retry delay is short, because a temporary refusal usually clears within one commit. */
 const retryMs = 50;
 
 /**

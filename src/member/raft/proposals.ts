@@ -26,8 +26,9 @@ export class Proposals {
   readonly #clock: LaptopClock;
   readonly #propose: (payload: Uint8Array) => Sequence;
   /**
-   * Oldest first. V8 retains a `Map`'s deleted entries until the next full garbage collection, so with 512 commands in
-   * flight an array saves the leader a sixth of its CPU time (`bench commit --parts registers`).
+   * The waiting callers, oldest first. This is an array because V8 retains a `Map`'s deleted entries until the next
+   * full garbage collection. With 512 commands in flight, that saves the leader a sixth of its CPU time (`bench commit
+   * --parts registers`).
    */
   #waiters: ProposalWaiter[] = [];
   /**
@@ -84,7 +85,7 @@ export class Proposals {
     waiter.settle(result);
   }
 
-  /** A snapshot contains the effects of all commands up to `last`. Their results are unknown. */
+  /** Settles the commands up to `last`, whose effects arrived in a snapshot. Their individual results are unknown. */
   coveredBySnapshot(last: Sequence): void {
     for (const waiter of this.#take(({ sequence }) => sequence <= last)) {
       waiter.settle(

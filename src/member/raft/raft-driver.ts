@@ -333,7 +333,7 @@ export class RaftDriver {
         settle(this.#transfers, effect.request, effect.outcome);
         return;
       case 'compact':
-        // The next compaction tries again.
+        // Ignore failures, since the next compaction will try again.
         this.#options.store.compact(effect.through).catch(() => undefined);
         return;
       case 'install-snapshot':

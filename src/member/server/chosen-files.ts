@@ -2,7 +2,7 @@ import { isAbsolute } from 'node:path';
 import { z } from 'zod';
 import { ApiError } from '../errors.ts';
 
-/** People choose one file at a time, so older tickets are not needed. */
+/** How many recent tickets stay valid. People choose one file at a time, so a few are enough. */
 const maxTickets = 16;
 const choice = z.object({
   ticket: z.string().min(16).max(64),

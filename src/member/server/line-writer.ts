@@ -6,7 +6,7 @@ type Message = RpcResponse | RpcNotification;
 
 /** A client with a larger unread backlog is disconnected. */
 const unreadBytes = 32 * 1024 * 1024;
-/** Serialising this many search hits takes about 5 ms. */
+/** How many list items to serialise per event loop turn. For search hits, this takes about 5 ms. */
 const itemsPerPiece = 250;
 
 /**
@@ -72,7 +72,7 @@ export class LineWriter {
   }
 }
 
-/** Returns null unless a field of the result is a long list. */
+/** Splits a response into pieces if its result contains a long list, and returns null otherwise. */
 function piecesOfLongAnswer(message: Message): Generator<string, void> | null {
   if (!('result' in message) || !isRecord(message.result)) return null;
   const { result } = message;
@@ -107,7 +107,10 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** JSON allows U+2028 and U+2029 in strings, but many readers, such as Node's readline, end a line there. */
+/**
+ * Serialises a value, escaping U+2028 and U+2029. JSON allows them in strings, but many readers, such as Node's
+ * readline, treat them as line breaks.
+ */
 function toJson(value: unknown): string {
   return JSON.stringify(value).replace(/[\u2028\u2029]/g, (mark) => (mark === '\u2028' ? '\\u2028' : '\\u2029'));
 }

@@ -23,9 +23,12 @@ export class MemberEvents {
   readonly imagesChanged = new Emitter<Events['images']>();
   readonly filesChanged = new Emitter<Events['files']>();
   readonly presenceChanged = new Emitter<void>();
-  /** Only visitors need this: the window knows its own selection. */
+  /** Emitted when the local user's cursor moves. Only visitors need this, since the window knows its own selection. */
   readonly ownCursorMoved = new Emitter<void>();
-  /** Emitted when the group's links change, or the sharing decisions for the given notes. */
+  /**
+   * Emitted when the group's visitor links or sharing decisions change, and when a member connects or disconnects.
+   * Lists the notes that visitors may have gained or lost access to.
+   */
   readonly sharingChanged = new Emitter<readonly NoteId[]>();
   readonly visitsChanged = new Emitter<Events['visits']>();
   /** Emitted if this member cannot continue. The process must then exit. */

@@ -3,7 +3,7 @@ import { nextTurn, type LaptopClock } from '../../system/clock.ts';
 
 /** The target time for starting a batch. Each member later applies it in one turn, which takes about as long. */
 const batchMs = 10;
-/** Another member may be much slower than this one. */
+/** Caps the batch size, because another member may be much slower than this one. */
 const largestBatch = 12;
 
 /** Starts a batch, and resolves with one promise per item. `done` is the number of items finished so far. */
@@ -47,8 +47,8 @@ function nextBatchSize(size: number, tookMs: number): number {
 }
 
 /**
- * A batch completes during Node's poll phase, so the first turn comes immediately. It takes a second for the sockets to
- * be read again.
+ * Yields until pending socket reads have run. That takes two event loop turns, because a batch completes during Node's
+ * poll phase and the first turn follows immediately.
  */
 async function letCallsIn(clock: LaptopClock): Promise<void> {
   await nextTurn(clock);

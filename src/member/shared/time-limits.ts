@@ -63,7 +63,10 @@ export const timeoutError = (what: string, limit: TimeLimit): ApiError =>
     `${what} was not confirmed by a majority ${describeLimit(limit)}. It may still be committed later.`,
   );
 
-/** Keeps the `timeout` code that existing scripts expect, and sets `data.unchanged` in the response. */
+/**
+ * A read has timed out. Uses the `timeout` code that existing scripts expect, and sets `data.unchanged` in the
+ * response.
+ */
 export class ReadTimeoutError extends ApiError {
   constructor(limit: TimeLimit) {
     super('timeout', `No majority answered ${describeLimit(limit)}. Nothing was changed. Try again later.`);

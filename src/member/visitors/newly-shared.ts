@@ -35,7 +35,10 @@ export function reportingSharedNotes(handlers: Handlers, lifecycle: Pick<Lifecyc
   };
 }
 
-/** A call that affects many notes also lists any that a concurrent call has shared. */
+/**
+ * Adds the newly shared notes to a call's result. If the call affects many notes, the list may include some that a
+ * concurrent call shared.
+ */
 async function withSharedNotes<Result extends NewlyShared>(
   sharing: Sharing,
   only: readonly NoteId[] | undefined,

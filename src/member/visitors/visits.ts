@@ -63,7 +63,7 @@ export class Visits {
   readonly #links = new Map<string, VisitLink>();
   /** Serialises writing the file, and starting and stopping the server. */
   readonly #changes = new SerialQueue();
-  /** An older list must not follow a newer one. */
+  /** Serialises reports, so that an older list never overtakes a newer one. */
   readonly #reports = new SerialQueue();
   readonly #reporting: Throttle;
   #server: VisitPort | null = null;
@@ -75,7 +75,7 @@ export class Visits {
   #timer: Timer | undefined;
   /** Triggers another report, because other members' links expire without an event. */
   #expiryTimer: Timer | undefined;
-  /** Announcing before `resume` would tell the group that the previous run's links had ended. */
+  /** Nothing is announced until `resume` has run, or the group would conclude that the previous run's links had ended. */
   #hasResumed = false;
   #isStopped = false;
 
@@ -154,13 +154,13 @@ export class Visits {
     return this.#line(link, await this.#groupLines());
   }
 
-  /** Throws ApiError if saving fails, in which case the link only stays revoked until a restart. */
+  /** Revokes a link. Throws ApiError if saving fails, in which case it only stays revoked until a restart. */
   async end(id: string): Promise<void> {
     const link = this.#links.get(id);
     if (link !== undefined) await this.#end([link]);
   }
 
-  /** On failure, throws ApiError and leaves the expiry unchanged. */
+  /** Extends a link's lifetime. On failure, throws ApiError and leaves the expiry unchanged. */
   async extend(id: string, duration: VisitDuration): Promise<VisitLine> {
     const extended = await this.#changes.run(async () => {
       const link = this.#running(id);

@@ -31,7 +31,7 @@ export interface InboxArrivalsOptions {
  */
 const returnMs = 10 * 60_000;
 const maxRecentLines = 1_000;
-/** Stops a single edit from evicting all other marks. */
+/** The maximum number of new inbox lines per edit, so that a single edit cannot evict all other marks. */
 const maxNewLines = 100;
 
 interface RecentLine extends LineInNote {
@@ -84,7 +84,10 @@ export class InboxArrivals {
     return added;
   }
 
-  /** Call `edited` for every changed note first, because a line may have been moved from any of them. */
+  /**
+   * Handles newly added lines. Call `edited` for every changed note first, because a line may have been moved from any
+   * of them.
+   */
   *added(source: SearchableNote, lines: readonly OwnLine[], originals: OriginalLines): Generator<void, void> {
     const { clock, marks, versions } = this.#options;
     const { note } = source;
@@ -100,7 +103,7 @@ export class InboxArrivals {
     this.#markAsNew(note, news.filter(({ isTicked }) => !isTicked).slice(-maxNewLines));
   }
 
-  /** During `look`, lines that were written before this laptop's admission can be new too. */
+  /** Runs `look`, during which even lines written before this laptop joined can count as new. */
   async includingEarlierChanges(look: () => Promise<void>): Promise<void> {
     this.#includesEarlierChanges = true;
     try {
@@ -116,7 +119,10 @@ export class InboxArrivals {
     this.#options.marks.see(0, ({ note }) => notes.has(note));
   }
 
-  /** We cannot tell which of two identical lines was deleted. If only one was marked as done, we keep the open one. */
+  /**
+   * Handles a removed line. We cannot tell which of two identical lines was deleted, so if only one was marked as done,
+   * we keep the open one.
+   */
   #lose(note: NoteId, lost: OwnLine, remaining: readonly OwnLine[]): void {
     const { key, words, signature } = lost;
     const { clock, marks } = this.#options;
@@ -130,7 +136,7 @@ export class InboxArrivals {
     this.#passToCopy(line, line.mark);
   }
 
-  /** Completes a move that began with pasting. A copy that the user has seen keeps its own mark. */
+  /** Transfers a deleted line's mark to a copy that was pasted just before, unless the user has already seen that copy. */
   #passToCopy({ note, likeness }: RecentLine, mark: InboxMark): void {
     const { marks } = this.#options;
     const copy = this.#arrived.filter((each) => each.likeness === likeness).at(-1);

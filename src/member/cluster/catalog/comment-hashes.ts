@@ -17,7 +17,7 @@ interface SignedComment {
   readonly hash: number;
 }
 
-/** Omits the user's own comments, and unsigned ones, which were imported or are code examples. */
+/** Hashes other people's comments. Unsigned ones are skipped, since they were imported or are code examples. */
 export function commentHashes(text: Text, ownName: () => string): number[] {
   const comments = signedComments(text);
   const own = comments.length === 0 ? null : ownName();

@@ -20,7 +20,7 @@ export interface SavedInbox {
   readonly marks: readonly InboxMark[];
 }
 
-/** Neither call rejects. */
+/** Persists the inbox state. Neither method ever rejects. */
 export interface InboxFile {
   read(): Promise<SavedInbox | null>;
   save(saved: SavedInbox): Promise<void>;

@@ -54,7 +54,7 @@ export class MentionWatch {
   readonly #options: MentionWatchOptions;
   readonly #looks = new SerialQueue();
   readonly #lastSeen = new Map<NoteId, SeenNote>();
-  /** A null key means all notes. */
+  /** The notes changed since the last scan. A null key means all notes. */
   readonly #changed = new Map<NoteId | null, { readonly sinceMs: number; readonly lastMs: number }>();
   #timer: Timer | null = null;
   #isRunning = false;
@@ -226,7 +226,10 @@ export class MentionWatch {
 
 const knownParts = new WeakMap<Text, string>();
 
-/** `Text` is a tree of whole lines, so only the changed branch is rescanned after an edit. */
+/**
+ * Returns the parts of a text that could address someone. Cached per node of the `Text` tree, so only the changed
+ * branch is rescanned after an edit.
+ */
 function addressingParts(text: Text): string {
   const parts =
     knownParts.get(text) ?? (text.children?.map(addressingParts) ?? text.toJSON().map(addressingPart)).join('');

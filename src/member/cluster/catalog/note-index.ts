@@ -14,7 +14,7 @@ import { TimedNotes } from './timed-notes.ts';
 interface IndexEntry {
   /** The keys of all tags as they are written. */
   readonly tags: readonly string[];
-  /** The spellings of the first tags and of their parents, by key. */
+  /** The spelling of each tag and its parents, by key, up to `maxCountedTags`. */
   readonly counted: ReadonlyMap<string, string>;
   /** See `TagsAndLinks`. */
   readonly colours: ReadonlySet<string> | undefined;

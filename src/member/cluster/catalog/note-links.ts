@@ -38,8 +38,8 @@ type LinkingNote = NoteDocument & { readonly note: NoteId };
 /** How many notes' link updates are batched into one disk write. */
 const notesPerWrite = 16;
 /**
- * Limited because each update is rebased over the earlier ones. Any remaining links keep the former title, which still
- * resolves.
+ * The maximum number of link updates per note, because each is rebased over the earlier ones. Any remaining links keep
+ * the former title, which still resolves.
  */
 const maxUpdatesOfNote = 50;
 
@@ -66,7 +66,7 @@ export class NoteLinks {
   async backlinks(target: NoteId): Promise<Backlink[]> {
     const texts = localTexts(this.#options);
     let owners: ReadonlyMap<string, NoteId> | undefined;
-    // The owners depend on the titles of all notes, and only matter if a link names one of this note's titles.
+    // Resolving titles means reading every note's, so only do it if some link uses one of this note's titles.
     const local = texts.find(({ note }) => note === target);
     const own = new Set((local === undefined ? [] : this.#titlesOf(local).titles).map(({ title }) => titleKey(title)));
     const opensTarget = (key: string): boolean => own.has(key) && (owners ??= this.#owners(texts)).get(key) === target;
@@ -111,7 +111,10 @@ export class NoteLinks {
     if (text?.toString().includes('[[') === true) this.#update(null, [command.note]);
   }
 
-  /** Feature level 1 remembers no titles, and up to level 6 the log only learns a draft's last one. */
+  /**
+   * Whether links to the current title will still resolve after a rename. Feature level 1 remembers no former titles,
+   * and up to level 6 the log only learns a draft's last one.
+   */
   #willRememberTitle(note: NoteId): boolean {
     const { notes, documents } = this.#options;
     const local = documents.local(note);

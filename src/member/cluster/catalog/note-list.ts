@@ -111,7 +111,7 @@ export class NoteList {
   }
 }
 
-/** An uncommitted change is later than all committed ones. */
+/** Overrides a summary's last change with any uncommitted one, which is always more recent. */
 function withLastChange(summary: NoteSummary, local: LocalNote | null): NoteSummary {
   const changedAtMs = local?.changedAtMs ?? null;
   if (local === null || changedAtMs === null) return summary;

@@ -21,14 +21,17 @@ export interface NoteSearchOptions extends TextSources {
 /** See the `search` API method. */
 export interface SearchRequest {
   readonly text: string;
-  /** `Infinity` asks for all hits. */
+  /** The maximum number of hits, or `Infinity` for all. */
   readonly limit: number;
   readonly operators: boolean;
-  /** Defaults to all notes. */
+  /** The notes to search. Defaults to all. */
   readonly among?: ReadonlySet<string>;
 }
 
-/** Enough for 5,000 notes of 10,000 characters. Uses up to 64 MB, or twice that for non-Latin text. */
+/**
+ * The search cache size: enough for 5,000 notes of 10,000 characters. Uses up to 64 MB, or twice that for non-Latin
+ * text.
+ */
 const keptCharacters = 64_000_000;
 /** The cache of folded text is cleared after this long without a search. */
 const idleMs = 5 * 60_000;

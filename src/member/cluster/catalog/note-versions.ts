@@ -148,7 +148,10 @@ export class NoteVersions {
     return text;
   }
 
-  /** Changes only the words that differ, so that other people's cursors and concurrent edits stay in place. */
+  /**
+   * Restores a version by changing only the words that differ, so that other people's cursors and concurrent edits stay
+   * in place.
+   */
   async restore(note: NoteId, index: number, isLocal: boolean, limit: TimeLimit): Promise<number | null> {
     const { documents, notes, mends, clock } = this.#options;
     const session = documents.use(note);
@@ -193,7 +196,10 @@ export class NoteVersions {
     return { ...position, isRecorded: true, ranges };
   }
 
-  /** The first lookup reads the whole note. Later ones are fast. */
+  /**
+   * Returns a function that looks up each line's last edit. The first lookup reads the whole note, and later ones are
+   * fast.
+   */
   lastEdits(note: NoteId): LastEdits {
     let version: StampedNote | undefined;
     return (position) => {

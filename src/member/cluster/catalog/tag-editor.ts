@@ -34,9 +34,12 @@ interface PlannedEdit {
   readonly changes: ChangeSet | null;
   /** The same changes, split into steps for a draft. Only valid for `base`. */
   readonly steps?: readonly Splice[][];
-  /** False when the user tags specific notes. */
+  /** Whether this is a bulk change that doesn't count as anyone's writing. False when the user tags specific notes. */
   readonly isMechanical: boolean;
-  /** False when removing a tag, which nobody expects to expose a note to visitors. */
+  /**
+   * Whether the edit may share the note with visitors immediately. False when removing a tag, where nobody would expect
+   * that.
+   */
   readonly shares: boolean;
 }
 
@@ -56,7 +59,7 @@ const undoableChanges = 10;
 export class TagEditor {
   readonly #options: TagEditorOptions;
   readonly #queue = new SerialQueue();
-  /** Oldest first. */
+  /** The recent changes that can be undone, oldest first. */
   readonly #undoable = new Map<string, readonly PlannedEdit[]>();
 
   constructor(options: TagEditorOptions) {
@@ -115,7 +118,7 @@ export class TagEditor {
     return { change: this.#remember(undo), changed: undo.length, skipped };
   }
 
-  /** Plans all edits before the first one begins, so that they share their writes and frames. */
+  /** Plans all edits before starting the first, so that they are batched into the same disk writes and network frames. */
   *#startEdits<Item>(items: readonly Item[], plan: Planner<Item>): Generator<void, Promise<EditOutcome>[]> {
     const planned: PlannedEdit[] = [];
     for (const item of items) planned.push(yield* plan(item));
@@ -163,7 +166,10 @@ export class TagEditor {
     }
   }
 
-  /** People often reorganise notes right after an import. Keeping the file dates preserves their order. */
+  /**
+   * Returns an imported note's original date. People often reorganise notes right after an import, and keeping the
+   * dates preserves their order.
+   */
   #importedDate(note: NoteId): number | undefined {
     const { notes, documents } = this.#options;
     const summary = notes.summary(note);

@@ -13,7 +13,7 @@ export class TopItems<Item> {
     this.#compare = compare;
   }
 
-  /** Includes the items beyond the limit. */
+  /** The number of items added, including those beyond the limit. */
   get total(): number {
     return this.#total;
   }

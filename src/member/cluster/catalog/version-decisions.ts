@@ -1,4 +1,4 @@
-/** Lists the decisions that the authors of each version made while they worked on it. */
+/** Lists the comment threads and suggestions that each version's authors closed while working on it. */
 import type { AuthorLine, ChangeSummary } from '../../../api/contract.ts';
 import { visitorMarks } from '../../../api/visits/visitor.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -59,7 +59,10 @@ export class VersionDecisions {
     });
   }
 
-  /** Without records, a thread that its own author removed counts as deleted. */
+  /**
+   * Infers closed threads from the text, when there are no records. A thread that its own author removed counts as
+   * deleted.
+   */
   #inferred(change: TextChange, periods: readonly WorkPeriod[]): DecidedThread[] {
     const names = periods.flatMap(({ author }) => this.#namesOf(author));
     return threadRemovals(change)

@@ -41,7 +41,7 @@ export interface DivergenceOptions {
   readonly events: Pick<ClusterEvents, 'notice' | 'updateStatus'>;
 }
 
-/** Reports arrive soon after their mark, so only the last marks are kept. */
+/** How many digest marks to remember. Reports arrive soon after their mark, so a few are enough. */
 const rememberedMarks = 4;
 /** If digests differ and no majority emerges within this time, the user is notified. */
 const undecidedAfterMs = 10_000;

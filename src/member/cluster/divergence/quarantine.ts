@@ -43,7 +43,10 @@ export class Quarantine {
   #mayReload = false;
   #reloadSoon: Timer | null = null;
   #stopped = false;
-  /** Far above the session numbers of a leader's own snapshots, so that the two are never confused. */
+  /**
+   * The session number for snapshot requests. It starts far above those of a leader's own transfers, so that the two
+   * never collide.
+   */
   #request = numberLimit / 2;
   #asked: MemberId | null = null;
   #askAgain: Timer | null = null;
@@ -145,8 +148,8 @@ export class Quarantine {
   }
 
   /**
-   * Prefers members with the correct digest, and followers over the leader, which is busier. Observers are never asked,
-   * because a snapshot also defines the membership.
+   * Returns the members to ask for a snapshot. Prefers those with the correct digest, and followers over the busier
+   * leader. Observers are never asked, because a snapshot also defines the membership.
    */
   #candidates(wrong: WrongDigest): readonly MemberId[] {
     const { consensus, divergence, connected } = this.#options;

@@ -74,7 +74,7 @@ export class PartChannel {
     this.#retry = this.#clock.after(retryMs, () => this.#flush());
   }
 
-  /** Returns false if the frame was dropped. Receipts are batched, so that keystrokes do not cause one each. */
+  /** Acknowledges received data in batches, rather than once per keystroke. Returns false if the frame was dropped. */
   #sendReceipt(): boolean {
     if (this.#readBytes < draftPartBytes) return true;
     if (!this.#send({ type: 'draft-receipt', size: this.#readBytes })) return false;

@@ -10,7 +10,7 @@ import { applyChanges } from '../../../notes/text/apply-changes.ts';
 import { authorsIn } from '../../../notes/text/edit-authors.ts';
 import type { LocalNote } from './documents.ts';
 
-/** A snapshot, unaffected by later changes to the note. */
+/** A point-in-time view of a note's local and committed state, unaffected by later changes. */
 export interface LocalPast {
   /** The local text. Its stamps must never be sent to another laptop. */
   readonly local: StampedNote;
@@ -19,7 +19,7 @@ export interface LocalPast {
 }
 
 export interface LocalVersion {
-  /** Greater than any log index, and stable while people keep typing. */
+  /** A synthetic index for this version. It is greater than any log index, and stays the same while people keep typing. */
   readonly index: number;
   /** Each author's first edit, plus the last edit overall. */
   readonly edits: readonly EditName[];

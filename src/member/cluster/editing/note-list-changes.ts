@@ -11,7 +11,10 @@ const notesPerChange = 500;
  * with ten notes as with ten thousand.
  */
 export class NoteListChanges {
-  /** Lives only as long as the cluster, unlike the event sent to clients. */
+  /**
+   * Emits each batch to this cluster's own components. Unlike the event sent to clients, it does not outlive the
+   * cluster.
+   */
   readonly reported = new Emitter<NoteListChange>();
   readonly #throttle: Throttle;
   readonly #binThrottle: Throttle;

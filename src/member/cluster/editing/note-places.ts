@@ -53,7 +53,7 @@ export class NotePlaces {
     return local?.hasDraft !== true && version > (notes.document(note)?.version ?? 0);
   }
 
-  /** A neighbour's draft may be identical to this laptop's committed note. */
+  /** Converts a place in a neighbour's draft to one in the committed note, if the two versions are identical. */
   asCommitted(place: NotePlace): NotePlace {
     const { note, draft, anchor, head } = place;
     if (draft === undefined || draft !== this.#committedId(note)) return place;

@@ -82,7 +82,10 @@ export class Presence {
   #shown: (LocalPerson & { readonly client: object }) | null = null;
   readonly #visitors = new Map<string, Required<LocalPerson>>();
   #ownTags: readonly string[] = [];
-  /** An entry outlasts the connection, because the member's links do too. */
+  /**
+   * The tags that each member's visitor links share. Entries are kept after a disconnection, because the links stay
+   * active.
+   */
   readonly #tagsOfOthers = new Map<MemberId, readonly string[]>();
   /** This laptop's presence, as last sent to the other members. */
   #sent: Required<PeerPresence> = { place: null, visitors: [], sharedTags: [] };
@@ -160,7 +163,7 @@ export class Presence {
   cursorsIn(note: string): PersonCursor[] {
     const { self, documents, connected } = this.#options;
     const session = documents.local(note);
-    // See `#send`.
+    // In a large group, we only receive selections for the note that we are showing (see `#send`).
     const getsSelections = !connected.areMany || this.#sent.place?.note === note;
     const remote = [...this.#others.values(), ...this.#received.values()].flatMap(({ member, visitor, place }) => {
       if (place?.note !== note) return [];

@@ -11,8 +11,8 @@ const diffMs = 50;
 const fewWords = 20;
 
 /**
- * Overwritten text is restored in one piece, even if the new text happens to share a word with it. Undo restores the
- * same piece, so `DuplicateRestoreWatcher` recognises the two as duplicates.
+ * Diffs two texts, keeping overwritten text in one piece even if its replacement happens to share a word with it. Undo
+ * restores the same piece, so `DuplicateRestoreWatcher` recognises the two as duplicates.
  */
 export function splicesBetween(current: string, wanted: string): Splice[] {
   const splices: Splice[] = [];

@@ -4,7 +4,7 @@ import type { Text } from '@codemirror/state';
 import type { Splice } from '../../../notes/text/splices.ts';
 import { ApiError } from '../../errors.ts';
 
-/** Depends only on the text, so it survives a restart and needs no majority. */
+/** Returns the hash for conditional edits. It depends only on the text, so it survives a restart and needs no majority. */
 export function textHashOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 32);
 }

@@ -31,7 +31,7 @@ interface ClosingEdit {
 
 const contextLength = 48;
 const maxPassageLength = 2_000;
-/** A record with one comment must fit into a log entry. */
+/** Longer comments are truncated, because a record with a single comment must fit in a log entry. */
 const maxCommentLength = 100_000;
 
 /** Returns the closed threads of a note, with the uncommitted changes of its session. */
@@ -61,7 +61,7 @@ export function recordClosedThreads(notes: NotesState, session: NoteSession, edi
   const recorded = new Set(localClosedThreads(notes, session.note, session).flatMap(({ comments }) => comments));
   const isRetraction = ({ removed, isPartial }: ThreadRemoval): boolean =>
     (isPartial || (intent === 'retract' && removed.length === 1)) && removed.every((comment) => by.owns(comment));
-  // Undoing an import takes back other people's comments. A visitor cannot make those vanish without a record.
+  // The local user may remove other people's comments without a record, as when undoing an import. A visitor may not.
   const mayTakeBack = (comment: NoteComment): boolean =>
     edit.by === undefined || by.owns(comment) || recorded.has(storedSource(comment));
   const isTakenBack = ({ removed }: ThreadRemoval): boolean => intent === 'undo' && removed.every(mayTakeBack);
@@ -77,7 +77,7 @@ export function recordClosedThreads(notes: NotesState, session: NoteSession, edi
     .filter((removal) => !isRetraction(removal) && !isTakenBack(removal))
     .slice(-limits.closedThreads)
     .map((removal) => ({ ...describeThread(removal, before, bare), by: by.name, atMs }));
-  // Substrings would keep the whole note in memory.
+  // Clone the threads, because their substrings would keep the whole note in memory.
   queueClosedThreads(session, structuredClone(closed), atMs);
 }
 
@@ -119,7 +119,7 @@ function describeThread(
   const from = bare.positionOf(place.from);
   const to = Math.min(bare.positionOf(place.to), from + maxPassageLength);
   return {
-    // The key of an unsigned thread is its whole first comment.
+    // An unsigned thread's key is its entire first comment, so hash it to get a short ID.
     id: thread.comments[0]?.signature?.thread ?? hashToHex(new Hasher().text(thread.key).finish()),
     outcome,
     passage: sliceWholePairs(bare.text, from, to),

@@ -14,7 +14,10 @@ export interface WithheldTextsOptions {
   readonly events: Pick<ClusterEvents, 'notice' | 'updateStatus'>;
 }
 
-/** Stops other members from using up the slots for recovered text that only this laptop has. */
+/**
+ * Caps the texts offered by other members, so that they cannot crowd out recovered text that exists only on this
+ * laptop.
+ */
 const maxOffers = 200;
 
 /** Tells the user when a member has kept a removed laptop's lines out of a note, and offers them as recovered text. */
@@ -50,7 +53,7 @@ export class WithheldTexts {
   }
 }
 
-/** The laptop that withheld the lines still has them. */
+/** Failures are only logged, because the laptop that withheld the lines still has them. */
 function logFailure(error: unknown): void {
   logger.error(`the lines of a removed laptop could not be offered here: ${messageOf(error)}`);
 }

@@ -95,7 +95,8 @@ export class WriteLoop {
       applied && outbox.put(appliedKey, encodeJson(applied)),
       ...records.map(([key, value]) => (value === null ? outbox.delete(key) : outbox.put(key, value))),
       outbox.cached().then(cached),
-      // Archived copies and recovered text are read from the log without the mark.
+      // Persist the commit index too, because archived copies and recovered text are read from the log without the
+      // applied mark.
       consensus.persistCommitIndex(),
     ]);
   }

@@ -17,7 +17,10 @@ export type AttachmentReader = Pick<AttachmentStore, 'read'>;
 
 const indexDelayMs = 5_000;
 const partialSuffix = '.partial';
-/** Each side of a partition can fill the budget, and their images must still replicate afterwards. */
+/**
+ * Replicated attachments may use this multiple of the storage budget, because each side of a partition can fill it
+ * independently.
+ */
 const budgetsForCopies = 2;
 
 /**
@@ -113,7 +116,7 @@ export class AttachmentStore {
     return bytes.subarray(0, await file.read(bytes, offset).finally(() => file.close()));
   }
 
-  /** `isStillDue` is checked after all queued writes, because one of them may add the image again. */
+  /** Deletes an attachment. `isStillDue` is checked after all queued writes, because one of them may add it again. */
   remove(name: string, isStillDue: () => boolean): Promise<void> {
     return this.#write(async () => {
       if (!isStillDue()) return;
@@ -162,7 +165,10 @@ export class AttachmentStore {
       .filter(isAttachmentName);
   }
 
-  /** Resolves when the folder can be moved. A later write would put an image into the folder of the next cluster. */
+  /**
+   * Stops all writes, and resolves once the folder can be moved. A later write would end up in the next cluster's
+   * folder.
+   */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#saveIndex();

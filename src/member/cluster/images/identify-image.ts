@@ -106,8 +106,9 @@ const maxSegments = 1_000;
 const searchedBytes = 256 * 1024;
 
 /**
- * The library searches a malformed JPEG byte by byte, which blocked the member for 0.9 s with 20 MB. A fixed limit would
- * reject photos with megabytes of metadata, so well-formed JPEG segments (0xff · type · length u16) do not count.
+ * Returns the prefix of a file to search for its image header. The library scans a malformed JPEG byte by byte, which
+ * blocked the member for 0.9 s on 20 MB. A fixed limit would reject photos with megabytes of metadata, so well-formed
+ * JPEG segments (0xff · type · length u16) do not count towards it.
  */
 function headOf(content: Uint8Array): Uint8Array {
   let end = 2;

@@ -7,7 +7,7 @@ import type { AttachmentStore } from './attachment-store.ts';
 import { isWithinLimits, type Attachment } from './identify-image.ts';
 import { Emitter, Throttle } from '../../shared/emitter.ts';
 
-/** Limits these frames to 200 kB/s per member, because they share the raft stream. */
+/** Throttles attachment announcements to 200 kB/s per member, because they share the raft stream. */
 const frameIntervalMs = 50;
 const maxPerMember = 2 * attachmentLimits.count;
 
@@ -18,7 +18,10 @@ export class ImageHolders {
   readonly #store: AttachmentStore;
   readonly #network: Pick<Network, 'send'>;
   readonly #stretch: (intervalMs: number) => number;
-  /** Offline members still have their images, so an entry is kept until its member reconnects. */
+  /**
+   * The attachments that each member has. Offline members still have theirs, so an entry is kept until its member
+   * reconnects.
+   */
   readonly #held = new Map<MemberId, Map<string, Attachment>>();
   /** The local changes that have not yet been announced to each connected member. */
   readonly #unsent = new Map<MemberId, Set<string>>();

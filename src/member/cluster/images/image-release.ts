@@ -174,7 +174,7 @@ export class ImageRelease {
     if (this.#objections.size > 0) this.#planRound();
   }
 
-  /** The result has an entry for every other member, even offline ones. */
+  /** Asks the connected members. The result also has an entry for every offline one. */
   async #askPresent(question: ReleaseQuestion): Promise<Map<MemberId, ReleaseAnswer>> {
     const others = this.#members().filter((member) => member !== this.#options.self);
     return new Map(await Promise.all(others.map(async (peer) => [peer, await this.#ask(peer, question)] as const)));

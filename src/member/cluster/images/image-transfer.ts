@@ -63,7 +63,7 @@ const chunkTargetMs = 50;
  * pause.
  */
 const longQueueMs = 200;
-/** The most that a crash can lose of a download. */
+/** A download is saved to disk after this many bytes, which bounds what a crash can lose. */
 const unsavedBytes = 1024 * 1024;
 /** After `patienceMs`, a sender slower than this is abandoned in favour of other members. */
 const minBytesPerMs = 16;

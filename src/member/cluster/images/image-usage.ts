@@ -41,7 +41,7 @@ export class ImageUsage {
 
   *#scanEverything(): ReferenceScan {
     const { outbox } = this.#options;
-    // The outbox comes first, because its edits move into the notes during the scan.
+    // Scan the outbox first, because its edits may move into the notes during the scan.
     for (const edits of [...outbox.entries().values()]) yield attachmentsIn(Buffer.from(edits).toString('latin1'));
     yield* this.#scanTexts();
     yield* this.#scanHistory();

@@ -31,7 +31,10 @@ export async function collectReferences(
   return found;
 }
 
-/** `Text` is a tree of whole lines, so only the changed branch is rescanned after an edit. */
+/**
+ * Returns the attachments that a text refers to. Cached per node of the `Text` tree, so only the changed branch is
+ * rescanned after an edit.
+ */
 export function referencesIn(text: Text): readonly string[] {
   return cache.get(text) ?? remember(text, text.children?.flatMap(referencesIn) ?? attachmentsIn(text.toString()));
 }

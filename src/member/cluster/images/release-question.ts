@@ -15,7 +15,7 @@ export interface ReleaseQuestion {
 /** The files that the member still needs, or null if it cannot tell yet. */
 export type ReleaseAnswer = ReadonlySet<string> | null;
 
-/** Small enough to fit in one frame. */
+/** The number of file names per request, chosen to fit in one frame. */
 const namesPerRequest = 500;
 
 /** Throws UnreachableError. */

@@ -53,7 +53,7 @@ export interface AdmissionsOptions {
 export interface Removal {
   /** The name of the member that requested it. */
   readonly by: string;
-  /** Milliseconds since 1970. */
+  /** The time of the removal, in milliseconds since 1970. */
   readonly atMs: number;
 }
 
@@ -136,7 +136,7 @@ export class Admissions {
     const { requests } = this.approvals;
     switch (frame.type) {
       case 'join-asked':
-        // Only the member that has the stream may report the request.
+        // Only the member that received the join request may announce it.
         if (frame.request.via !== from) return;
         // An observer could substitute a different laptop for the one whose code the user is comparing.
         if (trusted.isObserver(from) || trusted.isObserver(network.self)) return;
@@ -261,7 +261,7 @@ export class Admissions {
   #removed({ index, requestedBy }: ConfigurationEntry, member: MemberId, isReplay: boolean): void {
     const { network, consensus, trusted, directory, streams } = this.#options;
     const by = directory.nameOf(requestedBy);
-    // The log does not contain the time.
+    // The log does not record when a removal happened, so the time is unknown during replay.
     trusted.removed(member, { type: 'removed', by, atMs: isReplay ? 0 : this.#options.clock.dateMs(), index });
     this.#readmissions.removed(member, requestedBy);
     if (!isReplay && requestedBy === network.self) this.former.settle(member);

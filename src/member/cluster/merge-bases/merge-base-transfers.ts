@@ -30,7 +30,7 @@ interface Download {
 const session = numberLimit - 1;
 /** No log reaches this index, so releases up to 0.7, which see an ordinary request for a snapshot, ignore it. */
 const atLeast = asLogIndex(numberLimit - 1);
-/** Members without the merge base do not answer. */
+/** How long to wait for an offer. Members that lack the merge base do not answer at all. */
 const offerTimeoutMs = 4_000;
 const stallTimeoutMs = 15_000;
 const checkIntervalMs = 50;

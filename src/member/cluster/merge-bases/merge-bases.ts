@@ -37,9 +37,12 @@ export interface MergeBaseFile {
   readonly bytes: Uint8Array;
 }
 
-/** Inside `snapshots/`, so that every release archives it with its cluster. */
+/** This folder is inside `snapshots/`, so that every release archives it along with its cluster. */
 const folderName = 'merge-bases';
-/** A laptop stops being a former member before it has merged its work, and a blocked one can still be approved. */
+/**
+ * The minimum time to keep a merge base. It can be needed even when no former members are listed: a rejoining laptop
+ * leaves that list before merging its work, and a blocked one can still be approved.
+ */
 const minRetentionMs = 30 * 24 * 60 * 60_000;
 
 /** Keeps a merge base for each fork in this epoch's history, so that a rejoin does not depend on how far the log reaches back. */
@@ -55,7 +58,10 @@ export class MergeBases {
     this.#path = join(options.dataDirectory.snapshotsPath, folderName);
   }
 
-  /** An earlier release may have recovered the cluster or emptied the bin since the last update. */
+  /**
+   * Updates the merge bases at startup, because an earlier release may have recovered the cluster or emptied the bin in
+   * the meantime.
+   */
   start(): void {
     this.update().catch((error: unknown) => {
       logger.warn(`the merge base will be saved before the next snapshot: ${messageOf(error)}`);
@@ -106,7 +112,7 @@ export class MergeBases {
         await sink.close();
       }
     });
-    // The sender may have missed a purge.
+    // Redact the imported merge base, in case the sender missed a purge.
     await this.update();
   }
 
@@ -174,7 +180,7 @@ export class MergeBases {
   async #saveFromLog(store: SnapshotStore): Promise<void> {
     const { dataDirectory, snapshotStore, notes, clock } = this.#options;
     const missing = this.#missingIn(store);
-    // The files reach further back than the entries in memory.
+    // Read the log from disk, which goes further back than the entries in memory.
     const entries = missing.length === 0 ? [] : (await salvageLog(dataDirectory.logPath, dataDirectory.files)).entries;
     for (const fork of missing) {
       const base = await rebuildMergeBase(fork, snapshotStore, entries, clock);
@@ -204,7 +210,10 @@ async function notesIn(store: SnapshotStore, index: number, clock: LaptopClock):
   return base && (await advanceMergeBase(base, index, clock));
 }
 
-/** A rejoin can do without a merge base, so only disk errors, which may be transient, are worth a retry. */
+/**
+ * Ignores an unusable merge base, since a rejoin can do without one. Disk errors may be transient, so they are rethrown
+ * for a retry.
+ */
 function skipUnusable(error: unknown): null {
   if (isIoError(error) || isDiskFull(error)) throw error;
   logger.warn(`a merge base cannot be used: ${messageOf(error)}`);

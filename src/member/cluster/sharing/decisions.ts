@@ -9,7 +9,10 @@ type DecisionOrigin = 'here' | 'live' | 'catch-up';
 
 /** Rounds are 32-bit on the wire. */
 const lastRound = 2 ** 32 - 1;
-/** Deleted notes keep their decisions until the link ends. */
+/**
+ * The maximum number of decisions per link. It exceeds the note limit because deleted notes keep theirs until the link
+ * ends.
+ */
 const maxNotesOfLink = 4 * limits.notes;
 
 /**

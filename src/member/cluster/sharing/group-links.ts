@@ -93,7 +93,7 @@ export class GroupLinks {
     return this.reportOf(host).held.flatMap((each) => (each.visit === visit ? each.note : []));
   }
 
-  /** Includes links from members that are not in this laptop's log yet. */
+  /** Whether any member reports this link as active, including members that are not in this laptop's log yet. */
   knows(visit: string): boolean {
     return this.reports().some(({ links }) => links.some((link) => link.visit === visit && isRunning(link)));
   }
@@ -120,12 +120,15 @@ export class GroupLinks {
     );
   }
 
-  /** Reports from offline laptops still count. */
+  /** Whether anyone's cursor is on the link's tag in this note, including the last reported cursors of offline laptops. */
   hasCursorAt({ visit }: TagLink, note: NoteId): boolean {
     return this.reports().some(({ cursors }) => cursors.some((each) => each.visit === visit && each.note === note));
   }
 
-  /** False if the member runs an earlier release, or was offline when the link was created. */
+  /**
+   * Whether a member reports its cursor for this link. It does not if it runs an earlier release, or was offline when
+   * the link was created.
+   */
   isWatching(member: MemberId, { visit }: TagLink): boolean {
     return this.reportOf(member).watched.includes(visit);
   }
@@ -231,7 +234,10 @@ function dated(report: KeptReport): DatedReport {
   return { ...report, links };
 }
 
-/** If the clock was set back, it is safer to list a link for too long than to hide one that is still open. */
+/**
+ * Restores a saved report's lifetimes. If the clock was set back, it is safer to list a link for too long than to hide
+ * one that is still open.
+ */
 function resumed(report: DatedReport, { savedAt }: SavedReports, clock: LaptopClock): KeptReport {
   const then = savedAt ?? timeToSave(clock);
   const watch = new Stopwatch(clock, timeSince(then, clock).passedMs, then.dateMs);

@@ -49,7 +49,7 @@ export class OwnCursor {
     return [...held].filter((note) => !decisions.isShared(link, note));
   }
 
-  /** The host may still see `#work` where this laptop has `#workshop`. */
+  /** Whether the link's host may be missing local edits, and so may still see `#work` where this laptop has `#workshop`. */
   hostLacksEdits({ host }: TagLink, note: NoteId): boolean {
     const { self, documents } = this.#options;
     const session = documents.local(note);

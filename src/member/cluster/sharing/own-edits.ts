@@ -111,7 +111,10 @@ export class OwnEdits {
     }
   }
 
-  /** A script that sends `#wor` and then `k` is treated like someone typing. */
+  /**
+   * Whether an edit that is allowed to share inserts the complete tag. A script that sends `#wor` and then `k` is
+   * treated like someone typing.
+   */
   async #givesWhole(edit: OwnEdit, link: TagLink, hadTag: boolean): Promise<boolean> {
     if (!edit.shares) return false;
     const note = { note: edit.session.note, text: edit.after };
@@ -123,8 +126,8 @@ export class OwnEdits {
   }
 
   /**
-   * A window that had to wait for its member sends many keystrokes at once. They may delete `#work`, and stop halfway
-   * through `#workshop`.
+   * Whether one edit deletes the tag and types it again. A window that had to wait for its member sends many keystrokes
+   * at once, which may delete `#work` and stop halfway through `#workshop`.
    */
   async #retypes(edit: OwnEdit, tag: string): Promise<boolean> {
     const remaining = withoutDeleted(edit.before, changesOf(edit));
@@ -134,8 +137,8 @@ export class OwnEdits {
   }
 
   /**
-   * A decision must not overtake its text if the host may still have an earlier round, containing words that have since
-   * been deleted.
+   * Shares notes, delaying the decision until their text has reached the host if it may still have an earlier round.
+   * That older text could contain words that have since been deleted.
    */
   #share(link: TagLink, notes: readonly NoteId[]): void {
     const { cursor, decisions } = this.#options;

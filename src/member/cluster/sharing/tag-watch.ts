@@ -76,7 +76,10 @@ export class TagWatch {
     }
   }
 
-  /** Ends only the round in which the tag was seen. A laptop that catches up must not close a note that has been shared again. */
+  /**
+   * Unshares the notes that have lost the tag. Only ends the round in which the tag was seen, so that a laptop catching
+   * up does not unshare a note that has since been shared again.
+   */
   #closeLost(link: TagLink, watched: WatchedLink, notes: readonly SearchableNote[]): void {
     const { decisions } = this.#options;
     const before = watched.tagged;

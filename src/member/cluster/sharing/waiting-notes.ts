@@ -38,13 +38,13 @@ interface NoteWait {
   readonly writers: Set<MemberId>;
   /** False until the authors from the history have been added to `writers`. */
   hasAuthors: boolean;
-  /** Null while a cursor is on the tag. */
+  /** Since when no cursor has been on the tag, or null while one is. */
   quietSinceMs: number | null;
 }
 
 /** A longer gap between scans means that this laptop was asleep or stalled, and missed the cursors. */
 const longestGapMs = 3_000;
-/** A note can have 300,000 tags. */
+/** How many occurrences of a tag to examine, since a note can have 300,000. */
 const maxPlaces = 20;
 
 /** Shares notes through one of this laptop's links once no cursor has been on their tag for ten seconds. */
@@ -91,8 +91,8 @@ export class WaitingNotes {
   }
 
   /**
-   * Decisions arrive before their text. If the tag never follows, the decision must not apply to one that someone types
-   * later.
+   * Unshares notes whose tag never arrived. Decisions travel ahead of their text, and a leftover one must not apply to
+   * a tag that someone types later.
    */
   #closeUntagged(tagged: ReadonlySet<NoteId>): void {
     const { clock, decisions } = this.#options;
@@ -114,8 +114,9 @@ export class WaitingNotes {
   }
 
   /**
-   * Members that watch the link report their own cursors. Everyone else's come from presence, which ends with the
-   * connection. The note is therefore also held while a writer is offline without a report that matches the text.
+   * Whether someone may still be typing the tag. Members that watch the link report their own cursors, but everyone
+   * else's come from presence, which is lost on disconnection. So this is also true while an author is offline without
+   * a report that matches the text.
    */
   #mayBeUnfinished(note: NoteId, text: Text, { writers }: NoteWait): boolean {
     const { self, presence, connected, links } = this.#options;

@@ -42,7 +42,10 @@ async function convertMemberFile(directory: DataDirectory): Promise<void> {
   await writeMemberFile(memberFilePath, file, files);
 }
 
-/** Only the `admissions` field differs. Its signatures cover different data from the current format's, so it is dropped. */
+/**
+ * Parses a 0.1 `member.json`. Only its `admissions` field differs, and is dropped because its signatures cover
+ * different data.
+ */
 function earlierMemberFile(text: string): MemberFile | null {
   try {
     const { checksum, ...fields } = z.record(z.string(), z.unknown()).parse(JSON.parse(text));
@@ -82,8 +85,8 @@ async function gatherFiles(directory: DataDirectory, file: MemberFile): Promise<
 }
 
 /**
- * The rename is the commit point. After a crash before it, the conversion starts over; after it, files only need to be
- * moved.
+ * Converts one cluster's folder. The rename is the commit point: a crash before it restarts the conversion, and after
+ * it, the files only need moving into place.
  */
 async function convertFolder(directory: DataDirectory, folder: string, left: ClusterConversion['left']): Promise<void> {
   const { files } = directory;

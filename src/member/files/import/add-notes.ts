@@ -13,7 +13,7 @@ import { TextBudget } from './text-budget.ts';
 export interface ImportOptions {
   /** Appended to a note's title if a different note already has it. */
   readonly mark: string;
-  /** Applies to each commit separately. */
+  /** The timeout for each commit. */
   readonly timeoutMs: TimeLimit;
   readonly progress: (done: number, total: number) => void;
   /** Cancels the import, after finishing the notes in progress. */
@@ -110,7 +110,7 @@ class NoteAdder {
   /** Skips the note if it already exists. Otherwise tries successive marked titles until one is free. */
   async #chooseTitle(incoming: IncomingNote): Promise<void> {
     const { title: wanted } = incoming;
-    // Reading a file takes time, and most notes are new.
+    // Only read the file if the note might already exist, since reading is slow and most notes are new.
     const mayExist = this.#existing.mayHave(incoming);
     const text = mayExist ? await incoming.text() : '';
     if (text === null) return;

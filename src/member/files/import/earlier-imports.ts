@@ -31,7 +31,10 @@ export class EarlierImports {
     this.#mark = mark;
   }
 
-  /** 0.2 supported neither Bear nor Logseq: `Plan.textbundle/text.md` became `text` or `text (Plan.textbundle)`. */
+  /**
+   * Returns the titles that earlier releases may have given the note. For example, 0.2 supported neither Bear nor
+   * Logseq, so `Plan.textbundle/text.md` became `text` or `text (Plan.textbundle)`.
+   */
   titles(): string[] {
     return this.#note.earlierPaths.flatMap((path) => {
       const { dir, name } = posix.parse(withoutNotionIds(path.replace(/\.\w+$/, '')) + '.md');
@@ -76,13 +79,19 @@ export class EarlierImports {
   }
 }
 
-/** 0.2 guessed among three encodings, and read `\r\r\n` as two line breaks. */
+/**
+ * Returns every way that 0.2 may have decoded a file. It guessed among three encodings, and read `\r\r\n` as two line
+ * breaks.
+ */
 function earlierReadings(bytes: Uint8Array): string[] {
   const encodings = isUtf8(bytes) ? ['utf-8'] : ['windows-1252', 'gb18030', 'shift_jis'];
   return encodings.map((encoding) => new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n'));
 }
 
-/** 0.3 wrote `[[Plan|**the** plan]]` for `[[Plan|the plan]]`. 0.2 wrote `![map]` or `![map 300]` for `![map|300]`. */
+/**
+ * Normalises link labels and image sizes. 0.3 wrote `[[Plan|**the** plan]]` where we now write `[[Plan|the plan]]`, and
+ * 0.2 wrote `![map]` or `![map 300]` instead of `![map|300]`.
+ */
 function withoutLinkStyles(text: string): string {
   return text.replace(imageSize, '').replace(noteLink, (_link, target: string, label: string | undefined) => {
     const words = titleKey(plainWords(label?.normalize('NFKC') ?? ''));
@@ -91,17 +100,17 @@ function withoutLinkStyles(text: string): string {
   });
 }
 
-/** 0.2 wrote `#2024` for the Notion tag that is now `#_2024`. */
+/** Strips the underscore from numeric Notion tags, because 0.2 wrote `#2024` where we now write `#_2024`. */
 function withoutNumberMarks(text: string): string {
   return text.replace(/^(?:Tags|标签): .+/im, (tags) => tags.replace(/_(?=\d)/g, ''));
 }
 
-/** 0.4 wrote `#col-legi` for the folder `col·legi`. */
+/** Strips punctuation from tags, because 0.4 turned the folder `col·legi` into `#col-legi`. */
 function withoutSignsInTags(text: string): string {
   return text.replace(/#\S+/g, (tag) => tag.replace(signOrHyphen, ''));
 }
 
-/** 0.3 did not split large databases into several tables. */
+/** Rejoins a database that was split into several tables, which 0.3 did not do. */
 function asOneTable(text: string): string {
   const head = text.split('\n', 2).join('\n');
   return text.replaceAll(`\n\n${head}`, '');

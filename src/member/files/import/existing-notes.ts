@@ -19,7 +19,7 @@ export interface SoughtNote {
   readonly forms?: (text: string) => readonly string[];
   /** The name of the file, if it is a Word document. */
   readonly wordFile?: string;
-  /** Present for any other file. */
+  /** How earlier releases may have imported the file. Absent for backups and Word documents. */
   readonly earlier?: EarlierImports;
 }
 
@@ -73,7 +73,7 @@ export class ExistingNotes {
     if (earlier === undefined) return null;
     for (const known of this.#byOrigin.get(origin) ?? []) {
       const content = this.#contentOf(known);
-      // The origin does not cover the attachments.
+      // The origin hash does not cover attachments, so compare them separately.
       if (isAsImported(known.note, content) && (await earlier.hasSameAttachments(content.text, text)))
         return known.title;
     }
@@ -100,7 +100,10 @@ export class ExistingNotes {
     return (sameOrigin ?? this.#namesakes(sought).find(isSimilar) ?? this.#renamedImport(sought, text))?.title ?? null;
   }
 
-  /** Checks only notes of a similar length, because hashing every note would block the member. */
+  /**
+   * Looks for an earlier import that has since been renamed. Only checks notes of a similar length, because hashing
+   * every note would block the member.
+   */
   #renamedImport({ title }: SoughtNote, text: string): KnownNote | undefined {
     const distanceOf = ({ note }: KnownNote): number => Math.abs((this.#textOf(note)?.length ?? 0) - text.length);
     const all = [...this.#byTitle.values()].flat().map((known) => ({ known, distance: distanceOf(known) }));
@@ -108,7 +111,10 @@ export class ExistingNotes {
     return closest.find(({ known }) => isAsImported(known.note, { ...this.#contentOf(known), title }))?.known;
   }
 
-  /** A note does not count if it lacks pictures, for example because the group's storage was full at the time. */
+  /**
+   * Looks for an unedited earlier import. One with missing pictures does not count, as when the group's storage was
+   * full at the time.
+   */
   #unchangedImport(origin: string, text: string): KnownNote | undefined {
     return this.#byOrigin.get(origin)?.find((known) => {
       const content = this.#contentOf(known);
@@ -152,7 +158,10 @@ export class ExistingNotes {
     return [...found];
   }
 
-  /** An earlier import may have marked the links. */
+  /**
+   * Whether the note's text matches any of `forms`, ignoring suffixes such as ` (imported)` that an earlier import
+   * added to links.
+   */
   #hasAny(note: NoteId, forms: readonly string[]): boolean {
     const known = this.#textOf(note);
     if (known === undefined) return false;

@@ -26,7 +26,7 @@ import { maxNoteBytes } from '../shared/user-files.ts';
 
 export interface FolderNote {
   readonly file: string;
-  /** Unique, because links refer to it. */
+  /** The note's title, made unique because links refer to it. */
   readonly title: string;
   readonly folder: string;
   /** The folder as a tag, without `#`. Empty at the root. */
@@ -165,7 +165,7 @@ export class FolderNotes {
     }
   }
 
-  /** Call this after the last `textOf`. */
+  /** Reports the files that no note refers to. Call this after the last `textOf`. */
   remarkUnusedFiles(): void {
     for (const file of this.#otherFiles()) if (!this.#attachments.has(file)) this.remarks.leaveOut('other-file', file);
   }

@@ -1,6 +1,6 @@
 import type { ImportRemark, ImportRemarkKind, ImportReport } from '../../../api/contract.ts';
 
-/** Matches the maximum number of notes in a group. */
+/** The maximum number of remarks of each kind, which matches the maximum number of notes in a group. */
 const maxOfKind = 10_000;
 const maxDetailLength = 300;
 

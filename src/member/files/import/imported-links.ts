@@ -13,7 +13,7 @@ import type { FileReference } from '../shared/references.ts';
 
 export interface LinkedNote {
   readonly title: string;
-  /** Used if the reference has none. */
+  /** The link text to use if the original link has none of its own. */
   readonly label?: string | undefined;
   readonly heading?: string;
 }
@@ -59,7 +59,7 @@ export function linkToAttachment(reference: FileReference, written: string, name
   return written.slice(0, start) + attachmentAddress(name) + written.slice(start + address.length);
 }
 
-/** Empty if the label is kept beside the link instead. */
+/** Returns a link's label as plain text, or '' if the label is kept next to the link instead. */
 function wordsOf({ label, content }: FileReference): string {
   return content === undefined ? plainWords(label) : '';
 }
@@ -87,7 +87,10 @@ export class ConvertedText {
     this.#text = text;
   }
 
-  /** Neither a `[[link]]` nor a chip can contain a picture, so the picture is kept and the link goes after it. */
+  /**
+   * Replaces a reference with `link`. Neither a `[[link]]` nor a file attachment can contain a picture, so any picture
+   * in the label is kept and the link goes after it.
+   */
   replace({ from, to, content, syntax }: FileReference, link: string): void {
     if (link === this.#text.slice(from, to)) return;
     const wasLine = link === '' && syntax === 'definition' && /^\n?$/.test(this.#text.charAt(from - 1));

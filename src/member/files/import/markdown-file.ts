@@ -46,7 +46,7 @@ export async function parseMarkdownFile(
 ): Promise<MarkdownFile | 'not-text' | ReasonToLeaveOut> {
   // Only embedded files can make a note this large, and guessing its encoding would take too long.
   if (bytes.length > maxNoteBytes && !(bytes.includes(';base64,') && isUtf8(bytes))) return 'too-long';
-  // DOS ends a file with Ctrl+Z.
+  // Strip the Ctrl+Z that marks the end of a DOS text file.
   const decoded = detectText(bytes.at(-1) === 0x1a && !bytes.includes(0) ? bytes.subarray(0, -1) : bytes);
   if (decoded === null) return 'not-text';
   const embedded = new EmbeddedFiles();
@@ -66,7 +66,10 @@ export async function parseMarkdownFile(
   return { ...page, embedded, remarks, isConverted };
 }
 
-/** Google Keep exports each note as HTML and JSON. Importing only its list of labels would look like a success. */
+/**
+ * Recognises the label list in a Google Keep export. Its notes are HTML and JSON, so importing just this file would
+ * misleadingly look like a success.
+ */
 function isKeepLabelList(file: string, { files }: SourceFiles): boolean {
   const isKeepNote = (other: string): boolean =>
     other.endsWith('.json') &&

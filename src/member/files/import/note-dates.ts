@@ -11,11 +11,11 @@ export const updatedKey =
   /^(?:(?:date|last)[ _-]?)?(?:updated?|modified|modification|edited|mod)(?:[ _-]?(?:at|date|time))?$/i;
 export const createdKey = /^(?:date|(?:date[ _-]?)?(?:created|creation)(?:[ _-]?(?:at|date|time))?)$/i;
 
-/** Copying or unpacking a folder takes at most this long. */
+/** Modification times this close together are assumed to come from copying or unpacking the folder. */
 const copyMs = 10 * 60_000;
 /** Dates within the last minute are replaced by the time of the import. */
 const recentMs = 60_000;
-/** ZIP entries without a timestamp are dated 1980. */
+/** Earlier modification times are ignored, because ZIP entries without a timestamp are dated 1980. */
 const earliestFileMs = Date.UTC(1981, 0);
 
 /** Returns the first non-empty front matter value whose key matches. */
@@ -57,7 +57,7 @@ export function dateChooser(all: readonly NoteTimes[], nowMs: number): (times: N
   };
 }
 
-/** Rewrites `March 3rd, 2021`, `3 March 2021`, `31.12.2021` and `12/31/2021`. */
+/** Rewrites dates such as `March 3rd, 2021`, `3 March 2021`, `31.12.2021` and `12/31/2021` in year-month-day order. */
 function yearFirst(text: string): string {
   const monthOf = (name: string): number => 'janfebmaraprmayjunjulaugsepoctnovdec'.indexOf(name.toLowerCase()) / 3 + 1;
   return text

@@ -19,15 +19,18 @@ import { wordError, type WordResults } from './word/jobs.ts';
 import { runWordJob } from './word/run-worker.ts';
 import { storePictures } from './word/store-pictures.ts';
 
-/** Includes .doc files, which get an error that says what to do. */
+/** Whether the path is a Word file. Includes the unsupported .doc format, so that the user gets a helpful error for it. */
 export async function isWordFile(path: string): Promise<boolean> {
   return /\.doc[xm]?$/i.test(path) && (await stat(path).catch(() => null))?.isFile() === true;
 }
 
-/** The window reads a file up to three times: for its preview, for the sharing check, and to import it. */
+/**
+ * Caches the last conversion, because the window reads a file up to three times: for the preview, the sharing check and
+ * the import.
+ */
 let lastConversion: { readonly version: string; readonly note: WordResults['note'] } | null = null;
 
-/** Stores no pictures. */
+/** Converts a Word file to a note, without storing its pictures. */
 export async function readWordNote(
   path: string,
   signal?: AbortSignal,
@@ -47,7 +50,7 @@ export async function readWordNote(
   return { title, text, pictures, remarks: remarksOf(path, simplified) };
 }
 
-/** Also throws like `addNotes`. */
+/** Imports a Word file as a new note. Can also throw the same errors as `addNotes`. */
 export async function importWordNote(cluster: Cluster, path: string, options: ImportOptions): Promise<ImportReport> {
   const note = await readWordNote(path, options.signal).catch((error: unknown) => {
     if (options.signal?.aborted !== true) throw error;

@@ -7,7 +7,7 @@ const mirrorSettings = z.object({
   folder: z.string(),
   /** Stays the same if the folder is moved. */
   folderId: z.string(),
-  /** The notes of another cluster must not appear in the folder. */
+  /** The cluster being mirrored, so that another cluster's notes never end up in the folder. */
   clusterId: z.string(),
   /** The file name for notes without a title. */
   untitled: z.string(),

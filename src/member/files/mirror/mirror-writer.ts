@@ -10,7 +10,10 @@ import { MirrorFiles } from './mirror-files.ts';
 import type { MirrorLedger, MirrorSettings } from './mirror-ledger.ts';
 import { mirroredAttachments, removeUnusedAttachments } from './unused-attachments.ts';
 
-/** Batches keystrokes. Together with the note list's 250 ms, this leaves over a second of the promised two for writing. */
+/**
+ * How long to batch edits. Added to the note list's 250 ms delay, this leaves over a second for writing within the
+ * promised two seconds.
+ */
 const delayMs = 500;
 export const retryMs = 5_000;
 

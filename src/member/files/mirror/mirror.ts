@@ -17,7 +17,7 @@ import { claimFolder } from './mirror-marker.ts';
 import { MirrorWriter, retryMs } from './mirror-writer.ts';
 import { requireOutsideDataDirectory, writeUserFile } from '../shared/user-files.ts';
 
-/** A slow network disk must not keep the app from closing. */
+/** The time limit for the final write, so that a slow network drive cannot stop the app from closing. */
 const lastWriteLimitMs = 500;
 
 /**
@@ -47,7 +47,7 @@ export class Mirror {
   /** Replaces an earlier mirror. Resolves before the files are written. Throws ApiError. */
   async start(folder: string, untitled: string): Promise<void> {
     const { id: clusterId, parts } = this.#lifecycle.requireNotes();
-    // Otherwise the ledger would block on a full disk after the previous mirror had been stopped.
+    // Check for space first, or the ledger could block on a full disk after the previous mirror had been stopped.
     await this.#lifecycle.requireRoom();
     try {
       const probe = temporaryIn(folder);

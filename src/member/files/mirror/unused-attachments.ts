@@ -47,7 +47,7 @@ function emptyIfForbidden(error: NodeJS.ErrnoException): [] {
   throw error;
 }
 
-/** Stops early in a binary file, because the folder may also hold gigabytes of video. */
+/** Reads a file in overlapping chunks. Stops early if it is binary, because the folder may also hold gigabytes of video. */
 async function* overlappingChunks(path: string): AsyncGenerator<string> {
   let text = '';
   for await (const chunk of createReadStream(path, 'latin1') as AsyncIterable<string>) {

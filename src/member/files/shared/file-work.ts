@@ -5,7 +5,7 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 /** Runs one backup, export or import at a time, and shows its progress in the status. */
 export class FileWork {
   readonly #events: MemberEvents;
-  /** Two calls at once could write to the same path, or import the same notes twice. */
+  /** Serialises jobs, since concurrent ones could write to the same path or import the same notes twice. */
   readonly #queue = new SerialQueue();
   #current: BackupWork | null = null;
 

@@ -20,7 +20,7 @@ export async function copyImages(text: string, attachments: AttachmentReader, fo
       missing.push(name);
       continue;
     }
-    // Not recursive, which would create the mount point of an unplugged disk.
+    // Don't create parent folders, which could recreate the mount point of an unplugged disk.
     if (!(await exists(dirname(path)))) await mkdir(dirname(path));
     await writeUserFile(path, content, { isFromOthers: true });
   }

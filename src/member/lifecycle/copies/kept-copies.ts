@@ -30,7 +30,10 @@ export interface KeptCopiesOptions {
   readonly directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files' | 'compression'>;
   readonly record: MemberRecord;
   readonly events: Pick<MemberEvents, 'updateStatus'>;
-  /** Used to wait for an exit from a cluster, which lists its copy before moving the files. */
+  /**
+   * Lets us wait until this laptop has finished leaving a cluster, since its archive is listed before the files are
+   * moved.
+   */
   readonly transitions?: Pick<SerialQueue, 'idle'>;
 }
 
@@ -130,7 +133,7 @@ export class KeptCopies {
     const { keptIn, clusterId } = this.#line(record);
     const notesIn = record.damaged === undefined ? keptIn : join(directory.damagedPath, record.damaged);
     try {
-      // Opening the snapshots would create a missing folder.
+      // Check that the files exist first, because opening the snapshot store would create a missing folder.
       const found = new Set(await directory.files.list(notesIn));
       if (!found.has('log') && !found.has('snapshots')) throw new Error('it contains neither a log nor a snapshot');
       const log = await salvageLog(join(notesIn, 'log'), directory.files);

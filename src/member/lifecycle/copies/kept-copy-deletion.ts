@@ -76,7 +76,10 @@ export async function finishDeletions(
   }
 }
 
-/** Anyone who deletes the newest copy has seen the notice about this laptop's removal or move, so that is cleared too. */
+/**
+ * Removes deleted copies from `member.json`. Deleting the newest also clears the notice about this laptop's removal or
+ * move, which the user must have seen by then.
+ */
 function without(file: MemberFile, folders: readonly string[]): Partial<MemberFile> {
   const isDeleted = ({ folder }: KeptCopyRecord): boolean => folders.includes(folder);
   const { kept = [], removed, copied } = file;

@@ -16,11 +16,11 @@ export type JoinByInviteOutcome =
   | { readonly type: 'failed'; readonly reason: InviteFailure }
   | { readonly type: 'cancelled' };
 
-/** Each round asks all candidates again, because one may be waking up or may not have received the invite yet. */
+/** How many times to ask all the candidates, since one may be waking up or may not have received the invite yet. */
 const maxRounds = 10;
-/** Laptops that answer are usually up to date, so an invite that they do not know rarely appears later. */
+/** Give up sooner if nobody knows the invite. Laptops that answer are usually up to date, so it rarely turns up later. */
 const maxRoundsWhenNotKnown = 3;
-/** Several laptops may be taking the last places at once, and one of those admissions may yet fail. */
+/** Retry a full cluster a few times, since several laptops may be taking the last places and one of them may yet fail. */
 const maxRoundsWhenFull = 3;
 /**
  * How long to keep retrying beyond `maxRounds`. When a whole room joins at once, members turn some laptops away for a

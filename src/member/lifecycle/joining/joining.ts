@@ -75,7 +75,7 @@ export class Joining {
     this.#lastFailure = null;
   }
 
-  /** Returns false if there was no failure. */
+  /** Clears the last failure. Returns false if there was none. */
   dismissFailure(): boolean {
     const failed = this.#lastFailure !== null;
     this.#lastFailure = null;

@@ -148,7 +148,10 @@ export class AbandonedNotes {
     return { editor: this.#removed.has(editor) ? self : editor, sequence, atMs: changedAtMs };
   }
 
-  /** Links may still use a title that the surviving log has never seen. */
+  /**
+   * Adds the titles that the note has had since the fork. The surviving log has never seen them, but links may still
+   * use them.
+   */
   #withTitlesSinceFork(note: NoteId, version: StampedNote): StampedNote {
     const { notes, commonIndex } = this.#abandoned;
     const bare = { ...version, formerTitles: [] };

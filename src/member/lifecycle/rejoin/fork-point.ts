@@ -50,15 +50,16 @@ export function undisputedIndex({ from, into, committed, last }: Branch, commonI
   return from !== into && last > certain ? certain : Infinity;
 }
 
-/** Latest first. */
+/** Returns the part of a log from each epoch that it has been through, latest first. */
 export function branchesOf({ epoch, committed, entries, facts }: EpochLog): Branch[] {
   const current = { from: epoch, committed, terms: termsOf(entries), last: entries.at(-1)?.index ?? committed };
   return [current, ...(facts?.forks ?? [])].map((fork, i, all) => ({ ...fork, into: all[i - 1]?.from ?? epoch }));
 }
 
 /**
- * Committed entries are the same in every log of an epoch. Two logs with entries from one term are also both prefixes of that leader's
- * log up to those entries (§5.3), even if one of them has been compacted past the end of the other.
+ * Returns the last index at which two branches are known to match. Committed entries are the same in every log of an
+ * epoch. Two logs with entries from one term are also both prefixes of that leader's log up to those entries (§5.3),
+ * even if one has been compacted past the end of the other.
  */
 function lastSharedIndex(own: Branch, theirs: Branch): number {
   const theirEnds = termEnds(theirs);

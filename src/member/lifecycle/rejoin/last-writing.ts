@@ -7,7 +7,7 @@ export function writtenIndex(notes: NotesState, note: NoteId): number {
   return lastWriting(notes, note)?.changedIndex ?? 0;
 }
 
-/** Renaming a tag does not count. */
+/** Returns a note's last change by a person, ignoring tag renames. */
 export function lastWriting(notes: NotesState, note: NoteId): HeldChange | null {
   const capture = notes.captureOf(note);
   return capture?.beforeRetag ?? capture;

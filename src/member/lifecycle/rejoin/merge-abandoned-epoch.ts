@@ -63,7 +63,7 @@ async function merge(
   const permanentDeletions = new PermanentDeletions(abandoned, cluster.parts, delivery);
   const carrier = new NoteReplayer(abandoned, cluster.parts, delivery, permanentDeletions);
   const unmerged = maySendText ? await carrier.carryChanges() : null;
-  // A purge compacts the surviving log, which the merge may need.
+  // Carry over permanent deletions last, because purging compacts the surviving log, which the merge may need.
   await permanentDeletions.carry(isTrusted);
 
   const origin = { clusterName: cluster.name, nowMs: parts.clock.dateMs() };

@@ -78,7 +78,10 @@ export class NoteReplayer {
     return received.index === commonIndex && delivered.notes?.isDeleted(note) === true;
   }
 
-  /** A change that the deleter has not seen keeps the note, as after any offline period. */
+  /**
+   * Whether the surviving note has a change that its deleter never saw. If so, the note is kept, as after any offline
+   * period.
+   */
   #hasUnseenChange({ note, drafts }: AbandonedNote): boolean {
     const { notes } = this.#surviving;
     const theirs = notes.document(note);
@@ -97,7 +100,7 @@ export class NoteReplayer {
     return received.index > commonIndex && mayHaveBeenRestored(note, this.#surviving.notes, received, base);
   }
 
-  /** Tells the deleter. For the people on the surviving side, the note was never gone. */
+  /** Tells the person who deleted the note that it is back. Nobody on the surviving side ever saw it disappear. */
   #reportReturn({ note, session }: AbandonedNote): void {
     const { self, notes, directory, events } = this.#surviving;
     const { notes: own, commonIndex } = this.#abandoned;

@@ -127,7 +127,10 @@ export class PermanentDeletions {
     return notes.clock(successor) !== null;
   }
 
-  /** Earlier threads are part of the history that was purged. If the base cannot tell, only those that `logged` lacks are new. */
+  /**
+   * Returns the threads closed since the fork, because earlier ones belong to the purged history. If the merge base
+   * cannot tell, returns those missing from `logged`.
+   */
   #closedSinceFork(note: NoteId, threads: readonly ClosedThread[], logged: NotesState): ClosedThread[] {
     const { base } = this.#abandoned;
     const isRedacted = base?.stamped(note)?.text.length === 0;
@@ -140,7 +143,7 @@ export class PermanentDeletions {
     if (title !== undefined) this.#surviving.events.notice({ type: 'note-rescued', note, title, former });
   }
 
-  /** All laptops choose the same note, so their rescued changes merge. */
+  /** Returns the ID of the note to rescue changes into. Every laptop picks the same one, so that their rescues merge. */
   #successorOf(note: NoteId): NoteId {
     const { notes } = this.#surviving;
     const [ordinary, held] = [derivedNoteId(note), this.#heldSuccessorOf(note)];

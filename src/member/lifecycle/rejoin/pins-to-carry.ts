@@ -7,8 +7,9 @@ import { commandsSinceEditing } from './unseen-changes.ts';
 type PinHistory = Pick<AbandonedEpoch, 'notes' | 'entries' | 'committed'>;
 
 /**
- * Returns the pins that the abandoned side has set or cleared since the two sides last agreed. A pin has no stamp, so this is a
- * three-way merge, for which the logs stand in if the base is gone. Failing that, a note that either side has pinned stays pinned.
+ * Returns the pins that the abandoned side has set or cleared since the two sides last agreed. Pins have no stamps, so
+ * this is a three-way merge. If the merge base is gone, we consult the logs instead, and failing that, a note that
+ * either side has pinned stays pinned.
  */
 export function pinsToCarry(abandoned: AbandonedEpoch, surviving: PinHistory): Map<NoteId, boolean> {
   const { notes, base, delivered, received, commonIndex } = abandoned;

@@ -22,12 +22,13 @@ export interface RejoinControl {
 }
 
 const checkIntervalMs = 2_000;
-/** Longer than a restart or an election. */
+/** How long to wait before giving up on the target epoch. This is longer than a restart or an election takes. */
 const patienceMs = 15_000;
 
 /**
- * Frees a laptop whose target epoch is abandoned or lost during a rejoin. Before its admission, it returns to its own notes and is
- * asked again. Afterwards, its files are archived, so it takes them to whichever epoch its colleagues are working in.
+ * Unblocks a rejoin whose target epoch has been abandoned or lost. If this laptop has not been admitted yet, it returns
+ * to its own notes and the user is asked again. Otherwise its files are already archived, so it rejoins whichever epoch
+ * its colleagues are now in.
  */
 export class StrandedRejoin {
   readonly #parts: MemberParts;
@@ -117,7 +118,10 @@ export class StrandedRejoin {
     return members;
   }
 
-  /** A script that rejoins without merging decides for itself, as in earlier releases. */
+  /**
+   * Returns the rejoin in progress. Ignores one that a script started without merging, which is left to that script, as
+   * in earlier releases.
+   */
   #rejoin(): RepairRecord | null {
     const { repair } = this.#parts.record.file;
     return repair?.over !== undefined && repair.over.skipsMerge !== true ? repair : null;

@@ -20,7 +20,7 @@ import type { AbandonedNote } from './abandoned-notes.ts';
 import { lastWriting, writtenIndex } from './last-writing.ts';
 import { logClock } from './stamp-translation.ts';
 
-/** For a note whose tombstone is in the surviving log. */
+/** Whether the abandoned side made an unseen change to a note that the surviving side permanently deleted. */
 export function hasUnseenAbandonedChange(
   { note, session, drafts }: AbandonedNote,
   abandoned: AbandonedEpoch,
@@ -40,8 +40,8 @@ export function hasUnseenAbandonedChange(
 }
 
 /**
- * For a note whose tombstone is in the abandoned log. A laptop that missed the deletion may have carried over changes
- * that the deleter had already seen.
+ * Whether the surviving side made an unseen change to a note that the abandoned side permanently deleted. A laptop that
+ * missed the deletion may have carried over changes that the deleter had already seen.
  */
 export function hasUnseenSurvivingChange(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): boolean {
   if (writtenIndex(surviving, note) <= abandoned.commonIndex) return false;

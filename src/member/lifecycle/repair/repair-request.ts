@@ -15,9 +15,9 @@ interface RepairTarget {
   readonly isRejoin?: boolean;
 }
 
-/** Longer than a responsive member needs for all its steps. */
+/** The response timeout, which allows a responsive member to complete every step of a readmission. */
 const answerLimitMs = 25_000;
-/** The delay between rounds. A member will accept one request every five seconds indefinitely. */
+/** The backoff between rounds. Members' rate limits allow a sustained rate of one request every five seconds. */
 const firstPauseMs = 500;
 const longestPauseMs = 6_000;
 
@@ -32,7 +32,7 @@ export class RepairRequest {
   readonly #clusterId: string;
   readonly #epoch: number | undefined;
   readonly #others: readonly KnownMember[];
-  /** A single member can turn down a rejoin, because this laptop then just asks for approval. */
+  /** For a rejoin, one member's refusal is enough, because this laptop then just asks for approval instead. */
   readonly #isRejoin: boolean;
   readonly #onChange: () => void;
   readonly #abort = new AbortController();

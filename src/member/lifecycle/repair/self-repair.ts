@@ -193,7 +193,7 @@ export class SelfRepair {
     const { record, directory, diskWait } = this.#options;
     const { repair: before } = requireRepair(record.file);
     if (before.over?.decided === false) {
-      // An approval can come hours after the request.
+      // Check the disk space again, because approval can come hours after the request.
       await requireRoom(directory);
       await record.save({ repair: { ...before, over: { ...before.over, decided: true } } });
     }

@@ -1,6 +1,9 @@
 import type { DurationMetrics } from '../../../api/cluster/metrics.ts';
 
-/** The buckets range from a fast disk or wired network to a leader that has lost its majority. */
+/**
+ * The histogram's bucket boundaries, which cover everything from a fast disk or wired network to a leader that has lost
+ * its majority.
+ */
 const upperBoundsMs = [0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000];
 
 /** A Prometheus-style histogram of durations. */

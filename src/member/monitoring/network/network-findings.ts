@@ -11,7 +11,10 @@ import type {
 /** The part of a report that the findings are derived from. */
 export type ReportFacts = Omit<NetworkReport, 'findings' | 'firewalls'>;
 
-/** While diagnostics are running, this laptop prompts the others to announce themselves about every 8 s. */
+/**
+ * An announcement counts as recent for this long. While diagnostics are running, this laptop prompts the others to
+ * announce themselves about every 8 s.
+ */
 const announcedLatelyMs = 15_000;
 const triedLatelyMs = 60_000;
 

@@ -3,7 +3,7 @@ interface ClockSample {
   readonly roundTripMs: number;
 }
 
-/** Older samples are discarded, because clocks drift and get corrected. */
+/** How many samples to keep. Older ones are unreliable, because clocks drift and get corrected. */
 const maxSamples = 8;
 
 /**

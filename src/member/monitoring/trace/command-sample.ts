@@ -4,7 +4,10 @@ type SampledEvent = RecordedEvent['event'];
 type LogEvent = Extract<SampledEvent, { type: 'appended' | 'stored' | 'committed' }>;
 
 const sampledEvery = 10;
-/** Not a multiple of the heartbeat interval, so that all members detect a pause at the same heartbeat. */
+/**
+ * How long the log must be idle to count as paused. Deliberately not a multiple of the heartbeat interval, so that all
+ * members detect the pause at the same heartbeat.
+ */
 const pauseMs = 400;
 
 /**

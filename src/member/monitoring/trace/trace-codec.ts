@@ -25,7 +25,7 @@ export interface TraceAnswer {
   readonly events: readonly RecordedEvent[];
   /** True if these are retained events from before the first request. */
   readonly isPast: boolean;
-  /** On the sender's clock. */
+  /** When the answer was sent, on the sender's clock. */
   readonly sentAtMs: number;
   /** The time from the request to this answer. */
   readonly heldMs: number;
@@ -37,7 +37,7 @@ export const maxEvents = 400;
 export const maxPastEventsInAnswer = 100;
 /** Allows for both halves of a joint configuration, plus other members that appear in events. */
 const maxNames = 3 * maxMembers;
-/** The year 3000. */
+/** The latest valid timestamp: the year 3000. */
 const latestMs = 32_503_680_000_000;
 
 export function encodeTraceAsk({ afterMs }: TraceAsk): Uint8Array {

@@ -1,7 +1,7 @@
 import { ApiError } from '../../errors.ts';
 import { TraceWatch, type TraceWatcher, type TraceWatchOptions } from './trace-watch.ts';
 
-/** Each watch has a stream with every member. */
+/** The maximum number of watching clients, limited because each needs a stream to every member. */
 const maxWatches = 4;
 
 /** The local clients that are watching the cluster. */

@@ -55,7 +55,7 @@ export async function readLinks({ path, files }: Directory): Promise<SavedVisits
   return (await readOptionalJson(join(path, fileName), savedVisits, files)) ?? { port: null, links: [] };
 }
 
-/** If the clock was set back since `savedAt`, the link expires that much sooner. */
+/** Restores a saved link. If the clock has been set back since `savedAt`, its expiry moves back by the same amount. */
 export async function resumedLink(
   saved: SavedLink,
   savedAt: SavedTime | undefined,
@@ -72,7 +72,7 @@ export async function resumedLink(
 /** Removes the file if there are no links left. Throws system errors. */
 export async function writeLinks({ path, files }: Directory, visits: SavedVisits): Promise<void> {
   const file = join(path, fileName);
-  // Parsing with the schema strips the keys.
+  // Parsing with the schema drops each link's derived `keys`, which are not saved.
   if (visits.links.length > 0)
     return writeFileDurably(file, Buffer.from(JSON.stringify(savedVisits.parse(visits))), files);
   await files.removeTree(file);

@@ -71,7 +71,10 @@ export function* reviewEdit(
   return { refused, kept: yield* allowedPart(before, splices, isAllowed) };
 }
 
-/** Ignores extensions, which change as someone backspaces over an address. */
+/**
+ * Returns the hashes of a text's attachments. File extensions are ignored, because they change as someone backspaces
+ * over an address.
+ */
 export function attachmentHashes(text: Text): string[] {
   return attachmentsIn(text.toString()).map(hashInName);
 }

@@ -13,7 +13,7 @@ interface CommentingVisitor {
   readonly link: Pick<VisitLink, 'comments'>;
 }
 
-/** Per link. Older comments belong to nobody. */
+/** How many comments' owners are remembered per link. Older comments become unowned. */
 const maxOwnedComments = 5_000;
 
 /** One visitor's comments in one note. Anyone can type any name, so a comment belongs to the browser that sent it. */

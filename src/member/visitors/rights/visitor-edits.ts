@@ -54,7 +54,10 @@ export class VisitorEdits {
     return persisted;
   }
 
-  /** The result is wrapped, so that the next edit does not have to wait for the disk. */
+  /**
+   * Checks and applies an edit. The promise for its disk write is returned in a wrapper, so that the next edit does not
+   * have to wait for it.
+   */
   async #reviewAndApply(
     visitor: EditingVisitor,
     params: PushParams,
@@ -88,8 +91,8 @@ export class VisitorEdits {
         },
       );
       if (review === null) break;
-      // A member who types continuously must not lock visitors out. On the last attempt, their edit counts as coming
-      // afterwards.
+      // A member who types continuously must not lock visitors out, so on the last attempt, treat the member's edit as
+      // if it came after the visitor's.
       const isValid =
         session.position().version === reviewedVersion || (attempt === reviewAttempts && review.kept === null);
       if (isValid) return { persisted: this.#apply(visitor, session, params, review) };
@@ -107,10 +110,11 @@ export class VisitorEdits {
     const before = session.text;
     const { documents, notes } = visitor.parts;
     const name = notes.rules.namesVisitors ? visitor.name : null;
-    // A reviewer could otherwise propose an arbitrary change as one side of a merge warning.
+    // Only trust `original` from visitors with write access. A reviewer could use it to offer an arbitrary change as
+    // one side of a merge warning.
     const original = visitor.link.access === 'write' ? (params.original ?? null) : null;
     const by = new VisitorComments(visitor, note);
-    // An undo erases records, which must not make their comments look new.
+    // Read the closed threads first. An undo erases their records, which would make their comments look new.
     const closed = localClosedThreads(notes, note, session);
     const persisted = documents.push(note, epoch, version, updates, { kept: review.kept, name, original, by });
     const hasCommented = by.claimAdded(before, session.text, closed);
@@ -119,7 +123,10 @@ export class VisitorEdits {
     return { refused: review.refused ?? refused };
   }
 
-  /** The edit has been accepted, so a failure must not fail the call. The next save includes these owners. */
+  /**
+   * Saves comment ownership. Errors are only logged, because the edit has already been accepted and the next save will
+   * include these owners.
+   */
   #saveOwners(): Promise<void> {
     return this.#saveLinks().catch((error: unknown) => logger.error(messageOf(error)));
   }

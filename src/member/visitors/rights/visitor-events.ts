@@ -118,7 +118,7 @@ export class VisitorEvents {
   async #sharedEvents(pending: PendingEvents): Promise<RpcNotification[]> {
     try {
       const open = await this.#openNoteEvents(pending);
-      // The page needs the size of a picture when its address arrives.
+      // Send attachment events first, because the page needs a picture's size by the time its address arrives.
       return [...(await this.#attachmentEvents(pending)), ...open, ...(await this.#listEvents(pending))];
     } catch (error) {
       // The notes are being repaired. Afterwards, the member tells all editors and lists to reload.

@@ -104,7 +104,7 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       const threads = listClosedThreads(view.parts, note).filter(({ comments }) =>
         comments.some((each) => own.owns(each)),
       );
-      // The surrounding text may date from a time when the note was not shared.
+      // Omit the surrounding text, which may date from before the note was shared.
       return { threads: threads.map((thread) => ({ ...thread, prefix: '', suffix: '' })) };
     },
     'presence.show': ({ selection }) => {

@@ -25,7 +25,7 @@ export interface VisitorParts {
   readonly status: VisitorStatus;
   readonly edits: VisitorEdits;
   readonly photos: VisitorPhotos;
-  /** Concurrent searches would delay heartbeats. */
+  /** Serialises searches, because running several at once would delay heartbeats. */
   readonly searches: SerialQueue;
   /** Emitted when a visitor opens or closes a note. */
   readonly changed: Emitter<void>;
@@ -84,7 +84,7 @@ export class VisitorView implements Client {
     return this.host.shared.among(this.link, candidates);
   }
 
-  /** A note that is not shared is indistinguishable from one that does not exist. */
+  /** Throws unless the note is shared. The error is the same as for a note that does not exist. */
   async requireShared(note: NoteId): Promise<void> {
     if (!(await this.shared([note])).has(note)) throw noEffectError('unknown-note');
   }
@@ -101,7 +101,7 @@ export class VisitorView implements Client {
     return present.filter(({ note }) => shared.has(note));
   }
 
-  /** Call `requireShared` afterwards, before the result leaves the laptop. */
+  /** Opens a note without checking access. Call `requireShared` afterwards, before sending the result. */
   open(note: NoteId): DocumentState {
     const { parts } = this;
     if (!this.openNotes.has(note) && this.openNotes.size >= visitLimits.openNotes)
@@ -155,13 +155,16 @@ export class VisitorView implements Client {
     return { ...update, clientId: visitorPrefix(this.id) + update.clientId };
   }
 
-  /** Leaves the updates of other editors as they are. */
+  /** Strips this visitor's prefix from an update's client ID. Other editors' updates are unchanged. */
   withoutPrefix<Update extends { readonly clientId: string }>(update: Update): Update {
     const { clientId } = update;
     return this.isOwn(clientId) ? { ...update, clientId: clientId.slice(visitorPrefix(this.id).length) } : update;
   }
 
-  /** The committed text may still have words that were deleted before the note was shared. */
+  /**
+   * Takes the preview from the local text, because the committed text may still contain words that were deleted before
+   * the note was shared.
+   */
   #withLocalPreview(line: NoteLine): NoteLine {
     const local = this.parts.documents.local(line.note);
     return local === null ? line : { ...line, preview: previewOf(local.text) };

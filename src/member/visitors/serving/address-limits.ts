@@ -1,7 +1,10 @@
 import type { Socket } from 'node:net';
 import type { LaptopClock } from '../../../system/clock.ts';
 
-/** A whole class may share one address behind a router, and each browser opens up to six connections. */
+/**
+ * These limits are generous because a whole class may share one address behind a router, and each browser opens up to
+ * six connections.
+ */
 export const connectionLimits = { all: 512, ofAddress: 256 } as const;
 /** New connections count as requests. */
 const maxRequestsPerSecond = 1_000;

@@ -2,9 +2,15 @@ import { visitLimits } from '../../../api/visits/visitor.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { Channel, type VisitSocket } from '../../../visit/channel.ts';
 
-/** Limits WebSocket messages and pings, or the equivalent long-polling requests. The largest call takes 17. */
+/**
+ * The rate limit for WebSocket messages and pings, or the equivalent long-polling requests. The largest call takes 17
+ * messages.
+ */
 const maxPiecesPerSecond = 500;
-/** Browsers answer pings automatically, even while the page is frozen. */
+/**
+ * A connection is considered dead after this much silence. Browsers answer pings automatically, even while the page is
+ * frozen.
+ */
 const maxSilenceMs = 30_000;
 /** How long the other side has to read the close reason. */
 const closingMs = 1_000;

@@ -39,7 +39,7 @@ const mediaTypes: Readonly<Record<string, string>> = {
 const closedPolicy = "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 /** Lets a new tab load from the cache while the host is offline, and show any unsent text. */
 const pageCaching = 'max-age=604800';
-/** Asset names contain a content hash. */
+/** Assets can be cached indefinitely, because their names contain a content hash. */
 const assetCaching = 'max-age=31536000, immutable';
 
 /**

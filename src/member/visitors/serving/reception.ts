@@ -31,9 +31,12 @@ export interface ReceptionOptions {
   readonly saveLinks: () => Promise<void>;
 }
 
-/** A phone needs a few seconds for the handshake, because its cryptography runs in JavaScript. */
+/** The handshake timeout. A phone needs a few seconds, because its cryptography runs in JavaScript. */
 const greetingTimeoutMs = 15_000;
-/** Without batching, the events for thirty writers delayed heartbeats enough to trigger an election. */
+/**
+ * How often events are sent to visitors. Without batching, the events for thirty writers delayed heartbeats enough to
+ * trigger an election.
+ */
 const batchIntervalMs = 150;
 
 const maxGreetingBytes = 8 * 1024;
@@ -89,7 +92,7 @@ export class Reception {
     return [...this.#visitors.values()].filter((visitor) => visitor.link === link).map((visitor) => visitor.line());
   }
 
-  /** Never rejects. An unknown link gets the same refusal as a wrong secret. */
+  /** Authenticates a connection. An unknown link gets the same refusal as a wrong secret. Never rejects. */
   async admit(socket: VisitorSocket, linkId: string): Promise<void> {
     const { channel } = socket;
     const link = this.#options.links().find(({ keys, scope }) => keys.id === linkId && scope.type !== 'lab');
@@ -139,14 +142,17 @@ export class Reception {
   }
 }
 
-/** The ID is public, so it must not reveal the device token, which would let others impersonate this visitor. */
+/**
+ * Derives a visitor's public ID. The device token is hashed, because revealing it would let others impersonate the
+ * visitor.
+ */
 function visitorId({ keys }: VisitLink, device: string): string {
   return createHash('sha256').update(`${keys.id} ${device}`).digest('hex').slice(0, 16);
 }
 
 /**
- * Includes characters that only look like spaces. A run of them could push the visitor label out of view, and
- * impersonate a member.
+ * Matches whitespace, and characters that look like it. A long run could push the visitor label out of view, letting a
+ * visitor pose as a member.
  */
 const blanks = /[\s\u115f\u1160\u2800\u3164\uffa0\u200b\u2060]+/g;
 

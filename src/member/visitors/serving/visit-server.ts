@@ -79,7 +79,10 @@ export class VisitServer {
     return (this.#http.address() as AddressInfo).port;
   }
 
-  /** Prefers the port in existing links. This laptop's other groups use the adjacent ports. Throws ApiError. */
+  /**
+   * Starts listening, preferably on the port that existing links use. This laptop's other groups use the adjacent
+   * ports. Throws ApiError.
+   */
   async listen(host: string, preferredPort: number | null): Promise<void> {
     const { first, last } = visitPorts;
     const usual = Array.from({ length: first - last + 1 }, (_, index) => first - index);
@@ -138,7 +141,7 @@ export class VisitServer {
     const [path = ''] = url.split('?', 1);
     const isLab = path === '/lab' || path.startsWith('/lab/');
     if (!this.#links().some(({ scope }) => (scope.type === 'lab') === isLab)) return refuse(404, nothingShared);
-    // People type this address from a projector.
+    // Accept a missing trailing slash, because people copy this address by hand from a projector.
     if (path === '/lab') return void response.writeHead(302, { Location: '/lab/' }).end();
     const answer = await this.#pages.answer({
       page: isLab ? 'lab' : 'visitor-page',
@@ -176,12 +179,15 @@ export class VisitServer {
 const nothingShared =
   'Nothing is shared at this address. Ask for a new link.\n此地址没有分享任何内容。请索取新的链接。';
 
-/** Browsers let any page open a WebSocket or POST to any address, but they do send its origin. */
+/** Checks the `Origin` header, because browsers let any page open a WebSocket or POST to any address. */
 function isFromOwnPage({ headers: { host = '', origin } }: IncomingMessage): boolean {
   return isAddress(host) && origin === `http://${host}`;
 }
 
-/** A web page can point its own domain at this laptop (DNS rebinding). The browser then sends that domain as the host. */
+/**
+ * Whether the `Host` header is an IP address. This defeats DNS rebinding, where a site points its own domain at this
+ * laptop and the browser sends that domain as the host.
+ */
 function isAddress(host: string): boolean {
   const [, ipv6 = '', ipv4 = ''] = /^(?:\[([\da-f:]+)\]|([\d.]+))(?::\d{1,5})?$/i.exec(host) ?? [];
   return isIPv4(ipv4) || isIPv6(ipv6);

@@ -2,7 +2,7 @@ import { delay, nextTurn, type LaptopClock } from '../../../system/clock.ts';
 import { sliceMs } from '../../cluster/catalog/local-texts.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 
-/** The edits in one round share a disk write and a commit. */
+/** The length of a scheduling round. Edits in the same round share a disk write and a commit. */
 const roundMs = 50;
 
 /** Schedules visitors' work in time slices, so that it does not delay heartbeats. */

@@ -67,7 +67,7 @@ export class Visitor {
     return { visitor, name, sinceMs: this.#sinceMs, note: [...openNotes].at(-1) ?? null };
   }
 
-  /** Idempotent. */
+  /** Disconnects the visitor. Safe to call more than once. */
   leave(reason?: ChannelEnd): void {
     this.#socket.channel.close(reason);
     this.#events.stop();
@@ -122,7 +122,10 @@ export class Visitor {
     if (this.#socket.channel.isOpen && dueMs > clock.awakeMs()) await delay(clock, dueMs - clock.awakeMs());
   }
 
-  /** Never rejects, because a bug triggered by a visitor must not crash the member. */
+  /**
+   * Queues a task for this visitor's next time slice. Never rejects, because a bug triggered by a visitor must not
+   * crash the member.
+   */
   #inTurn(task: () => Promise<void>): Promise<void> {
     const run = async (): Promise<void> => {
       if (this.#socket.channel.isOpen) await this.#host.ownTurn();
@@ -135,7 +138,7 @@ export class Visitor {
   }
 
   async #answer(request: unknown): Promise<void> {
-    // Validating a million invalid values would take seconds.
+    // Check the size first, because validating a million invalid values would take seconds.
     if (!hasFewValues(request)) return this.leave('too-large');
     const response = await answer(this.#handlers, this.#view, request);
     const responses = response === null ? [] : [withoutDetails(response)];
@@ -166,7 +169,10 @@ function hasFewValues(json: unknown): boolean {
   return true;
 }
 
-/** Errors whose messages only describe the request. Others could reveal paths or laptop names. */
+/**
+ * The errors whose messages are safe to show to visitors, because they only describe the request. Others could reveal
+ * paths or laptop names.
+ */
 const toldFailures: readonly ErrorCode[] = [
   'invalid-request',
   'not-for-visitors',

@@ -17,7 +17,7 @@ export interface RecordedAdmissions {
   readonly guests: readonly Guest[];
   /** See removals.ts. */
   readonly removals: readonly string[];
-  /** For both, see rejoin-record.ts. */
+  /** See rejoin-record.ts for this field and the next. */
   readonly mergedEpochs: readonly { readonly epoch: number; readonly index: number }[];
   readonly carriedRemovals: readonly CarriedRemoval[];
 }
@@ -35,7 +35,7 @@ export interface Guest {
   readonly invite: string;
   /** False if the admission is in progress or was interrupted. */
   readonly hasJoined: boolean;
-  /** Outlives the configuration, so that a repair or recovery cannot give the guest a vote. */
+  /** Recorded here as well as in the configuration, so that a repair or recovery cannot give the guest a vote. */
   readonly isObserver?: true;
   /** The other room invites that this laptop has used, oldest first. */
   readonly usedInvites: readonly string[];

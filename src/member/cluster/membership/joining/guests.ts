@@ -11,7 +11,7 @@ import type { MajorityRecovery } from '../recovery/majority-recovery.ts';
 
 /** How many former guests the log remembers. The oldest are dropped first. */
 const maxFormer = 100;
-/** Per guest, to keep the register small. */
+/** How many used invites are remembered per guest, to keep the register small. */
 const maxUsedInvites = 4;
 const transferTimeoutMs = 1_500;
 

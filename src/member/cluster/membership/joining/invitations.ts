@@ -274,7 +274,10 @@ export class Invitations implements InviteRegistry {
     return durationMs - this.#options.ages.ageMs(id);
   }
 
-  /** Every member records expiry in the log, because earlier releases forget the invites' ages on restart. */
+  /**
+   * Schedules the next expiry check. Expiry is recorded in the log, because earlier releases forget the invites' ages
+   * on restart.
+   */
   #expireLater(waitsMs: readonly number[]): void {
     this.stop();
     if (waitsMs.length === 0) return;
@@ -288,7 +291,10 @@ export class Invitations implements InviteRegistry {
     this.#expireLater(open.map((invite) => this.#endIfOver(invite)));
   }
 
-  /** Returns the delay until the next check. Timers can fire early, so even the invite that was due may have time left. */
+  /**
+   * Expires an invite if it is due, and returns the delay until the next check. Timers can fire early, so it may still
+   * have time left.
+   */
   #endIfOver(invite: Invite): number {
     const leftMs = this.#leftMs(invite);
     if (leftMs > 0) return leftMs;
@@ -304,7 +310,10 @@ export class Invitations implements InviteRegistry {
 const kinds = new WeakMap<Invite, InviteKind>();
 const roomKinds: readonly InviteKind[] = [{ isForRoom: true }, { isForRoom: true, isForObservers: true }];
 
-/** An invite's kind is only encoded in its ID. Room invites are never claimed, so they stay open. */
+/**
+ * Derives an invite's kind from its ID, the only place where it is recorded. Room invites are never claimed, so they
+ * stay open.
+ */
 function kindOf(invite: Invite): InviteKind {
   const hasId = (kind: InviteKind): boolean =>
     Buffer.from(inviteIdOf(invite.publicKey, kind)).toString('hex') === invite.id;

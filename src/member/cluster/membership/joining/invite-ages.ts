@@ -34,7 +34,7 @@ export class InviteAges {
   readonly #clock: LaptopClock;
   readonly #notes: Pick<NotesState, 'invites'>;
   readonly #file: AgesFile;
-  /** Includes invites that have not reached this laptop's log yet. */
+  /** The time since each invite was created, including those that have not reached this laptop's log yet. */
   readonly #creations = new Map<string, Stopwatch>();
   /** Invites whose age was loaded from disk or received from a member, and has not been passed on yet. */
   readonly #untold = new Set<string>();
@@ -49,7 +49,7 @@ export class InviteAges {
     for (const { invite, ageMs } of file.saved.ages) this.#correct(invite, ageMs + passedMs + setBackMs);
   }
 
-  /** 0 for an unknown invite. */
+  /** Returns an invite's age, or 0 if it is unknown. */
   ageMs(invite: string): number {
     return this.#creations.get(invite)?.elapsedMs ?? 0;
   }

@@ -2,12 +2,12 @@ import type { JoinAnswer, JoinRequest } from '../../../../network/types.ts';
 import type { MemberId } from '../../../../raft/types.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 
-/** Stops fake identities from burying real requests in a long list. */
+/** The maximum number of pending requests, so that fake identities cannot bury real ones in a long list. */
 const maxRequests = 16;
 
 export interface PendingJoin {
   readonly request: JoinRequest;
-  /** Milliseconds since 1970. */
+  /** When the request arrived, in milliseconds since 1970. */
   readonly sinceMs: number;
 }
 

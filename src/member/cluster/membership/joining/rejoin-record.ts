@@ -20,7 +20,7 @@ export interface RejoinRecordOptions {
   readonly directory: Pick<MemberDirectory, 'nameOf'>;
 }
 
-/** The record must fit in a register. The oldest entries are dropped first. */
+/** Limits that keep the record small enough for a register. The oldest entries are dropped first. */
 const maxEpochs = 16;
 const maxRemovals = 64;
 
@@ -32,7 +32,7 @@ export class RejoinRecord {
     this.#options = options;
   }
 
-  /** Throws ApiError. */
+  /** Records that the log of `epoch` has been merged up to `index`. Throws ApiError. */
   merged(epoch: number, index: number): Promise<void> {
     return this.#options.record.change((record) => {
       const others = record.mergedEpochs.filter((each) => each.epoch !== epoch);
@@ -87,7 +87,7 @@ export class RejoinRecord {
     return this.#open().some((open) => open.epoch === epoch && deciders.some((each) => each !== open.member));
   }
 
-  /** A laptop has no say in its own removal, so its list leaves that out. */
+  /** Returns the removals awaiting confirmation, except this laptop's own, in which it has no say. */
   proposals(): ProposedRemoval[] {
     const { self, directory } = this.#options;
     return this.#open()

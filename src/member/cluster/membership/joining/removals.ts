@@ -11,7 +11,7 @@ export interface RemovalsOptions {
   readonly record: AdmissionRecord;
 }
 
-/** The record must fit in a register. The oldest entries are dropped first. */
+/** How many removed laptops are remembered, since the record must fit in a register. The oldest are dropped first. */
 const maxLaptops = 200;
 
 /**

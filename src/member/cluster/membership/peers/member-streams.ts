@@ -10,7 +10,10 @@ import type { ReplicationProgress } from './replication-progress.ts';
 
 /** A leader keeps the stream of a removed member open this long, so that the member receives the entry that removed it. */
 const lastEntriesMs = 1_000;
-/** By this time, the leader of a large cluster has usually reported which members have the new configuration. */
+/**
+ * How long to wait before sending the member list in a large cluster. By then, the leader has usually reported which
+ * members already have the new configuration.
+ */
 const introductionDelayMs = 2_000;
 
 export interface MemberStreamsOptions {

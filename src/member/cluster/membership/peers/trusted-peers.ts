@@ -38,7 +38,7 @@ export function joinPositionOf({ configurationIndex, term, epoch }: Introduction
   return { epoch: epoch ?? 0, index: asLogIndex(configurationIndex), term: asTerm(term ?? 0) };
 }
 
-/** A hostile member could introduce any number of others. */
+/** Caps the number of introduced members, since a malicious member could invent any number of them. */
 export const maxIntroduced = 64;
 
 /**
@@ -188,7 +188,7 @@ export class TrustedPeers {
     return this.isNamed(member) && !this.#isNamedObserver(member);
   }
 
-  /** True for a member that never votes. Such a member vouches for nobody, and cannot lead. */
+  /** Whether a member is an observer. Observers cannot vote, lead, or vouch for other laptops' membership. */
   isObserver(member: MemberId): boolean {
     return this.#introduced.get(member)?.isObserver ?? this.#isNamedObserver(member);
   }

@@ -22,7 +22,7 @@ export class Unplugging {
     return this.#current?.untilMs ?? null;
   }
 
-  /** Returns `untilMs`. */
+  /** Disconnects this laptop, unless it already is. Returns when it will reconnect (see `untilMs`). */
   begin(): number {
     if (this.#current !== null) return this.#current.untilMs;
     const untilMs = this.#clock.dateMs() + unpluggedMs;

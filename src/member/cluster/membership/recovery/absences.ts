@@ -32,7 +32,10 @@ export class Absences {
     return this.#causes.get(member) ?? null;
   }
 
-  /** In milliseconds since 1970. Null if the member is connected, or has not been since startup. */
+  /**
+   * Returns when a member went offline, in milliseconds since 1970. Null if it is connected, or has not been seen since
+   * startup.
+   */
   awaySinceMs(member: MemberId): number | null {
     return this.#sinceMs.get(member) ?? null;
   }

@@ -32,7 +32,10 @@ const settleTimeoutMs = 15_000;
  */
 export class FormerMembers {
   readonly #options: FormerMembersOptions;
-  /** Only used for status reports, so it omits returns from before the snapshot that was loaded at startup. */
+  /**
+   * The former members that have rejoined. Only used for status reports, so it omits any that did so before the
+   * snapshot loaded at startup.
+   */
   readonly #returned = new Set<MemberId>();
 
   constructor(options: FormerMembersOptions) {

@@ -265,7 +265,7 @@ function relationTo(
   const { by, atMs, before } = theirs.recovery;
   const recovery = { by: sanitizeName(by, '?'), atMs };
   if (own.epoch !== null && !before.includes(own.epoch)) return { type: 'apart', ...recovery };
-  // Up to release 0.6, the recovered side has no way back.
+  // In release 0.6 and earlier, the recovered side cannot rejoin the original.
   const isReturning = own.hasMajority && theirs.hasMajority !== undefined;
   return { type: 'behind', ...recovery, ...(isReturning && { returning: true }) };
 }

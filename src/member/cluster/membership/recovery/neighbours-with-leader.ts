@@ -20,11 +20,17 @@ interface LeaderAnswer {
   readonly steadyAtMs: number | null;
 }
 
-/** A neighbour notices a lost majority up to an election timeout later than this laptop. Scaled with the adaptive timeout. */
+/**
+ * How long a neighbour must keep reporting a leader before we believe it, since it may notice a lost majority up to an
+ * election timeout after us. Scaled with the adaptive timeout.
+ */
 const steadyMs = 1_500;
-/** Neighbours answer every second. */
+/** An answer is stale after this long. Neighbours normally answer every second. */
 const outdatedMs = 3_500;
-/** Allows for the 3 s that a laptop waits for a leader after startup, before asking. */
+/**
+ * The longest wait for answers. It allows for the 3 s that a laptop waits for a leader after startup, before asking its
+ * neighbours.
+ */
 const longestWaitMs = 6_000;
 const checkMs = 100;
 

@@ -27,12 +27,12 @@ export class SuspendedInvites {
     this.#byInviter.set(member, unclaimed);
   }
 
-  /** A snapshot may have skipped later removals. */
+  /** Forgets all suspended invites. Needed after installing a snapshot, which may have skipped later removals. */
   clear(): void {
     this.#byInviter.clear();
   }
 
-  /** Throws ApiError. */
+  /** Reopens the invites that the member's removal revoked. Throws ApiError. */
   async reopen(member: MemberId, timeoutMs: number): Promise<void> {
     const { notes, consensus } = this.#options;
     const invites = this.#byInviter.get(member) ?? [];

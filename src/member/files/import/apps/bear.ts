@@ -54,7 +54,7 @@ async function readInfo(file: string, source: SourceFiles): Promise<z.infer<type
   }
 }
 
-/** Bear closes multi-word tags with a second `#`. */
+/** Converts Bear's multi-word tags, which end in a second `#`, to hyphenated ones. */
 function withHyphenatedTags(text: string): string {
   let note: ParsedNote | undefined;
   return text.replace(/(?<!\S)#([^\s#][^#\n]{0,98}[^\s#])#(?!\S)/g, (written, name: string, at: number) => {

@@ -9,8 +9,8 @@ import { tableLimits } from '../../../../markdown/grammar/tables.ts';
 import { limits } from '../../../../notes/types.ts';
 
 /**
- * Kept small, because the parser creates an Error for every row shorter than the first. A slice of such rows takes
- * about 10 ms.
+ * How much to parse before yielding. Kept small because the parser creates an Error for every row shorter than the
+ * first, so a slice of such rows takes about 10 ms.
  */
 const sliceBytes = 1_024;
 /** The minimum output per line break, which becomes `<br>` or the pipes around a row. */
@@ -37,7 +37,7 @@ export async function csvRows(csv: string): Promise<string[][] | 'too-long' | 'u
   return rows.map((row) => Array.from({ length: width }, (_, column) => row[column] ?? ''));
 }
 
-/** A spreadsheet can write a million rows of delimiters below the data. */
+/** Trims trailing empty rows. A spreadsheet can write a million rows of bare delimiters below the data. */
 function withoutEmptyEnd(text: string): string {
   let end = text.length;
   while (end > 0 && ',;\t \n'.includes(text.charAt(end - 1))) end -= 1;

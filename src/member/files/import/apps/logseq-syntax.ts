@@ -1,7 +1,7 @@
 /** Rewrites Logseq's own syntax for outlines, tasks and image sizes. Code is left alone. */
 import { ParsedNote } from '../../../../markdown/parsed-note.ts';
 
-/** A keyword that says more than the checkbox is kept. */
+/** Maps Logseq's task keywords to checkboxes. Keywords that carry extra meaning are kept as text. */
 const checkboxes: Readonly<Record<string, string>> = {
   TODO: '[ ]',
   LATER: '[ ]',

@@ -16,7 +16,7 @@ const defaultDayFormat = 'MMM do, yyyy';
 const maxConfigBytes = 1_000_000;
 const journalName = /^(\d{4})[_-](\d\d)[_-](\d\d)$/;
 
-/** Returns null if the files are not from Logseq. Other apps have folders named `pages` too. */
+/** Detects a Logseq graph, or returns null. A `pages` folder alone is not enough, since other apps have one too. */
 export async function findLogseqGraph({ files }: SourceFiles): Promise<LogseqGraph | null> {
   const paths = [...files.keys()];
   const config = files.get(paths.find((file) => /(?:^|\/)logseq\/config\.edn$/.test(file)) ?? '');
@@ -101,7 +101,7 @@ function blockAliases(text: string): { name: string; label: string }[] {
   });
 }
 
-/** `day` is an ISO date, and `format` uses date-fns tokens. */
+/** Formats a journal page's title. `day` is an ISO date, and `format` uses date-fns tokens. */
 function dayTitle(day: string, format = defaultDayFormat): string {
   const date = new Date(`${day}T00:00Z`);
   if (Number.isNaN(date.getTime())) return day;

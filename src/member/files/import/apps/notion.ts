@@ -22,7 +22,7 @@ export function completeTableOf(file: string): string {
   return file.replace(/(?:_all)?(\.csv)$/i, '_all$1');
 }
 
-/** Also removes the folder that Notion wraps an export in. */
+/** Strips Notion's IDs from a folder path, along with the top-level folder that wraps the export. */
 export function withoutNotionIds(folder: string): string {
   return folder
     .split('/')
@@ -32,8 +32,8 @@ export function withoutNotionIds(folder: string): string {
 }
 
 /**
- * Notion truncates file names, but puts the full title on the first line. The next paragraph holds the page's
- * properties.
+ * Reads a Notion page. File names are truncated, so the full title comes from the first line. The next paragraph holds
+ * the page's properties.
  */
 export function notionPage(file: string, name: string, text: string): AppPage {
   const [heading = ''] = /^\s*# .+\n*/.exec(text) ?? [];
@@ -83,7 +83,10 @@ export async function notionTable(
   return { title, text: tables.join('\n'), folder };
 }
 
-/** A cell is plain text, except for web addresses and for relations, which are `Title (path.md)`. */
+/**
+ * Converts a CSV cell to Markdown. Cells are plain text, except for URLs and for relations, which Notion writes as
+ * `Title (path.md)`.
+ */
 function cellOf(cell: string): string {
   return cell
     .trim()

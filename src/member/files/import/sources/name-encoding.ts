@@ -99,7 +99,7 @@ const languages: readonly Language[] = [
   korean,
 ];
 
-/** A larger sample makes no difference. */
+/** How many bytes of file names to sample. More does not improve the guess. */
 const sampleBytes = 4_096;
 
 /**

@@ -11,7 +11,7 @@ export interface SourceFile {
   readonly earlierPaths?: readonly string[] | undefined;
 }
 
-/** Notepad adds `.txt` to `Plan.md`. */
+/** Matches a note file's extension, including the `.md.txt` that Notepad produces when saving `Plan.md`. */
 export const markdownExtension = /\.(?:(?:md|markdown)\.txt|md|markdown|txt)\s*$/i;
 
 /** Stops the scan early if someone selects an entire disk. */
@@ -27,7 +27,7 @@ export class SourceFiles {
   readonly remarks: readonly ImportRemark[];
   readonly close: () => Promise<void>;
   readonly #byPath = new Map<string, string>();
-  /** Files near the root come first. */
+  /** The files with each base name, shallowest first. */
   readonly #byName = new Map<string, { readonly file: string; readonly key: string }[]>();
 
   constructor(
@@ -36,7 +36,7 @@ export class SourceFiles {
     close = () => Promise.resolve(),
   ) {
     const depths = [...files].map((entry) => ({ entry, depth: entry[0].split('/').length }));
-    // Repeating an import must give the same titles and links, regardless of directory order.
+    // Sort the files, so that repeating an import gives the same titles and links regardless of directory order.
     depths.sort((a, b) => a.depth - b.depth || (a.entry[0] < b.entry[0] ? -1 : 1));
     this.files = new Map(depths.map(({ entry }) => entry));
     this.remarks = remarks;
@@ -76,7 +76,10 @@ export function tooManyFilesError(): ApiError {
   return new ApiError('too-many-files', 'This folder has too many files. Nothing was imported. Choose a smaller one.');
 }
 
-/** Ignores case, Unicode normalisation, and stray spaces around a name or before its extension. */
+/**
+ * Normalises a path for lookup, ignoring case, Unicode composition, and stray spaces around a name or before its
+ * extension.
+ */
 function keyOf(path: string): string {
   return comparable(path)
     .split('/')

@@ -6,7 +6,10 @@ import { ApiError } from '../../../errors.ts';
 import { readUserFile } from '../../shared/user-files.ts';
 import { maxEntries, SourceFiles, tooManyFilesError, type SourceFile } from './source-files.ts';
 
-/** Does not follow symbolic links. Throws ApiError `too-many-files`, or a system error if `root` is unreadable. */
+/**
+ * Lists a folder's files without following symbolic links. Throws ApiError `too-many-files`, or a system error if
+ * `root` is unreadable.
+ */
 export async function listFolder(root: string): Promise<SourceFiles> {
   const files = new Map<string, SourceFile>();
   const leftOut: ImportRemark[] = [];

@@ -15,7 +15,8 @@ const queue = new SerialQueue();
 /** Runs a job in a worker thread, so that it cannot delay heartbeats. Throws ApiError, or AbortError if `signal` aborts. */
 export function runWordJob<Job extends WordJob>(job: Job, signal?: AbortSignal): Promise<WordResults[Job['type']]> {
   return queue.run(async () => {
-    // In an installed app, the bundle is not a real file, but part of an asar archive.
+    // Load the worker from a string, because in an installed app its bundle is inside an asar archive rather than a
+    // real file.
     const code = await readFile(join(__dirname, 'word-worker.cjs'), 'utf8');
     const worker = new Worker(code, { eval: true, workerData: job, resourceLimits });
     const timeout = AbortSignal.timeout(timeLimitMs);

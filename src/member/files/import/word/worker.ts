@@ -20,7 +20,10 @@ const maxFileBytes = 512 * 2 ** 20;
 const compoundSignature = 'd0cf11e0';
 const zipSignature = '504b0304';
 const encryptedStream = Buffer.from('EncryptedPackage', 'utf16le');
-/** A review does not import the file's own text, so its report omits how that would have looked. */
+/**
+ * Simplifications that only affect how the file's own text looks. A review does not import that text, so its report
+ * omits them.
+ */
 const layoutSimplifications: readonly WordSimplification[] = [
   'formulas',
   'tables',
