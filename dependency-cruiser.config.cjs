@@ -104,10 +104,10 @@ module.exports = {
     },
     {
       name: 'member-within-src',
-      comment: 'A member is a plain Node program without Electron or the interface.',
+      comment: 'A member is a plain Node program without Electron, the interface or the CLI.',
       severity: 'error',
       from: { path: '^src/member/' },
-      to: { path: ['^(electron|renderer|build|test)/', '^node_modules/electron/'] },
+      to: { path: ['^(src/cli|electron|renderer|build|test)/', '^node_modules/electron/'] },
     },
     {
       name: 'import-loads-late',
@@ -166,7 +166,7 @@ module.exports = {
       to: {
         path: '^(src|electron|renderer|test)/',
         pathNot:
-          '^src/(cli/|api/(contract|shell/(app-usage|shell))\\.ts$|system/windows-firewall\\.ts$|wire/message-writer\\.ts$|simulation/(mutations/|lab/bugs\\.ts$))',
+          '^src/(cli/|member/main\\.ts$|api/(contract|shell/(app-usage|shell))\\.ts$|system/windows-firewall\\.ts$|wire/message-writer\\.ts$|simulation/(mutations/|lab/bugs\\.ts$))',
       },
     },
     {

@@ -1,5 +1,4 @@
 import '../network/transport/polyfills.ts';
-import { invite, status } from '../cli/group/status.ts';
 import { listenNowhere } from '../network/transport/addresses.ts';
 import { configureLog, logger } from '../system/logger.ts';
 import { unblockTerminalOutput } from '../system/terminal-output.ts';
@@ -25,20 +24,16 @@ const exitUpdate = 65;
 /** After this long, the process exits without finishing its graceful shutdown, which is no worse than a crash. */
 const stopLimitMs = 5_000;
 
-async function main(): Promise<void> {
-  const [first, ...rest] = process.argv.slice(2);
-  if (first === 'invite' || first === 'status') {
-    process.exitCode = await (first === 'invite' ? invite : status)(first, rest);
-    return;
-  }
-  const command = readCommand();
+/** Runs a member in this process, as configured by its command-line arguments. */
+export async function runMemberCommand(args: string[]): Promise<void> {
+  const command = readCommand(args);
   if (command.type === 'help') console.log(usage);
   else await runMember(command);
 }
 
-function readCommand(): MemberCommand {
+function readCommand(args: string[]): MemberCommand {
   try {
-    return parseMemberCommand(process.argv.slice(2));
+    return parseMemberCommand(args);
   } catch (error) {
     // The usage text is no help with an invalid link or name.
     console.error(error instanceof ApiError ? `raftpad: ${error.message}` : `${messageOf(error)}\n\n${usage}`);
@@ -126,5 +121,3 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
     if (stopping === undefined) await fail(error);
   }
 }
-
-void main();

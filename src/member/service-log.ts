@@ -1,4 +1,4 @@
-import { problemsOf, describeMembership, type MemberProblem } from '../cli/members/condition.ts';
+import { problemsOf, describeMembership, type MemberProblem } from '../api/cluster/condition.ts';
 import { systemClock } from '../system/clock.ts';
 import { logger } from '../system/logger.ts';
 import type { Member } from './member.ts';

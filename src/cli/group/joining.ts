@@ -1,7 +1,7 @@
 /** `raftpad join` and `raftpad rejoin`, which add a running member to a group. */
 import { setTimeout } from 'node:timers/promises';
 import type { MemberStatus, RecoveredElsewhere, RepairStep } from '../../api/contract.ts';
-import { problemsOf, describeMembership, warningsOf } from '../members/condition.ts';
+import { problemsOf, describeMembership, warningsOf } from '../../api/cluster/condition.ts';
 import { findMember, memberOptions } from '../members/find-member.ts';
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';

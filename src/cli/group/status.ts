@@ -4,7 +4,7 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import type { MemberLine, MemberStatus } from '../../api/contract.ts';
-import { problemsOf, describeMembership, warningsOf } from '../members/condition.ts';
+import { problemsOf, describeMembership, warningsOf } from '../../api/cluster/condition.ts';
 import { headlessDataDirectory } from '../members/data-directories.ts';
 import { findMember, memberOptions, type FoundMember, type MemberChoice } from '../members/find-member.ts';
 import { CommandFailure } from '../shared/failure.ts';

@@ -4,7 +4,7 @@ import { CommandFailure } from '../shared/failure.ts';
 import { isSameName } from '../shared/names.ts';
 import type { OptionTable, OptionValues } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
-import { problemsOf, describeMembership } from './condition.ts';
+import { problemsOf, describeMembership } from '../../api/cluster/condition.ts';
 import { directoryFromEnvironment, usualDataDirectories } from './data-directories.ts';
 import { RunningMember } from './running-member.ts';
 

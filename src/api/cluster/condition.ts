@@ -1,8 +1,9 @@
 /** Describes a member in plain words, for `raftpad status` and for the log of a headless member. */
-import { rejoinOffers } from '../../api/cluster/left-behind.ts';
-import type { ClusterStatus, MemberStatus, Phase, RepairStep } from '../../api/contract.ts';
-import { protectionsLevel } from '../../api/visits/visitor.ts';
-import { counted } from '../shared/terminal.ts';
+import { rejoinOffers } from './left-behind.ts';
+import type { ClusterStatus } from './cluster-status.ts';
+import type { MemberStatus } from './member-status.ts';
+import type { Phase, RepairStep } from './phase.ts';
+import { protectionsLevel } from '../visits/visitor.ts';
 
 /** Something that stops a member from working. */
 export interface MemberProblem {
@@ -144,6 +145,8 @@ export function warningsOf({ cluster, foundTexts, previousLaptop }: MemberStatus
       `This member was copied from another one, which is still in the group. If that one is retired, run “raftpad remove ${previousLaptop}”.`,
     );
   if (foundTexts > 0)
-    warnings.push(`This member has ${counted(foundTexts, 'recovered text')} to review. See “raftpad call found.list”.`);
+    warnings.push(
+      `This member has ${foundTexts} recovered ${foundTexts === 1 ? 'text' : 'texts'} to review. See “raftpad call found.list”.`,
+    );
   return warnings;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClusterStatus, MemberStatus } from '../../src/api/contract.ts';
-import { problemsOf } from '../../src/cli/members/condition.ts';
+import { problemsOf } from '../../src/api/cluster/condition.ts';
 
 function kindsWith(changes: Partial<ClusterStatus>): string[] {
   const healthy: Partial<ClusterStatus> = {
