@@ -103,6 +103,13 @@ module.exports = {
       to: { path: '^src/notes/text/', pathNot: frozenText },
     },
     {
+      name: 'markdown-layers',
+      comment: 'Reviewing builds on typing, and both build on the rest of the module.',
+      severity: 'error',
+      from: { path: '^src/markdown/(?!review/)([^/]+)' },
+      to: { path: '^src/markdown/(review|typing)/', pathNot: '^src/markdown/$1/' },
+    },
+    {
       name: 'member-within-src',
       comment: 'A member is a plain Node program without Electron, the interface or the CLI.',
       severity: 'error',
