@@ -9,13 +9,16 @@
  */
 import type { Stamp } from '../notes/stamps/version-vector.ts';
 import type { EditName } from '../notes/stamps/lines.ts';
+import { mergeVersions } from '../notes/stamps/merge.ts';
+import { joinRepeated } from '../notes/stamps/repeated-edits.ts';
 import type { StampedNote } from '../notes/stamps/stamped-note.ts';
-import { mergeChecked, type CheckedMerge } from './gate/gate.ts';
+import { mergeChecked, needsRules, type CheckedMerge } from './gate/gate.ts';
 import { mergeIgnoringComments } from './ignoring-comments.ts';
 import { positionMerger } from './merge-by-position.ts';
 import { ruleBasedMerger } from './merge-rule-based.ts';
 import type { Signer } from './passages/settle-passage.ts';
 import type { DeletionTest } from './places/places.ts';
+import { withSupersededEdits } from './superseded-edits.ts';
 
 export interface MergeContext {
   /** Not called if one version covers the other. */
@@ -28,8 +31,11 @@ export interface MergeContext {
 
 export function mergeNotes(theirs: StampedNote, own: StampedNote, context: MergeContext): CheckedMerge {
   const { nextStamp, sign, wasDeleted, arrived } = context;
-  return mergeIgnoringComments(theirs, own, nextStamp, (a, b, stamp) => {
+  if (!needsRules(theirs, own)) return { note: mergeVersions(theirs, own, nextStamp), findings: [], isMended: false };
+  const sides = [withSupersededEdits(theirs, own, arrived), withSupersededEdits(own, theirs, [])] as const;
+  const merged = mergeIgnoringComments(...sides, nextStamp, (a, b, stamp) => {
     const merger = positionMerger(a, b, arrived) ?? ruleBasedMerger(sign, wasDeleted, arrived);
     return mergeChecked(a, b, stamp, sign, merger);
   });
+  return { ...merged, note: { ...merged.note, repeated: joinRepeated(theirs.repeated, own.repeated) } };
 }

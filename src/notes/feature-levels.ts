@@ -63,6 +63,8 @@ export interface LevelRules {
   readonly versionsIgnoreComments: boolean;
   /** A visitor's first edit begins an ordinary revision. Earlier levels treat it as a restore, which takes no further edits. */
   readonly continuesVisitorRevisions: boolean;
+  /** Deleting someone else's line leaves a receipt for the edit that wrote it (stamps/receipts.ts). */
+  readonly keepsReceipts: boolean;
   /** Limits on the total size and number of a note's revisions. The oldest are evicted first. */
   readonly noteRevisionBytes: number;
   readonly noteRevisions: number;
@@ -123,6 +125,7 @@ const level1: LevelRules = {
   returnsDeletionsOfNewComments: false,
   versionsIgnoreComments: false,
   continuesVisitorRevisions: false,
+  keepsReceipts: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
   revisionPlaces: Infinity,
@@ -208,6 +211,7 @@ const level7: LevelRules = {
   returnsDeletionsOfNewComments: true,
   versionsIgnoreComments: true,
   continuesVisitorRevisions: true,
+  keepsReceipts: true,
 };
 
 const levels = { 1: level1, 2: level2, 3: level3, 4: level4, 5: level5, 6: level6, 7: level7 };

@@ -14,6 +14,7 @@ import type { RunReplacement } from './line-runs.ts';
 import { derivedId, firstIdOf, runOf } from './lines.ts';
 import type { EditName, LineId, Stamped, StampedLine } from './lines.ts';
 import { pairTexts } from './pair-lines.ts';
+import { withReceipts } from './receipts.ts';
 import { isRepeated, joinRepeated, repeatedEdit } from './repeated-edits.ts';
 import { linesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
@@ -24,6 +25,8 @@ type AuthoredName = EditName & WithAuthors;
 /** The `LevelRules` that affect a step. Everyone who applies a step must use the same rules as its writer. */
 export interface StepRules {
   readonly pairsWithoutComments?: boolean;
+  /** Only the log sets this. A draft keeps its deleted lines instead. */
+  readonly keepsReceipts?: boolean;
 }
 
 const latestRules: StepRules = { pairsWithoutComments: true };
@@ -106,6 +109,7 @@ function stepOf(
   const text = applyChanges(changes, note.text);
   const written: StampedLine[] = [];
   const replaced: EarlierLine[] = [];
+  const deleted: StampedLine[] = [];
   const places: RunReplacement[] = [];
   let nextId: LineId | undefined;
   const newId = (): LineId => {
@@ -129,10 +133,11 @@ function stepOf(
       return line;
     });
     places.push({ from, to, runs: lines.map(runOf) });
-    if (isLogWriter(stamp.writer)) continue;
     const heirs = new Map(pairs.map(([i, j]) => [i, lines[j]]));
     for (const [i, line] of old.entries()) {
       const heir = heirs.get(i);
+      if (heir === undefined) deleted.push(line);
+      if (isLogWriter(stamp.writer)) continue;
       if (heir === undefined || (heir !== line && (isWorthKeeping(line, heir) || isRepeated(note.repeated, line))))
         replaced.push({ ...line, above: old[i - 1]?.id ?? idAbove(note.runs, from), until: stamp, replacedBy: edit });
     }
@@ -140,7 +145,9 @@ function stepOf(
   const runs = note.runs.replace(places);
   const earlier = withEarlier(note.earlier, replaced);
   const doubts = followDoubts(note.doubts, changes, text);
-  return { after: { ...note, text, runs, clock: clockAfter(note.clock, stamp), earlier, doubts }, written };
+  const ofOthers = deleted.flatMap(({ edit }) => edit ?? []).filter(({ editor }) => editor !== name.editor);
+  const repeated = rules.keepsReceipts ? withReceipts(note.repeated, ofOthers) : note.repeated;
+  return { after: { ...note, text, runs, clock: clockAfter(note.clock, stamp), repeated, earlier, doubts }, written };
 }
 
 /**

@@ -272,7 +272,8 @@ export class DraftKeeper {
     // Only the log can tell whether an unacknowledged edit reached it.
     const proposed = theirs === notes.stamped(note) ? own.repeated.filter(({ wasProposed }) => wasProposed) : [];
     const edits = proposed.map(({ edit }) => edit);
-    return edits.filter(({ editor, sequence }) => notes.lastAccepted(note, editor) >= sequence);
+    // The time must match too, because a laptop with an outdated outbox can reuse a sequence number.
+    return edits.filter(({ editor, sequence, atMs }) => notes.lastAccepted(note, editor) === sequence && notes.lastEditAtMs(note, editor) === atMs);
   }
 
   /**

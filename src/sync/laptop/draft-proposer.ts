@@ -3,6 +3,7 @@ import type { CleanedDraft } from '../drafts/without-removed.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
 import { covers, newestStamp, sameStamp } from '../../notes/stamps/version-vector.ts';
 import { unreportedFindings, type MergeFinding, type VersionWithFindings } from '../../notes/stamps/findings.ts';
+import { withReceiptsForDeletedLines } from '../../notes/stamps/receipts.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../notes/state/merge-commands.ts';
 import type { MergeCommand } from '../../notes/state/staged-merges.ts';
@@ -177,7 +178,8 @@ export class DraftProposer {
     const onlyIfCovers =
       draft === null || (this.#lostRaces.get(draft) ?? 0) < exactAttempts || (!isAhead && hasRewrittenLine(merged));
     const own = unreportedFindings([...(draft?.findingsForAbsent.all ?? []), ...findings], (editor) => editor === self);
-    const commands = mergeCommands(note, this.#drafts.readableByAll(withoutPurgedLines(version)), committed, {
+    const proposed = withReceiptsForDeletedLines(withoutPurgedLines(version));
+    const commands = mergeCommands(note, this.#drafts.readableByAll(proposed), committed, {
       onlyIfCovers,
       atMs: host.now(),
       findings: forwarded?.findings ?? own,
