@@ -89,6 +89,15 @@ describe('a colleague', () => {
     expect(await call(bo, 'history.restore', { note: offer, index })).toMatchObject({ shared: [offer] });
   });
 
+  it('is told which notes of a backup an import would share', async () => {
+    const { bo, call } = await sharedWork();
+    const path = '/backups/office.raftpad';
+    await bo.disk.makeDirectory('/backups');
+    await call(bo, 'backup.save', { path });
+    const { notes } = await call(bo, 'visits.preview', { step: { type: 'import-backup', path } });
+    expect(notes).toEqual([{ note: null, title: 'Offer' }]);
+  });
+
   it('is told that an all-notes link includes every new note', async () => {
     const { time, ana, bo, call } = await sharedWork();
     const { visit } = await call(ana, 'visits.create', { scope: { type: 'all' } });

@@ -5,7 +5,6 @@ import { tagsAndLinksInSteps } from '../../../markdown/note-contents.ts';
 import { hasTag, isWithin, renamedTag } from '../../../markdown/tags/tag-names.ts';
 import { tagKey } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import { systemStorage } from '../../../storage/data-directory.ts';
 import { nextTurn } from '../../../system/clock.ts';
 import { sliceMs } from '../../cluster/catalog/local-texts.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
@@ -61,7 +60,7 @@ async function notesAfter(parts: ClusterParts, step: SharingStep): Promise<NoteA
     case 'new-notes':
       return added(parts, step.notes);
     case 'import-backup':
-      return added(parts, fromBackup(step.path));
+      return added(parts, fromBackup(parts, step.path));
     case 'import': {
       const { readFolder } = await import('../../files/import/note-import.ts');
       return added(parts, readFolder(step.path, step.folderTags ?? false));
@@ -120,8 +119,8 @@ function fromBin({ notes, documents, noteList }: ClusterParts, wanted: readonly 
   });
 }
 
-async function* fromBackup(path: string): AsyncGenerator<AddedText> {
-  const source = await notesIn((await openBackup(path, systemStorage)).file, systemStorage.clock);
+async function* fromBackup({ storage, clock }: ClusterParts, path: string): AsyncGenerator<AddedText> {
+  const source = await notesIn((await openBackup(path, storage)).file, clock);
   for (const { note, title } of source.notes()) yield { title, text: source.note(note)?.text ?? '' };
 }
 
