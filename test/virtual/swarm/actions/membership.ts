@@ -1,12 +1,15 @@
 /** Actions that change who is in the group. */
 import type { Laptop } from '../../support/laptop.ts';
-import { canManage, clusterOf, offersTo } from '../model/member-state.ts';
+import { canManage, clusterOf, isMember, offersTo } from '../model/member-state.ts';
 import { Skip } from '../model/world.ts';
 import { faults } from './faults.ts';
 import { leftovers } from './files.ts';
+import { writing } from './text.ts';
 import type { Actions, Turn } from './turn.ts';
 
 const maxRecoveriesPerRound = 2;
+const draftSharedMs = 9_000;
+const draftCommittedMs = 4_000;
 
 export const joining = {
   async invite(turn) {
@@ -70,9 +73,8 @@ export const leaving = {
     turn.say(leaver.name);
     ledger.departs(leaver);
     if (leaver === turn.laptop) return await turn.occupiedWith(turn.call('leave', {}));
-    const removed = turn.call('remove', { members: [world.ids.get(leaver)!] });
-    await removed;
-    ledger.removals.set(leaver, turn.attempt(removed));
+    const canSpareTwo = world.group.length >= 5 && world.group.includes(leaver);
+    await (canSpareTwo && turn.random.chance(0.5) ? removeUnnoticed : remove)(turn, leaver);
   },
   async removeGuests(turn) {
     turn.passTo(canManage);
@@ -117,6 +119,27 @@ export const recovery = {
     }
   },
 } satisfies Actions;
+
+async function remove(turn: Turn, leaver: Laptop): Promise<void> {
+  const removed = turn.call('remove', { members: [turn.world.ids.get(leaver)!] });
+  await removed;
+  turn.ledger.removals.set(leaver, turn.attempt(removed));
+}
+
+/** The removed laptop keeps drafting with a neighbour, so its lines become recovered text. Chance alone rarely gets there. */
+async function removeUnnoticed(turn: Turn, leaver: Laptop): Promise<void> {
+  const { office, laptops, time, occupied } = turn.world;
+  const roomOf = (room: readonly Laptop[]): string => room.map(({ name }) => name.charAt(0)).join('');
+  const pair = [leaver, turn.chooseLaptop((laptop) => isMember(laptop) && ![leaver, turn.laptop].includes(laptop))];
+  office.arrange(roomOf(pair), roomOf(laptops.filter((laptop) => !pair.includes(laptop))));
+  await remove(turn, leaver);
+  turn.laptop = leaver;
+  if (leaver.isAwake && !occupied.has(leaver)) await writing.addLine(turn);
+  await time.delay(draftSharedMs);
+  office.arrange(roomOf(laptops));
+  await time.delay(draftCommittedMs);
+  await leftovers.decideRecoveredText(turn);
+}
 
 /** Also passes the step to a member that can admit the newcomer. */
 function chooseNewcomer(turn: Turn): Laptop {
