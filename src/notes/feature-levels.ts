@@ -57,8 +57,8 @@ export interface LevelRules {
   readonly carriesFormerTitles: boolean;
   /** A note records when it was last restored from the bin (`NoteCapture.restoredIndex`). */
   readonly recordsRestores: boolean;
-  /** A deletion goes back to its author if another edit has commented on the deleted text (text/added-comments.ts). */
-  readonly returnsDeletionsOfNewComments: boolean;
+  /** A deletion goes back to its author if another edit has commented on the deleted text, or changed a deleted line. */
+  readonly returnsDeletionsOfEditedText: boolean;
   /** Comment markup neither starts a revision nor counts as deleted text (revisions/grouping.ts). */
   readonly versionsIgnoreComments: boolean;
   /** A visitor's first edit begins an ordinary revision. Earlier levels treat it as a restore, which takes no further edits. */
@@ -122,7 +122,7 @@ const level1: LevelRules = {
   pairsWithoutComments: false,
   carriesFormerTitles: false,
   recordsRestores: false,
-  returnsDeletionsOfNewComments: false,
+  returnsDeletionsOfEditedText: false,
   versionsIgnoreComments: false,
   continuesVisitorRevisions: false,
   keepsReceipts: false,
@@ -208,7 +208,7 @@ const level7: LevelRules = {
   snapshotFormat: 7,
   carriesFormerTitles: true,
   recordsRestores: true,
-  returnsDeletionsOfNewComments: true,
+  returnsDeletionsOfEditedText: true,
   versionsIgnoreComments: true,
   continuesVisitorRevisions: true,
   keepsReceipts: true,

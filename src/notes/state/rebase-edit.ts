@@ -6,7 +6,7 @@ import { gluesAddedLine } from '../text/added-lines.ts';
 import { changedPlaces, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
-import { deletedRanges, touchesAny } from '../text/deleted-ranges.ts';
+import { deletedRanges, deletionsAcrossLines, touchesAny } from '../text/deleted-ranges.ts';
 import { validAuthors } from '../text/edit-authors.ts';
 import { keepsSurrogatePairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
@@ -45,6 +45,7 @@ export function rebaseEdit(
 
   let rebased: Edit = { changes: made, continues, ...(rules.namesVisitors && validAuthors(authors)) };
   let work = 0;
+  let deletesEditedText = false;
   for (const accepted of since) {
     // The edit can grow with each step, because an insertion splits a deletion of the surrounding text.
     work += changedPlaces(rebased.changes);
@@ -55,10 +56,15 @@ export function rebaseEdit(
     if (rules.returnsEditsOfDeletedText && touchesAny(rebased.changes, deletedRanges(accepted.changes)))
       return 'base-too-old';
     if (rules.returnsEditsAtAddedLines && gluesAddedLine(accepted.changes, rebased)) return 'base-too-old';
-    if (rules.returnsDeletionsOfNewComments && addsCommentIn(accepted.changes, deletedRanges(rebased.changes)))
-      return 'base-too-old';
+    if (rules.returnsDeletionsOfEditedText) {
+      const deleted = deletedRanges(rebased.changes);
+      if (addsCommentIn(accepted.changes, deleted)) return 'base-too-old';
+      deletesEditedText ||= deleted.length > 0 && touchesAny(accepted.changes, deleted);
+    }
     rebased = rebaseOver(rebased, accepted);
   }
+  // Deleting a line that someone has just typed on would leave their text on a neighbouring line.
+  if (deletesEditedText && deletionsAcrossLines(rebased.changes, text).length > 0) return 'base-too-old';
   if (rebased.changes.newLength > limits.noteLength) return 'too-large';
   return keepsSurrogatePairs(rebased.changes, text) ? rebased : 'bad-change';
 }

@@ -1,5 +1,5 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
-import type { ChangeSet } from '@codemirror/state';
+import type { ChangeSet, Text } from '@codemirror/state';
 
 interface DeletedRange {
   readonly from: number;
@@ -11,6 +11,11 @@ export function deletedRanges(changes: ChangeSet): DeletedRange[] {
   const deleted: DeletedRange[] = [];
   changes.desc.iterChangedRanges((from, to) => void (from < to && deleted.push({ from, to })));
   return deleted;
+}
+
+/** Returns the deleted ranges that include a line break of `text`. */
+export function deletionsAcrossLines(changes: ChangeSet, text: Text): DeletedRange[] {
+  return deletedRanges(changes).filter(({ from, to }) => text.lineAt(from).to < to);
 }
 
 /** Whether `changes` overlaps or is adjacent to any of the sorted ranges. */

@@ -1,7 +1,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { addsCommentIn } from './added-comments.ts';
 import { criticMarksIn, readComment } from './critic-marks.ts';
-import { deletedRanges, touchesAny } from './deleted-ranges.ts';
+import { deletedRanges, deletionsAcrossLines, touchesAny } from './deleted-ranges.ts';
 import type { Edit } from './rebase.ts';
 import { readRewording } from './suggestions.ts';
 
@@ -44,15 +44,37 @@ export function deletesLineOf(accepted: ChangeSet, edits: Edit, text: Text): boo
  * Returns true if one side comments on a line that the other deletes. A rebase would leave the comment in front of the
  * next line's `##` or bullet, whereas a merge moves it into the text.
  */
-export function strandsComment(other: ChangeSet, { changes }: Edit, text: Text): boolean {
+function strandsComment(other: ChangeSet, { changes }: Edit, text: Text): boolean {
   return (
     addsCommentIn(other, deletionsAcrossLines(changes, text)) ||
     addsCommentIn(changes, deletionsAcrossLines(other, text))
   );
 }
 
-function deletionsAcrossLines(changes: ChangeSet, text: Text): ReturnType<typeof deletedRanges> {
-  return deletedRanges(changes).filter(({ from, to }) => text.lineAt(from).to < to);
+/**
+ * Returns true if one side types or comments on a line that the other deletes. A rebase would attach the new text to a
+ * neighbouring line, whereas a merge keeps the edited line.
+ */
+export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean {
+  return (
+    strandsComment(other, edits, text) ||
+    typesOnDeletedLine(other, edits.changes, text) ||
+    typesOnDeletedLine(edits.changes, other, text)
+  );
+}
+
+function typesOnDeletedLine(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
+  const deleted = deletionsAcrossLines(deleting, text);
+  if (deleted.length === 0) return false;
+  let [next, types] = [0, false];
+  typing.iterChanges((from, _to, _fromB, _toB, inserted) => {
+    const line = text.lineAt(from);
+    while ((deleted[next]?.to ?? Infinity) < line.to) next += 1;
+    const isLineDeleted = line.length > 0 && (deleted[next]?.from ?? Infinity) <= line.from;
+    const textOnLine = inserted.line(from === line.from ? inserted.lines : 1);
+    types ||= isLineDeleted && textOnLine.length > 0;
+  });
+  return types;
 }
 
 /**

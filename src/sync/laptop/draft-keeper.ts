@@ -273,7 +273,10 @@ export class DraftKeeper {
     const proposed = theirs === notes.stamped(note) ? own.repeated.filter(({ wasProposed }) => wasProposed) : [];
     const edits = proposed.map(({ edit }) => edit);
     // The time must match too, because a laptop with an outdated outbox can reuse a sequence number.
-    return edits.filter(({ editor, sequence, atMs }) => notes.lastAccepted(note, editor) === sequence && notes.lastEditAtMs(note, editor) === atMs);
+    return edits.filter(
+      ({ editor, sequence, atMs }) =>
+        notes.lastAccepted(note, editor) === sequence && notes.lastEditAtMs(note, editor) === atMs,
+    );
   }
 
   /**

@@ -4,7 +4,7 @@ import { gluesAddedLine } from '../../notes/text/added-lines.ts';
 import {
   decidesSamePlace,
   disturbs,
-  strandsComment,
+  strandsText,
   deletesLineOf,
   type Disturbance,
 } from '../../notes/text/disturbance.ts';
@@ -85,7 +85,7 @@ export class RebaseGuard {
     // A draft only helps if the log rejects the edit in flight. Otherwise the log would attach it to the wrong line
     // regardless.
     if (rules.returnsEditsOfDeletedText && (meets(deletesLineOf) || meets(decidesSamePlace))) return true;
-    if (rules.returnsDeletionsOfNewComments && meets(strandsComment)) return true;
+    if (rules.returnsDeletionsOfEditedText && meets(strandsText)) return true;
     return rules.returnsEditsAtAddedLines && meets(gluesAddedLine);
   }
 

@@ -14,7 +14,7 @@ import { newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit, retitle, stepRulesIn, type StepRules } from '../../notes/stamps/steps.ts';
 import { authorOf } from '../../notes/text/author-ids.ts';
 import { changesToJson, parseChanges } from '../../notes/text/change-json.ts';
-import { disturbs, strandsComment } from '../../notes/text/disturbance.ts';
+import { disturbs, strandsText } from '../../notes/text/disturbance.ts';
 import { authorsIn, visitorAt } from '../../notes/text/edit-authors.ts';
 import { rebaseOver, type Edit } from '../../notes/text/rebase.ts';
 import { keepsSurrogatePairs } from '../../notes/text/unicode.ts';
@@ -281,7 +281,7 @@ export class SessionDraft {
 
   /**
    * Runs on the sequencer to order a neighbour's edit, and returns the step to pass to `apply`. Returns null if the
-   * edit is invalid or a duplicate, would strand a comment, or has missed a merge or an old step. Its author then turns
+   * edit is invalid or a duplicate, would strand text, or has missed a merge or an old step. Its author then turns
    * it into a local step, which is merged word by word.
    */
   order(edit: DraftEdit, writer: OwnWriter, nowMs: number): DraftStep | null {
@@ -294,7 +294,7 @@ export class SessionDraft {
     let rebased: Edit = { changes: made, continues, ...authorsIn(edit) };
     for (const [i, missed] of since.entries()) {
       const before = this.#recentVersions.at(i - since.length);
-      if (before !== undefined && strandsComment(missed.changes, rebased, before.text)) return null;
+      if (before !== undefined && strandsText(missed.changes, rebased, before.text)) return null;
       rebased = rebaseOver(rebased, missed);
     }
     const { changes } = rebased;
@@ -308,7 +308,7 @@ export class SessionDraft {
     const [waiting, { text }] = [this.#waiting.asOneEdit(), this.#version];
     if (waiting === null || step.base !== this.id || step.editor === this.#waiting.editor) return false;
     const changes = parseChanges(step.changes, text.length);
-    return changes !== null && strandsComment(changes, waiting, text);
+    return changes !== null && strandsText(changes, waiting, text);
   }
 
   /** Applies a step from the sequencer. Returns its effect on the local text, or null if the step does not fit. */
