@@ -57,7 +57,7 @@ export interface LevelRules {
   readonly carriesFormerTitles: boolean;
   /** A note records when it was last restored from the bin (`NoteCapture.restoredIndex`). */
   readonly recordsRestores: boolean;
-  /** A deletion goes back to its author if another edit has commented on the deleted text, or changed a deleted line. */
+  /** A deletion goes back to its author if another edit has commented on the deleted text, or changed a deleted word or line. */
   readonly returnsDeletionsOfEditedText: boolean;
   /** Comment markup neither starts a revision nor counts as deleted text (revisions/grouping.ts). */
   readonly versionsIgnoreComments: boolean;

@@ -6,7 +6,7 @@ import { gluesAddedLine } from '../text/added-lines.ts';
 import { changedPlaces, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
-import { deletedRanges, deletionsAcrossLines, touchesAny } from '../text/deleted-ranges.ts';
+import { deletedRanges, includesWordStart, touchesAny } from '../text/deleted-ranges.ts';
 import { validAuthors } from '../text/edit-authors.ts';
 import { keepsSurrogatePairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
@@ -63,8 +63,9 @@ export function rebaseEdit(
     }
     rebased = rebaseOver(rebased, accepted);
   }
-  // Deleting a line that someone has just typed on would leave their text on a neighbouring line.
-  if (deletesEditedText && deletionsAcrossLines(rebased.changes, text).length > 0) return 'base-too-old';
+  // Deleting a line or word that someone has just added to would attach their text to its neighbour.
+  if (deletesEditedText && deletedRanges(rebased.changes).some((range) => includesWordStart(range, text)))
+    return 'base-too-old';
   if (rebased.changes.newLength > limits.noteLength) return 'too-large';
   return keepsSurrogatePairs(rebased.changes, text) ? rebased : 'bad-change';
 }

@@ -13,9 +13,9 @@ export function deletedRanges(changes: ChangeSet): DeletedRange[] {
   return deleted;
 }
 
-/** Returns the deleted ranges that include a line break of `text`. */
-export function deletionsAcrossLines(changes: ChangeSet, text: Text): DeletedRange[] {
-  return deletedRanges(changes).filter(({ from, to }) => text.lineAt(from).to < to);
+/** Whether the range contains whitespace or directly follows it. Correcting the last letters of a word does neither. */
+export function includesWordStart({ from, to }: DeletedRange, text: Text): boolean {
+  return from === 0 || /[ \t\n]/.test(text.sliceString(from - 1, to));
 }
 
 /** Whether `changes` overlaps or is adjacent to any of the sorted ranges. */

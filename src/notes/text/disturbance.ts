@@ -1,7 +1,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { addsCommentIn } from './added-comments.ts';
 import { criticMarksIn, readComment } from './critic-marks.ts';
-import { deletedRanges, deletionsAcrossLines, touchesAny } from './deleted-ranges.ts';
+import { deletedRanges, includesWordStart, touchesAny } from './deleted-ranges.ts';
 import type { Edit } from './rebase.ts';
 import { readRewording } from './suggestions.ts';
 
@@ -52,15 +52,29 @@ function strandsComment(other: ChangeSet, { changes }: Edit, text: Text): boolea
 }
 
 /**
- * Returns true if one side types or comments on a line that the other deletes. A rebase would attach the new text to a
- * neighbouring line, whereas a merge keeps the edited line.
+ * Returns true if one side adds to a line or word that the other deletes. A rebase would attach the new text to a
+ * neighbouring line or word, whereas a merge keeps it in its context.
  */
 export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean {
   return (
     strandsComment(other, edits, text) ||
     typesOnDeletedLine(other, edits.changes, text) ||
-    typesOnDeletedLine(edits.changes, other, text)
+    typesOnDeletedLine(edits.changes, other, text) ||
+    extendsDeletedWord(other, edits.changes, text) ||
+    extendsDeletedWord(edits.changes, other, text)
   );
+}
+
+function extendsDeletedWord(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
+  const deleted = deletedRanges(deleting);
+  if (deleted.length === 0) return false;
+  let [next, extendsWord] = [0, false];
+  typing.iterChanges((at, _to, _fromB, _toB, inserted) => {
+    while ((deleted[next]?.to ?? Infinity) < at) next += 1;
+    const from = deleted[next]?.from ?? Infinity;
+    extendsWord ||= from < at && /\S/.test(inserted.sliceString(0, 1)) && includesWordStart({ from, to: at }, text);
+  });
+  return extendsWord;
 }
 
 function typesOnDeletedLine(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
@@ -75,6 +89,10 @@ function typesOnDeletedLine(typing: ChangeSet, deleting: ChangeSet, text: Text):
     types ||= isLineDeleted && textOnLine.length > 0;
   });
   return types;
+}
+
+function deletionsAcrossLines(changes: ChangeSet, text: Text): ReturnType<typeof deletedRanges> {
+  return deletedRanges(changes).filter(({ from, to }) => text.lineAt(from).to < to);
 }
 
 /**

@@ -55,7 +55,15 @@ export class OwnText {
   afterOther(changes: ChangeSet): OwnText {
     if (changes.empty) return this;
     const deletedAt = this.#deletedAt === null ? null : changes.mapPos(this.#deletedAt, -1);
-    return new OwnText(this.#mapped(changes, false), deletedAt);
+    const ranges = this.#mapped(changes, false);
+    // Text that someone inserts in the middle of a range is theirs to continue.
+    changes.desc.iterChangedRanges((_fromA, _toA, fromB, toB) => {
+      const index = fromB === toB ? -1 : ranges.findIndex(([from, to]) => from < fromB && toB < to);
+      const range = ranges[index];
+      if (range !== undefined) ranges.splice(index, 1, [range[0], fromB], [toB, range[1]]);
+      if (ranges.length > maxPlaces) ranges.shift();
+    });
+    return new OwnText(ranges, deletedAt);
   }
 
   #mapped(changes: ChangeSet, isOwn: boolean): (readonly [from: number, to: number])[] {
