@@ -55,7 +55,6 @@ async function take(step: Step, world: World): Promise<void> {
   if (action === 'heal') return await endRound(world);
   if (action === 'checkFreshMembers') return await checkFreshMembers(world);
   const laptop = world.laptops[who]!;
-  if (action in faults) world.ledger.faultTimesMs.push(world.time.nowMs);
   if (action in faults || (laptop.isAwake && !world.occupied.has(laptop)))
     world.begin(`step ${id}`, actions[action](new Turn(world, step, laptop)));
   await world.pass(thenMs);

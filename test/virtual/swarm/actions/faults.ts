@@ -68,7 +68,6 @@ const saveOneWord = inNote(async (seen, turn) => {
   const saved = turn.call('notes.append', { note: seen.note, text });
   seen.changesTo(`${seen.text}\n${text}`, saved);
   await saved;
-  turn.ledger.faultTimesMs.push(turn.world.time.nowMs);
 });
 
 /** A laptop has one fault at a time. `over` resolves after a while, or when the group heals. */

@@ -1,8 +1,9 @@
 /** Checks that the notes contain what people wrote: all of it, once, and nothing else. */
 import { countOf, readVersions } from '../../support/versions.ts';
-import type { Item } from '../model/ledger.ts';
+import type { Attempt, Item } from '../model/ledger.ts';
 import { fragmentsIn, isComment, itemsIn, short, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
+import { deletesContestedLine, isContestedReplacement, isInTickedAndRewrittenTask } from './crossed-edits.ts';
 import { describeItem, type Outcome } from './outcome.ts';
 import type { NoteView } from './views.ts';
 
@@ -37,10 +38,8 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
     if (!ledger.items.has(word)) world.fail('word invented', `${word} in ${short(note)}`);
   const isAbandoned = (piece: string): boolean =>
     ledger.typedWordsStartingWith(piece).some(({ written }) => !written.isAcknowledged);
-  // Rebasing is by position: if two people replace the same word at once, or one deletes its space, the words run together.
-  const erasures = new Set([...ledger.items.values()].flatMap((item) => item.erasures));
-  const isReplacement = (piece: string): boolean =>
-    ledger.itemsOf(piece).some(({ key, written, mayReturn }) => key === piece && (mayReturn ?? erasures.has(written)));
+  const wasWarned = isFlagged || world.office.wasToldOfMerge(note);
+  const isReplacement = (piece: string): boolean => isContestedReplacement(ledger, piece, wasWarned);
   for (const fragment of fragmentsIn(text)) {
     const pieces = fragment.split(/(?=[A-Z])/);
     const isHalfTyped = ledger.typedWordsStartingWith(fragment).length > 0 || pieces.every(isAbandoned);
@@ -58,14 +57,10 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
 }
 
 function checkNothingRepeated(world: World, { note, text }: NoteView, isFlagged: boolean): void {
-  // A tick never moves to a task that someone has rewritten meanwhile, so both tasks stay.
-  const lines = text.split('\n');
-  const isRewrittenTask = (line: string): boolean =>
-    line.startsWith('- [x]') && world.ledger.itemsOf(line).some(({ erasures }) => erasures.length > 0);
-  const others = lines.filter((line) => !isRewrittenTask(line)).join('\n');
   // A conflict shows a line twice, but never repeats a word within a line.
-  for (const words of (isFlagged ? lines : [others]).map(wordsIn))
+  for (const words of (isFlagged ? text.split('\n') : [text]).map(wordsIn))
     for (const word of new Set(words.filter((each) => countOf(each, words) > 1))) {
+      if (!isFlagged && isInTickedAndRewrittenTask(world.ledger, word, text)) continue;
       if (world.ledger.had(note, 'lines reshaped')) world.repeatedWords.add(word);
       else world.fail('word repeated', `${word} in ${short(note)}`);
     }
@@ -74,18 +69,14 @@ function checkNothingRepeated(world: World, { note, text }: NoteView, isFlagged:
 function checkNothingUndone(world: World, { note, text }: NoteView): void {
   const { ledger } = world;
   for (const item of ledger.itemsOf(text)) {
-    const { key, written, erasures, touchedBy, mayReturn, tick } = item;
-    const isErased = erasures.some((attempt) => attempt.note === note && ledger.bindsNote(attempt));
+    const { key, erasures, revivals, touchedBy, tick } = item;
     // An edit wins over a concurrent deletion of its line.
-    if (isErased && !mayReturn && touchedBy.size <= 1) {
-      // A known issue: a laptop that missed the commit of its edit repeats it, even if a colleague has deleted that line since.
-      if (
-        ledger.wasInterrupted(written) &&
-        erasures.every(({ by, round }) => by !== written.by && round === written.round)
-      )
-        world.repeatedWords.add(key);
-      else world.fail(`erased ${kindOf(item)} returns`, describeItem(item));
-    }
+    const isOverruled = (erasure: Attempt): boolean =>
+      isComment(key) ? deletesContestedLine(ledger, erasure) : touchedBy.size > 1;
+    const isErased = erasures.some(
+      (attempt) => attempt.note === note && ledger.bindsNote(attempt) && !isOverruled(attempt),
+    );
+    if (isErased && revivals.length === 0) world.fail(`erased ${kindOf(item)} returns`, describeItem(item));
     if (tick?.note === note && ledger.bindsNote(tick) && text.includes(`[ ] ${key}`) && !text.includes(`[x] ${key}`))
       world.fail('tick lost', describeItem(item));
   }

@@ -19,16 +19,16 @@ export interface Item {
   readonly written: Attempt;
   /** For a comment, these attempts closed its thread. */
   readonly erasures: Attempt[];
-  /** Everyone who changed the item's line. */
-  readonly touchedBy: Set<Laptop>;
+  /** The attempts that brought the item back, for example by restoring a version. */
+  readonly revivals: Attempt[];
+  /** Everyone who changed the item's line, with the last round in which they did. */
+  readonly touchedBy: Map<Laptop, number>;
   readonly isOnNewLine: boolean;
   isTypedByKey?: true;
   /** Someone who saw the item gave it up. Closing a thread does not count, because closed threads stay readable. */
   mayBeGone?: true;
   /** Someone who saw the item deleted its note. */
   mayBeBinned?: true;
-  /** Someone brought the item back, for example by restoring a version. */
-  mayReturn?: true;
   tick?: Attempt;
   linksTo?: string;
   /** The word that a comment is about. */
@@ -82,7 +82,6 @@ export class Ledger {
   /** The acknowledged removals of laptops that nobody has invited since. */
   readonly removals = new Map<Laptop, Attempt>();
   readonly recoveries: Attempt[] = [];
-  readonly faultTimesMs: number[] = [];
   /** When someone last discarded each note's recovered text, or added it as a separate note. */
   readonly recoveredTextDecidedMs = new Map<string, number>();
   readonly #originals = new Map<string, string>();
@@ -91,11 +90,6 @@ export class Ledger {
   /** A laptop's unsent work stays behind when it leaves, so the group does not owe it. */
   isBinding(attempt: Attempt): boolean {
     return attempt.isAcknowledged && attempt.round < (this.departures.get(attempt.by) ?? Infinity);
-  }
-
-  /** True if a fault began so soon after the attempt that its laptop may not have recorded the commit. */
-  wasInterrupted({ atMs }: Attempt): boolean {
-    return this.faultTimesMs.some((faultMs) => faultMs >= atMs && faultMs <= atMs + 1_000);
   }
 
   /** Like `isBinding`, but false if the attempt may have ended up in recovered text that someone chose not to merge. */
@@ -131,7 +125,7 @@ export class Ledger {
   }
 
   touches(laptop: Laptop, text: string): void {
-    for (const word of wordsIn(text)) this.items.get(word)?.touchedBy.add(laptop);
+    for (const word of wordsIn(text)) this.items.get(word)?.touchedBy.set(laptop, this.round);
   }
 
   edits(attempt: Attempt, before: string, after: string): void {
@@ -144,10 +138,11 @@ export class Ledger {
           key,
           written: attempt,
           erasures: [],
-          touchedBy: new Set(),
+          revivals: [],
+          touchedBy: new Map(),
           isOnNewLine: changedLines.size === 0,
         });
-      else known.mayReturn = true;
+      else known.revivals.push(attempt);
     }
     for (const item of this.itemsOf(before).filter(({ key }) => !next.has(key))) {
       item.erasures.push(attempt);

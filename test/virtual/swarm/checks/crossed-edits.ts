@@ -1,0 +1,49 @@
+/** Recognises the documented results of two people changing the same text without seeing each other's change. */
+import type { Attempt, Item, Ledger } from '../model/ledger.ts';
+import { isComment, wordsIn } from '../model/words.ts';
+
+/** Edits that cross within this time count as live co-editing. Later ones must produce a conflict or a merge warning. */
+const liveMs = 1_500;
+
+/** True if `word` replaced a word that another edit also replaced or deleted, so that a rebase can attach it to its neighbour. */
+export function isContestedReplacement(ledger: Ledger, word: string, wasWarned: boolean): boolean {
+  const item = ledger.items.get(word);
+  if (item === undefined) return false;
+  const crosses = (a: Attempt, b: Attempt): boolean => a !== b && (wasWarned || Math.abs(a.atMs - b.atMs) < liveMs);
+  return [item.written, ...item.revivals].some((writing) =>
+    erasedWords(ledger, writing).some(({ erasures }) => erasures.some((other) => crosses(writing, other))),
+  );
+}
+
+/**
+ * A tick never moves to a different task, so a merge keeps both the ticked task and its rewritten version. True if `word` is
+ * in exactly these two lines, two people changed the task, and one of them erased a word that only the ticked line has.
+ */
+export function isInTickedAndRewrittenTask(ledger: Ledger, word: string, text: string): boolean {
+  const lines = text.split('\n').flatMap((line) =>
+    wordsIn(line)
+      .filter((each) => each === word)
+      .map(() => line),
+  );
+  if (lines.length !== 2 || !lines.every((line) => line.startsWith('- ['))) return false;
+  return lines.some((ticked, i) => {
+    const items = ledger.itemsOf(ticked);
+    const isRewritten = ({ key, erasures, touchedBy }: Item): boolean =>
+      erasures.length > 0 && touchedBy.size > 1 && !lines[1 - i]!.includes(key);
+    return ticked.startsWith('- [x]') && items.some(isRewritten);
+  });
+}
+
+/**
+ * True if `erasure` deleted a line that someone else changed in the same round. A concurrent edit keeps the line with its comments, and a
+ * concurrent reply keeps its whole thread.
+ */
+export function deletesContestedLine(ledger: Ledger, erasure: Attempt): boolean {
+  return erasedWords(ledger, erasure).some(({ touchedBy }) =>
+    [...touchedBy].some(([laptop, round]) => laptop !== erasure.by && round >= erasure.round),
+  );
+}
+
+function erasedWords(ledger: Ledger, attempt: Attempt): Item[] {
+  return [...ledger.items.values()].filter(({ key, erasures }) => !isComment(key) && erasures.includes(attempt));
+}
