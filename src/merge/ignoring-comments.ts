@@ -32,7 +32,9 @@ export function mergeIgnoringComments(
   const stamp = nextStamp();
   const commented = merge(theirs, own, () => stamp);
   const uncommented = merge(...uncommentedVersions([theirs, own]), () => stamp);
-  const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString());
+  const plain = new PlainMerge(asSides(theirs, own), stamp);
+  const deleted = deletedComments(plain, uncommented.note);
+  const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString(), deleted);
   const text = correction.apply(commented.note.text);
 
   // Preserve each line's last edit, which the inbox uses to tell who commented.
@@ -47,7 +49,6 @@ export function mergeIgnoringComments(
     ...followDoubts(uncommented.note.doubts, insertionOfMarks, text),
     ...followDoubts(inCode.doubts, correction, text),
   ];
-  const plain = new PlainMerge(asSides(theirs, own), stamp);
   return {
     note: restampedVersion([theirs, own], proposedLines(lines, stamp), doubts, plain),
     findings: [...uncommented.findings, ...inCode.findings],
@@ -77,13 +78,25 @@ function bareByLine(text: Text): BareText {
   return new BareText(text.toString(), marks);
 }
 
-/** Returns a change that turns `source` into `wanted` while keeping its comments. */
-function changeAroundComments(source: Text, wanted: string): ChangeSet {
+/** Returns the marks that one side saw and deleted along with their line, if the merge deletes that line too. */
+function deletedComments({ aligned, notes, histories }: PlainMerge, merged: StampedNote): Set<string> {
+  const bases = [...aligned].flatMap(([id, { type }]) => (type === 'unseen' ? (histories.baseOf(id) ?? []) : []));
+  const marks = bases
+    .filter(({ id, text }) => mayHaveCriticMarks(text) && !merged.runs.usesId(id, 1))
+    .flatMap(({ text }) => criticMarksIn(text).map(({ source }) => source));
+  // A line that was moved or joined has taken its comments along.
+  const texts = notes.map(({ text }) => text.toString());
+  return new Set(marks.filter((mark) => !texts.every((text) => text.includes(mark))));
+}
+
+/** Returns a change that turns `source` into `wanted`. It keeps every thread that has a comment outside `deleted`. */
+function changeAroundComments(source: Text, wanted: string, deleted: ReadonlySet<string>): ChangeSet {
   const bare = bareByLine(source);
   if (bare.text === wanted) return ChangeSet.empty(source.length);
   const edit = headlessEditor(bare.text).update({ changes: wordSplices(bare.text, wanted) });
   const targets = new Map<CriticMark, number | null>();
-  for (const { places } of threadsOf(bare.marks).threads) {
+  for (const { places, comments } of threadsOf(bare.marks).threads) {
+    const isDeleted = comments.every((comment) => deleted.has(comment.source));
     const copies = new Set<string>();
     for (const place of places) {
       const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
@@ -95,7 +108,7 @@ function changeAroundComments(source: Text, wanted: string): ChangeSet {
       const { number } = edit.newDoc.lineAt(shift === null ? edit.changes.mapPos(to) : to + shift);
       const copy = `${number} ${place.tail.map((mark) => mark.source).join('')}`;
       for (const mark of marksOfPlace(place)) {
-        if (copies.has(copy)) targets.set(mark, null);
+        if (isDeleted || copies.has(copy)) targets.set(mark, null);
         else if (shift !== null) targets.set(mark, (mark === place.start ? from : to) + shift);
       }
       copies.add(copy);

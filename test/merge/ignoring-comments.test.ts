@@ -53,6 +53,15 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     expect(note.text.toString()).toBe(withThreads(expected));
   });
 
+  it('does not revive another thread of a deleted line', () => {
+    const base = commented(committed('- tents\n- long rope\n- soup'), 10, 14, log, 'old', 'How long?');
+    const { from, to } = base.text.line(2);
+    const deletion = ChangeSet.of({ from, to: to + 1 }, base.text.length);
+    const bo = applyStep(base, deletion, nextStamp(base.clock, 'Bo'), editBy('Bo'));
+    const { note } = merge(commentedOn(base, 'rope', writer), bo);
+    expect(note.text.toString()).toBe(withThreads('- tents\n- «»soup'));
+  });
+
   it('does not duplicate an item that both sides added', () => {
     const base = committed('- tents');
     const ana = commentedOn(edited(base, 'Ana', ['tents{>\n- rope}'], writer), 'rope', writer);
