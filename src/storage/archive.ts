@@ -22,7 +22,7 @@ type ArchivePaths = Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
  * that has forgotten its log and vote. A member that starts up without a cluster repeats the call if `hasClusterFiles`.
  */
 export async function archiveCluster(directory: DataDirectory, clusterId: string, now: number): Promise<string> {
-  // The ID becomes part of a path.
+  // Validate the ID, because it becomes part of a path.
   if (!/^[0-9A-Za-z-]{1,64}$/.test(clusterId)) throw new Error(`${JSON.stringify(clusterId)} is not a cluster ID`);
   const destination = await unusedLeftPath(directory, clusterId, now);
   await moveToArchive(directory, clusterPaths(directory), destination);
@@ -50,7 +50,7 @@ async function copiedPath(directory: DataDirectory, clusterId: string, now: numb
   const { leftPath, memberFilePath, files } = directory;
   const last = (await copiedFolders(directory)).at(-1);
   if (last !== undefined && !(await exists(join(last, basename(memberFilePath)), files))) return last;
-  // The ID becomes part of a path.
+  // Validate the ID, because it becomes part of a path.
   const suffix = /^[0-9a-f]{32}$/.test(clusterId) ? `-${clusterId}` : '';
   return unusedPath(join(leftPath, `copied-${timestamp(now)}${suffix}`), files);
 }
@@ -148,7 +148,7 @@ function timestamp(nowMs: number): string {
  * interrupted.
  */
 
-/** Returns false if `left/` has no such folder. */
+/** Renames a folder to mark it for deletion. Returns false if `left/` has no such folder. */
 export async function startDeletion(directory: Omit<ArchivePaths, 'damagedPath'>, folder: string): Promise<boolean> {
   const { leftPath, files } = directory;
   const renamed = deletionPath(directory, folder);

@@ -28,7 +28,7 @@ export interface FoundTextRecord {
 
 export type FoundTextSummary = Omit<FoundTextRecord, 'text'> & {
   readonly length: number;
-  /** The first characters. */
+  /** The beginning of the text. */
   readonly excerpt: string;
 };
 
@@ -72,7 +72,7 @@ export class FoundTextStore {
     return this.#summaries.has(id);
   }
 
-  /** Sorted by title. */
+  /** Returns a summary of each text, sorted by title. */
   lines(): FoundTextSummary[] {
     return [...this.#summaries.values()].sort((a, b) => a.title.localeCompare(b.title) || a.id.localeCompare(b.id));
   }

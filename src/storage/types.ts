@@ -153,8 +153,8 @@ export interface SnapshotSink {
 /** The content of `member.json`: the owner of this data directory and its cluster. */
 export interface MemberFile {
   /**
-   * From feature level 3, one less than the level, so that an older release asks for an update before modifying any
-   * files.
+   * From feature level 3 onwards, this is the level minus one, so that an older release asks for an update before
+   * modifying any files.
    */
   readonly formatVersion: 1 | 2 | 3 | 4 | 5 | 6;
   /** The name of this laptop as shown to others. */
@@ -305,7 +305,7 @@ export interface LockHolder {
  * changes share one sync. On a full disk they wait for space, or until `close` rejects them.
  */
 export interface EditOutbox {
-  /** The durable entries. Later writes change this map. */
+  /** Returns a live view of the durable entries. */
   entries(): ReadonlyMap<string, Uint8Array>;
   put(key: string, value: Uint8Array): Promise<void>;
   delete(key: string): Promise<void>;

@@ -124,6 +124,6 @@ export class GroupCommit<T> {
 }
 
 const maxItemBytes = 64 * 1024 * 1024;
-/** Large enough to saturate any disk. */
+/** The batch size limit, which is large enough to saturate any disk. */
 const maxBatchBytes = 4 * 1024 * 1024;
 const lateMs = 100;

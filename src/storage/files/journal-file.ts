@@ -22,7 +22,7 @@ const formatVersion = 1;
 export const journalHeaderBytes = 24;
 const frameHeaderBytes = 8;
 const maxRecordBytes = 32 * 1024 * 1024;
-/** Batches end far below this limit, plus one record. */
+/** Leaves ample room for a full batch plus one more record. */
 const maxPayloadBytes = 2 * maxRecordBytes;
 
 /** Atomically creates or replaces a journal with these frames. */
@@ -179,7 +179,8 @@ function readFrame(chunk: Buffer, at: number, available: number, salt: number): 
 function isUnfinishedWrite(rest: Buffer, offset: number, salt: number): boolean {
   if (rest.length > frameHeaderBytes + maxPayloadBytes) return false;
   if (isComplete(rest, salt) && !hasUnwrittenSector(rest, offset)) return false;
-  // Any bytes could be a frame length, and only the checksum can tell. The limit bounds the time for unlucky content.
+  // Any four bytes could be a frame length, so each candidate has to be checksummed. This budget bounds the time taken
+  // on pathological input.
   let checksumBytesLeft = 256 * 1024 * 1024;
   for (let at = 1; at + frameHeaderBytes < rest.length; at += 1) {
     const length = rest.readUInt32LE(at);
@@ -224,7 +225,7 @@ function encodeHeader(salt: number): Buffer {
   return header;
 }
 
-/** Returns the salt. */
+/** Validates the header and returns its salt. */
 function readHeader(path: string, header: Buffer): number {
   const damaged = (reason: string): Error => new OutboxDamagedError(path, 0, reason);
   if (header.length < journalHeaderBytes) throw damaged('the header is incomplete');
@@ -251,7 +252,7 @@ function encodeFrame(records: readonly Uint8Array[], salt: number): Buffer {
   return frame;
 }
 
-/** Covers the length too: otherwise, zeros left by a crash would be valid empty frames. */
+/** The checksum also covers the length. Otherwise, zeros left by a crash would look like valid empty frames. */
 function frameChecksum(length: Uint8Array, payload: Uint8Array, salt: number): number {
   return crc32c(payload, crc32c(length, salt));
 }

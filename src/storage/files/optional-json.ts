@@ -14,7 +14,7 @@ export async function readOptionalJson<T>(path: string, schema: z.ZodType<T>, fi
   try {
     return schema.parse(JSON.parse(Buffer.from(bytes).toString('utf8')));
   } catch {
-    // The parser's message could quote a secret or a note.
+    // Do not log the parser's error, which could quote a secret or a note.
     logger.warn(`${path} is damaged and was ignored`);
     return null;
   }

@@ -8,7 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises';
  */
 const temporaryErrors: ReadonlySet<unknown> = new Set(['EPERM', 'EACCES', 'EBUSY']);
 const retryDelayMs = 20;
-/** Long enough for a scan of a large snapshot. */
+/** How long to retry. This allows for a virus scan of a large snapshot. */
 const limitMs = 10_000;
 /** Shorter, because the synchronous version blocks the window. */
 const blockingLimitMs = 1_000;

@@ -13,7 +13,7 @@ import type { LockHolder } from '../types.ts';
 
 export interface Lock {
   readonly holder: LockHolder;
-  /** Idempotent. */
+  /** Releases the lock. Idempotent. */
   release(): Promise<void>;
 }
 
@@ -121,7 +121,8 @@ async function replaceDeadLock(
   if (current !== null && (await isHeld(current))) return { type: 'held', holder: current };
   const claim = `${path}.${own.nonce}.claim`;
   try {
-    // The rename makes only complete claims visible. No sync: after a power cut, an empty lock is correctly invalid.
+    // Write and then rename, so that a partial claim is never visible. No sync is needed, because a lock left empty by
+    // a power cut is rightly treated as invalid.
     await writeFile(`${claim}.new`, `${JSON.stringify(own)}\n`, { flag: 'wx', mode: 0o600 });
     await renameFile(`${claim}.new`, claim);
     const rival = await otherClaim(directory, claim, isHeld);
@@ -168,7 +169,10 @@ async function readLock(path: string): Promise<LockRecord | null> {
   }
 }
 
-/** Both IDs stay the same if the laptop is renamed. */
+/**
+ * Whether two locks come from the same machine. Unlike the host name, the boot ID and machine ID survive renaming the
+ * laptop.
+ */
 function isSameMachine({ host, bootId, machine }: LockRecord, own: LockRecord): boolean {
   return (
     host === own.host || (bootId !== null && bootId === own.bootId) || (machine !== null && machine === own.machine)

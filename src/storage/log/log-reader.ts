@@ -72,7 +72,7 @@ export async function readLog(directory: string, files: FileLayer, readHeader = 
 
 type FileRead = { readonly bytes: Uint8Array } | { readonly error: unknown };
 
-/** Never rejects, because an earlier error may end the reading before anyone awaits this promise. */
+/** Starts reading a segment. Never rejects, because an earlier error may mean that the promise is never awaited. */
 function startReading(
   directory: string,
   number: number,

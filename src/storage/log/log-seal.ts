@@ -100,7 +100,7 @@ export async function readSeal(path: string, files: FileLayer): Promise<FoundSea
 const magic = 'RAFTSEAL';
 const formatVersion = 1;
 const slotBytes = 68;
-/** A full page, so that an interrupted write cannot damage both slots. */
+/** The slots are a full page apart, so that a torn write cannot damage both. */
 const slotDistance = 4096;
 
 function encode(seal: Seal, counter: number): Buffer {

@@ -34,7 +34,7 @@ export const recordKinds = {
 
 export const commandHeaderBytes = 24;
 
-/** Codes on disk. Never change them. */
+/** These codes are stored on disk, so they must never change. */
 export const changeCodes = { create: 1, recover: 2, 'add-learner': 3, promote: 4, demote: 5, remove: 6 } as const;
 /** Codes for demotions that the leader decided. */
 export const demotionCodes = { resting: 7, silent: 8 } as const;

@@ -114,7 +114,7 @@ export function readEntry(image: SegmentImage, at: number, index: LogIndex): Log
   }
 }
 
-/** `readRecords` does not know the index of an entry. */
+/** A placeholder, because `readRecords` does not know an entry's index. */
 const noIndex = asLogIndex(0);
 
 /**

@@ -136,7 +136,7 @@ export class SegmentWriter {
     if (this.#growthFailure !== null && !isDiskFull(this.#growthFailure)) throw this.#growthFailure;
   }
 
-  /** Never concurrent: two calls that grow from the same length would overwrite frames with zeros. */
+  /** Resizes must not overlap: two calls growing from the same length would overwrite frames with zeros. */
   #resize(task: () => Promise<void>): Promise<void> {
     if (this.#resizing !== null) throw new Error('The segment is already being resized');
     const done = task().finally(() => {
@@ -159,7 +159,7 @@ export class SegmentWriter {
     await this.#file.close();
   }
 
-  /** Never rejects, but sets `#length` and `#growthFailure`. */
+  /** Extends the file with zeros. Never rejects: the outcome is recorded in `#length` and `#growthFailure`. */
   async #grow(byBytes: number): Promise<void> {
     try {
       await this.#file.writeDurably(Buffer.alloc(byBytes), this.#length);

@@ -60,7 +60,7 @@ export async function readAttachment(
   if ((await file.read(body, at + prefixBytes)) < body.length) return null;
   if ((await checksumOf(typeField, content)) !== prefix.readUInt32LE(4)) return null;
   const type = isFile ? typeField.toString('latin1').trimEnd() : null;
-  // The type becomes part of a path.
+  // Validate the type, because it becomes part of a path.
   if (type !== null && !/^[0-9a-z]{1,12}$/.test(type)) return null;
   return { attachment: body.length === 0 ? null : { type, content }, end: at + prefixBytes + body.length };
 }

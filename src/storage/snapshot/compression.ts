@@ -15,14 +15,17 @@ export const threadPoolCompression: Compression = {
 
 export function compressChunk(compression: Compression, plain: Uint8Array): Promise<Buffer> {
   const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_SIZE_HINT } = zlib.constants;
-  // One large output buffer: otherwise, every 16 KiB of output need a round trip to the thread pool.
+  // Use one large output buffer, or every 16 KiB of output would need a round trip to the thread pool.
   return compression.compress(plain, {
     chunkSize: Math.max(4096, plain.length),
     params: { [BROTLI_PARAM_QUALITY]: 1, [BROTLI_PARAM_SIZE_HINT]: plain.length },
   });
 }
 
-/** Rejects if the result does not have `plainBytes` bytes. Never allocates more. */
+/**
+ * Decompresses a chunk, and rejects unless the result is exactly `plainBytes` long. That size also limits the
+ * allocation.
+ */
 export async function decompressChunk(
   compression: Compression,
   stored: Uint8Array,

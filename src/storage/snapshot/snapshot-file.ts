@@ -46,7 +46,10 @@ export async function writeSnapshotFile(
   await file.write(encodeTrailer({ chunks, fileBytes, plainBytes, check, plainCheck }), at);
 }
 
-/** Yields each item with the result of `work`, while `work` already runs for the next item on another core. */
+/**
+ * Yields each item with the result of `work`, having already started `work` on the next item so that it runs on another
+ * core.
+ */
 async function* workAhead<T>(items: AsyncIterable<T>, work: (item: T) => Promise<Buffer>): AsyncGenerator<[T, Buffer]> {
   let before: { readonly item: T; readonly done: Promise<Buffer> } | null = null;
   for await (const item of items) {
@@ -204,7 +207,7 @@ export async function* readSnapshotData(
 }
 
 interface StoredChunk {
-  /** Valid until the next chunk but one is requested. */
+  /** Only valid until two more chunks have been requested. */
   readonly stored: Buffer;
   readonly plainBytes: number;
 }
@@ -262,7 +265,7 @@ async function* storedChunks(
   arrival.verified({ id: { index, term, bytes: id.bytes, check }, metadata, plainBytes: plainTotal });
 }
 
-/** Returns two buffers alternately, because the previous chunk is still in use. */
+/** Returns an allocator that alternates between two buffers, because the previous chunk is still in use. */
 function twoBuffers(): (length: number) => Buffer {
   let [now, before] = [Buffer.alloc(0), Buffer.alloc(0)];
   return (length) => {

@@ -112,7 +112,7 @@ class DirectorySnapshotStore implements SnapshotStore {
     const path = this.#pathOf(id, only.path === this.#pathOf(id) ? 'copy.snapshot' : 'snapshot');
     const source = await this.source(id);
     try {
-      // Byte for byte, so that both files have the same ID.
+      // Copy byte for byte, so that both files have the same ID.
       await this.#create(path, async (file) => {
         for (let at = 0; at < id.bytes; at += copyChunkBytes)
           await file.write(await source.read(at, copyChunkBytes), at);
@@ -209,7 +209,7 @@ class DirectorySnapshotStore implements SnapshotStore {
     return this.#removeObsolete();
   }
 
-  /** Files that are in use are removed later, or after a restart. */
+  /** Removes obsolete snapshots. Files that are in use are removed later, or after a restart. */
   async #removeObsolete(): Promise<void> {
     for (const path of this.#obsolete) {
       if ((this.#sources.get(path) ?? 0) > 0) continue;
