@@ -113,7 +113,7 @@ export class PlaySession {
     return { played, remark: null };
   }
 
-  /** Returns null unless the program is already at this step of this run. */
+  /** Returns the latest trial if the program is already at this step of this run, otherwise null. */
   #latestAt(run: CheckedRun, step: number): PlayedTrial | null {
     const latest = this.#latest;
     if (latest === null || latest.trial.calm !== null || latest.trial.steps.length !== step) return null;

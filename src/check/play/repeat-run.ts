@@ -14,7 +14,10 @@ import { LivenessPhase } from '../runs/liveness-phase.ts';
 import { Trial, type Letter, type TrialMove } from '../runs/trial.ts';
 import { PlayedTrial } from './played-trial.ts';
 
-/** Skips steps that are no longer possible. These count as changed, as do steps that deliver a different message. */
+/**
+ * Replays recorded steps, skipping any that are no longer possible. These count as changed, as do steps that deliver a
+ * different message.
+ */
 export async function repeatSteps(
   program: RaftProgram,
   run: CheckedRun,
@@ -108,8 +111,8 @@ class Counterparts {
   }
 
   /**
-   * If a message no longer exists, substitutes the latest one of the same kind between the same servers, unless it was
-   * already delivered.
+   * Returns the move that corresponds to a recorded step. If its message no longer exists, substitutes the latest one
+   * of the same kind between the same servers, unless that was already delivered.
    */
   moveLike({ me, event }: CheckedStep): { move: TrialMove | null; isSame: boolean } {
     if (event.type === 'request')
@@ -127,7 +130,7 @@ class Counterparts {
     };
   }
 
-  /** Returns no fault if its message no longer exists. */
+  /** Maps a recorded fault to this trial. Returns an empty list if its message no longer exists. */
   faultLike(fault: RunFault): RunFault[] {
     if (fault.type !== 'drop') return [fault];
     const letter = this.#messages.get(fault.id)?.letter;

@@ -17,7 +17,7 @@ import { withProgram } from '../search/own-state.ts';
 import { recordOf } from '../search/record.ts';
 import type { PlayOptions } from './play-session.ts';
 
-/** One scene for each idea. The others test variations of these. */
+/** The scenes offered as lessons, one per concept. The other scenes are variations on these. */
 const listedScenes: Readonly<Record<CheckStage, readonly SceneName[]>> = {
   elections: ['two candidates of one term', 'late and repeated votes', 'two halves'],
   replication: [

@@ -14,7 +14,10 @@ interface RunningTimer {
   readonly dueMs: number;
 }
 
-/** Messages are instantaneous, so the oldest one arrives before any timer fires. Returns null if nothing can happen. */
+/**
+ * Returns the next action, or null if nothing can happen. Messages have no latency, so the oldest one arrives before
+ * any timer fires.
+ */
 export function nextTimedAction(run: CheckedRun, network: RunNetwork): DirectAction | null {
   const [oldest] = network.waiting;
   if (oldest !== undefined) return { type: 'deliver', id: oldest.message.id };
@@ -23,7 +26,10 @@ export function nextTimedAction(run: CheckedRun, network: RunNetwork): DirectAct
   return first === undefined ? null : { type: first.type, me: first.me };
 }
 
-/** A timer that the user fires manually advances the clock to its deadline, like any other. */
+/**
+ * Computes the timers that are running at the end of a run. A timer that the user fires manually advances the clock to
+ * its deadline, like any other.
+ */
 function timersAfter({ seed, starts, steps }: CheckedRun): RunningTimer[] {
   const random = new Random(seed);
   const timers = new Map<number, RunningTimer>();

@@ -86,7 +86,7 @@ export interface ProgramAnswer {
   /** The log has only the entries after the snapshot. */
   readonly state: CheckedState;
   readonly save: SavedState | null;
-  /** The reply first, then the requests in the order of their receivers. */
+  /** The outgoing messages: the reply first, then the requests, ordered by recipient. */
   readonly sent: readonly { readonly to: number; readonly message: RpcMessage }[];
   readonly applied: readonly AppliedItem[];
   readonly responded: readonly CheckedResponse[];

@@ -141,7 +141,8 @@ export function readAnswer(
   const stray = send.find(({ to }) => to >= servers.length || to === event.me);
   if (stray !== undefined) throw wrongField('"to" in send', `another of the ${servers.length} servers`, stray.to);
 
-  // Go and Rust iterate over maps in random order, but a seed must always produce the same run.
+  // Sort the requests, because Go and Rust iterate over maps in random order and a seed must always produce the same
+  // run.
   const requests = send.sort((a, b) => a.to - b.to).map((each) => ({ to: each.to, message: requestOf(each) }));
   respond.sort((a, b) => a.client - b.client);
   return {
@@ -228,7 +229,7 @@ function wrongField(field: string, wanted: string, given: unknown): ProgramError
   return new ProgramError(`In the answer, ${field} must be ${wanted}, but it is ${found}.`);
 }
 
-/** A traceback ends with its message. */
+/** Returns the last line of an error, which is where a traceback has its message. */
 function lastLine(error: unknown): string {
   const text = typeof error === 'string' ? error.trim() : JSON.stringify(error);
   return text.slice(text.lastIndexOf('\n') + 1).slice(0, 300);

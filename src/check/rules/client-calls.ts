@@ -15,7 +15,7 @@ export interface ClientCall {
   readonly staleServers: Set<number>;
   /** The commands that servers appended on receiving the request, in whatever format the program uses. */
   readonly commands: Set<string>;
-  /** Every response must be correct, because any of them could be the one that gets through. */
+  /** All responses to the call. Each must be correct, because any of them could be the one that reaches the client. */
   readonly responses: {
     readonly step: number;
     readonly value: string;
@@ -75,7 +75,10 @@ export class ClientCalls {
     for (const { servers } of this.all) servers.delete(server);
   }
 
-  /** Returns the responses that count. A client ignores those to its earlier calls. */
+  /**
+   * Delivers responses to their clients, and returns those that are accepted. A client ignores responses to its earlier
+   * calls.
+   */
   deliver(
     server: number,
     { responded, applied }: Pick<ProgramAnswer, 'responded' | 'applied'>,

@@ -118,7 +118,7 @@ function missedCondition({ me, after }: Transition): string {
   return `Has a majority confirmed ${name} since the request, and has ${name} applied up to commitIndex?`;
 }
 
-/** Returns the end of a sentence if the newest response shows that a retry was not recognised. */
+/** If the latest response shows that a retry was executed again, returns a clause describing the evidence. */
 function signOfRepetition(call: ClientCall, step: Transition, facts: ClusterFacts): string | null {
   const [first = '', value = ''] = [call.responses[0]?.value, call.responses.at(-1)?.value];
   const words = wordsIn(value);
@@ -129,7 +129,8 @@ function signOfRepetition(call: ClientCall, step: Transition, facts: ClusterFact
   const isOtherResponse = call.request.op === 'append' && first !== value;
   if (isOtherResponse && isRetry) return `but the first response was ${describeData(first)}`;
 
-  // A write that runs again shows after a put that should have replaced it, or is a put that replaces later writes.
+  // A duplicate write is visible if it reappears after a put that should have overwritten it, or if it is a put that
+  // overwrites later writes.
   const { key } = call.request;
   const writes = facts.calls.all.filter(({ request }) => request.key === key && request.op !== 'get');
   const revived = writes.find((write) => {

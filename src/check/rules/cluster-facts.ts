@@ -32,7 +32,7 @@ interface ServerFacts {
   highestCommitIndex: number;
   /** Whether the state machine was restored from a snapshot. */
   isRestored: boolean;
-  /** Survives a crash, because the program may have saved what it heard. */
+  /** Kept across crashes, because the program may have persisted what it learned. */
   witnesses: ReadWitnesses;
 }
 

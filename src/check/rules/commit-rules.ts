@@ -1,4 +1,7 @@
-/** The rules about committing and applying. `commitIndex` may fall, because the formula of figure 2 allows that. */
+/**
+ * The rules about committing and applying entries. `commitIndex` may decrease, because the formula in figure 2 allows
+ * it.
+ */
 import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import { nameOf } from '../protocol/protocol.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
@@ -43,7 +46,8 @@ function* leaderCommitRules({ me, after }: Transition, facts: ClusterFacts): Bro
   if (facts.hasCrashes && savedCopies < majority)
     yield ['persistent-state', `${commits}, which is saved on only ${savedCopies} of ${ids.length} servers.`];
 
-  // Section 5.4.2: an older entry is safe below a committed one of the current term, or if every server has it.
+  // Section 5.4.2: an entry from an earlier term is safe if it precedes a committed entry from the current term, or if
+  // every server has it.
   const firstOwnIndex = log.findIndex(({ term }) => term === currentTerm) + 1;
   const isSafe = (firstOwnIndex > 0 && copies(firstOwnIndex) >= majority) || copies(commitIndex) === ids.length;
   if (!isSafe)
@@ -53,7 +57,7 @@ function* leaderCommitRules({ me, after }: Transition, facts: ClusterFacts): Bro
     ];
 }
 
-/** A program may apply later than it commits, and may leave out no-ops. */
+/** Checks the applied entries. A program may apply entries some time after committing them, and may skip no-ops. */
 export function* applyRules(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, after, applied } = step;
   const committedIndex = Math.max(after.commitIndex, facts.server(me).highestCommitIndex);

@@ -15,7 +15,7 @@ export class Guarantees {
   readonly #facts: ClusterFacts;
   /** By index and term: the first server with such an entry, its command, and the term of the entry before it. */
   readonly #entries = new Map<string, { by: number; command: string | null; previousTerm: number | undefined }>();
-  /** By index. */
+  /** The command applied at each log index, and the server that applied it. */
   readonly #applied = new Map<number, { by: number; command: string | null }>();
 
   constructor(facts: ClusterFacts) {

@@ -9,7 +9,7 @@ export function* followerRules(step: Transition, facts: ClusterFacts): BrokenRul
   const deletes = keptEntries < before.log.length;
   const appends = keptEntries < after.log.length;
 
-  // These two have rules of their own.
+  // These two events are checked by the snapshot rules.
   if (event.event === 'InstallSnapshot' || event.event === 'compact') return;
   if (event.event !== 'AppendEntries') {
     if (deletes) yield ['append-entries-3', `${name} deletes entry ${keptEntries + 1} without an AppendEntries.`];

@@ -41,7 +41,7 @@ export function isUpToDate({ lastLogTerm, lastLogIndex }: VoteArgs, log: Entries
   return lastLogTerm === lastTerm(log) ? lastLogIndex >= log.length : lastLogTerm > lastTerm(log);
 }
 
-/** Returns 0 without a snapshot. */
+/** Returns the last index covered by the snapshot, or 0 if there is none. */
 export function snapshotIndex({ snapshot }: Pick<CheckedState, 'snapshot'>): number {
   return snapshot?.lastIncludedIndex ?? 0;
 }

@@ -25,7 +25,7 @@ export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
     ];
 }
 
-/** A server may step down or start a new term at any time, but not all the time. */
+/** Yields unnecessary step-downs and new terms. These are always safe, but prevent progress if they keep happening. */
 function* needlessChanges({ me, event, before, after }: Transition): BrokenRules {
   if (event.event === 'electionTimeout') return;
   const name = nameOf(me);

@@ -18,7 +18,10 @@ export function refuseChunks(step: Transition, broken: readonly RuleWithSentence
       );
 }
 
-/** The fields alone say nothing: a program may send the whole snapshot with them, or leave them at their defaults. */
+/**
+ * Whether a request carries only part of a snapshot. Chunking fields alone do not prove this: a program may send them
+ * with a whole snapshot, or leave them at their defaults.
+ */
 function isChunk(args: InstallArgs, { savedSnapshots }: ClusterFacts): boolean {
   const isPiece = !savedSnapshots.has(args.data) && [...savedSnapshots].some((data) => data.includes(args.data));
   return isPiece && Object.keys(args).some((field) => fieldsOfChunks.test(field));

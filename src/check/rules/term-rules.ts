@@ -54,13 +54,16 @@ export function* termRules(step: Transition): BrokenRules {
     yield [resultRules[event.event], `${name} is in term ${after.currentTerm}, but replies with term ${reply.term}.`];
 }
 
-/** An ignored message is as good as a lost one. */
+/** Whether the server ignored a message, which is equivalent to the network losing it. */
 export function isIgnored({ event, before, after, reply, sent }: Transition): boolean {
   const isOutdatedReply = 'reply' in event && event.args.term < before.currentTerm;
   return reply === null && (sent.length === 0 || isOutdatedReply) && JSON.stringify(before) === JSON.stringify(after);
 }
 
-/** A leader may send entries before it saves them (section 10.2.1 of Ongaro's thesis). Its copy then does not count yet. */
+/**
+ * Checks that state is persisted in time. A leader may send entries before persisting them (section 10.2.1 of Ongaro's
+ * thesis), but must not count its own copy until it has.
+ */
 export function* savingRules({ me, event, after, reply, sent }: Transition, facts: ClusterFacts): BrokenRules {
   const asksForVotes = sent.some(({ message }) => message.event === 'RequestVote');
   if (!facts.hasCrashes || (reply === null && !asksForVotes)) return;

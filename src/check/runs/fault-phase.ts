@@ -4,7 +4,7 @@ import type { Transition } from '../rules/cluster-facts.ts';
 import { containsAfter } from '../rules/logs.ts';
 import type { Letter, Trial, TrialMove } from './trial.ts';
 
-/** Longer logs only make the answers slower. */
+/** Longer logs would only slow down the program's responses. */
 const maxCommands = 16;
 const clients = [1, 2, 3];
 
@@ -70,7 +70,7 @@ export class FaultPhase {
     if (random.chance(this.#chances.timeout)) return { type: 'electionTimeout', me: random.pick(facts.ids) };
     if (leaders.length > 0 && this.#takesCommands() && random.chance(this.#chances.command))
       return this.#workFor(random.pick(leaders));
-    // A client also asks followers, and leaders that are cut off.
+    // Clients also send requests to followers and to partitioned leaders.
     if (this.#trial.hasClients && this.#takesCommands() && random.chance(0.05))
       return this.#workFor(random.pick(facts.ids));
 

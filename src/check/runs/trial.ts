@@ -54,7 +54,7 @@ export interface TrialBreach extends CheckedBreach {
 
 export interface TrialStep {
   readonly move: TrialMove;
-  /** Unaffected by removing other steps, so that a replay can still find this step's messages. */
+  /** A stable identifier that survives the removal of other steps, so that a replay can still find this step's messages. */
   readonly label: number;
   readonly event: ProgramEvent;
   /** Null if the program gave no valid answer. */
@@ -63,7 +63,7 @@ export interface TrialStep {
   readonly prints: string;
 }
 
-/** Bad state can break the same rule again at every step. */
+/** Limits repeated reports, because corrupt state can break the same rule at every step. */
 const maxBreachesOfRule = 10;
 
 export class Trial {

@@ -77,7 +77,7 @@ export const clientScenes: readonly PreparedScene[] = [
       await director.request(ana, get);
       await director.heartbeat(ana);
       await director.deliver(director.letters('AppendEntriesReply', bo, ana));
-      // Bo fills the indexes at which Ana has appended the calls.
+      // Bo appends other entries at the indexes where Ana appended the calls.
       await director.request(ana, director.call(3, 'append'));
       director.mark.answer();
       await director.serve(bo, [chen], director.call(1, 'append'));

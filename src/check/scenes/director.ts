@@ -99,7 +99,7 @@ export class SceneDirector {
     await this.exchange(leader, followers);
   }
 
-  /** The resulting messages are not delivered. */
+  /** Submits commands to a server without delivering the resulting messages. */
   async command(me: number, count: number): Promise<void> {
     for (let given = 0; given < count; given += 1) await this.trial.perform({ type: 'command', me });
   }
@@ -138,7 +138,7 @@ export class SceneDirector {
     }
   }
 
-  /** Does nothing in a stage without crashes. */
+  /** Crashes and restarts the servers. Does nothing in a stage without crashes. */
   async restart(...servers: readonly number[]): Promise<void> {
     if (this.trial.facts.hasCrashes) for (const me of servers) await this.trial.perform({ type: 'start', me });
   }
@@ -189,7 +189,7 @@ export class SceneDirector {
     if (!this.trial.hasFailed) await new LivenessPhase(this.trial, steadySeed).run();
   }
 
-  /** Shows a leader a higher term, with a RequestVote whose reply is lost. */
+  /** Makes a leader step down by sending it a RequestVote with a higher term. The reply is dropped. */
   async #depose(leader: number): Promise<void> {
     const rival = this.trial.facts.ids.find((id) => !this.trial.facts.leads(id));
     if (rival === undefined) return;

@@ -26,17 +26,17 @@ export class LessonMarks {
     return question === null ? null : { question, answer: this.#answer() ?? this.#trial.steps.length };
   }
 
-  /** Marks the current step, or the next one that meets the condition. */
+  /** Places the lesson's question at the current step, or at the next one that meets the condition. */
   question(condition?: StepCondition): void {
     this.#question = this.#finder(condition);
   }
 
-  /** Marks the current step, or the next one that meets the condition. */
+  /** Places the lesson's answer at the current step, or at the next one that meets the condition. */
   answer(condition?: StepCondition): void {
     this.#answer = this.#finder(condition);
   }
 
-  /** Asks just before the next step that meets the condition, which then gives the answer. */
+  /** Places the answer at the next step that meets the condition, and the question just before it. */
   around(condition: StepCondition): void {
     this.answer(condition);
     this.#question = this.#finder(condition, -1);
@@ -69,7 +69,7 @@ export function installsSnapshot(server: number): StepCondition {
   return ({ me, before, after }) => me === server && snapshotIndex(after) > snapshotIndex(before);
 }
 
-/** A leader learns that a follower has its log up to this index. */
+/** Matches the step in which a leader learns that a follower has replicated its log up to this index. */
 export function confirmsEntry(index: number): StepCondition {
   return ({ event }) =>
     event.event === 'AppendEntriesReply' &&

@@ -177,7 +177,7 @@ async function leaveStaleEntry(director: SceneDirector, prefixLength: number): P
   await director.replicate(bo, [chen], 2);
 }
 
-/** A request whose entries end before the end of the follower's log. */
+/** Matches the step in which the follower receives a request whose entries stop short of the end of its log. */
 function receivesOldEntries(follower: number): StepCondition {
   return ({ me, event, before }) => {
     if (me !== follower || event.event !== 'AppendEntries') return false;

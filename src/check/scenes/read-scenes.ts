@@ -172,7 +172,10 @@ export const readScenes: readonly PreparedScene[] = [
   },
 ];
 
-/** A previous leader that is not among `followers` does not hear about the write, so its store becomes stale. */
+/**
+ * Elects a leader and commits a write. A previous leader that is not among `followers` misses the write, so its store
+ * becomes stale.
+ */
 async function leadAndWrite(director: SceneDirector, leader: number, followers: readonly number[]): Promise<void> {
   await director.lead(leader, followers);
   await director.serve(leader, followers, director.call(writer, 'append'));

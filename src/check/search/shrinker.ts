@@ -4,7 +4,10 @@ import { LivenessPhase } from '../runs/liveness-phase.ts';
 import { replay } from '../runs/replay.ts';
 import { Trial, type TrialStep } from '../runs/trial.ts';
 
-/** Counts events instead of seconds, so that a seed gives the same result on every machine. */
+/**
+ * The budget for shrinking. It is measured in events rather than seconds, so that a seed gives the same result on every
+ * machine.
+ */
 const maxEvents = 30_000;
 
 export class Shrinker {
