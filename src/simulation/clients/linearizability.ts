@@ -15,7 +15,7 @@ export type CompareAndSetOutcome =
   | { readonly type: 'not-equal'; readonly found: string | null }
   | { readonly type: 'unknown' };
 
-/** An operation on one register. Times are in any unit. */
+/** An operation on one register. The time unit is arbitrary. */
 export interface Operation {
   readonly invokedAt: number;
   /** Infinity if the client got no response. The operation may have taken effect at any later time, or never. */
@@ -98,7 +98,7 @@ export function isLinearizable(history: readonly Operation[], initial: string | 
 
 /** Omits unacknowledged writes whose value nobody read. They can always be ordered last, or may never have been applied. */
 function relevantOperations(history: readonly Operation[]): Operation[] {
-  // After an append, a read shows more than one write.
+  // Keep everything if there are appends, because a read then reflects more than one write.
   if (history.some(({ action }) => action.type === 'append')) return [...history];
   const read = new Set<string | null>();
   for (const { action } of history) {

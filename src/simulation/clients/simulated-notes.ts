@@ -26,7 +26,7 @@ export class SimulatedNotes {
     this.state.configured(membersOf(configuration), configuration.observers);
   }
 
-  /** The same on all members that applied the same log. */
+  /** Serialises the state. The result is identical on all members that have applied the same log. */
   snapshot(): Uint8Array {
     return concat([...this.state.capture().chunks()]);
   }

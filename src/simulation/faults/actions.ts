@@ -64,11 +64,11 @@ export interface LoseMajority {
   /** Bit masks of the lost members, and of those that never return. More are lost if necessary to make up a majority. */
   readonly lost: number;
   readonly gone: number;
-  /** From the loss until the recovery. */
+  /** The delay between the loss and the recovery. */
   readonly recoveryDelayMs: number;
-  /** From the recovery until newcomers join. */
+  /** The delay between the recovery and new members joining. */
   readonly joinDelayMs: number;
-  /** From the loss until lost members return. */
+  /** The delay between the loss and the lost members returning. */
   readonly returnDelayMs: number;
   readonly newcomers: number;
   /** A member of the old epoch is invited with its old data. It must not join. */

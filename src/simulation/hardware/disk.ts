@@ -6,7 +6,7 @@ export type PersistEffect = Extract<Effect, { type: 'persist' }>;
 
 export interface VirtualSnapshot {
   readonly metadata: SnapshotMetadata;
-  /** The state machine. */
+  /** The serialised state machine. */
   readonly data: Uint8Array;
 }
 
@@ -30,8 +30,8 @@ export interface PartialSnapshot {
 }
 
 /**
- * The disk of one member. Writes are atomic, as `src/storage` guarantees: a torn write has no effect. After a crash, the
- * first few of the unsynced writes may be there.
+ * A member's simulated disk. Writes are atomic, as in `src/storage`, so a torn write has no effect. A prefix of the
+ * unsynced writes may survive a crash.
  */
 export class VirtualDisk {
   hardState: HardState;

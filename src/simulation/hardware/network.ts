@@ -6,7 +6,7 @@ const maxMembers = 64;
 
 /** The fate of one message. */
 export interface Delivery {
-  /** Empty if the message is lost. */
+  /** The arrival time of each copy. Empty if the message is lost. */
   readonly copiesAtMs: readonly number[];
   /** Identifies the connection that carries the message. */
   readonly connection: number;
@@ -17,7 +17,7 @@ export interface Delivery {
 /** Identifies both directions of a dedicated connection between two members. */
 export type ConnectionPair = readonly [there: number, back: number];
 
-/** A link that is worse than the others. */
+/** A link with extra latency or message loss. */
 export interface PoorLink {
   /** A latency multiplier. */
   readonly slowness: number;

@@ -12,7 +12,10 @@ export function recordVote({ grantedVotes, log }: ObservedMember, event: TraceEv
   grantedVotes.set(event.term, { candidate: event.candidate, lastIndex: log.lastIndex, lastTerm });
 }
 
-/** A new leader is the only one of its term, has a durable vote for itself, and holds all committed entries. */
+/**
+ * Checks that a new leader is the only one in its term, has persisted its vote for itself, and holds all committed
+ * entries.
+ */
 export function checkElected(
   leader: ObservedMember,
   term: number,
@@ -41,7 +44,7 @@ export function checkElected(
     violated('leader-completeness', `${leader.id} leads term ${term} without the committed entry ${last}`);
 }
 
-/** The leader was elected by a quorum, and none of its voters had a more up-to-date log. */
+/** Checks that the leader was elected by a quorum, and that none of its voters had a more up-to-date log. */
 function checkVotes(
   leader: ObservedMember,
   term: number,

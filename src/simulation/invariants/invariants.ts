@@ -77,7 +77,7 @@ export class Invariants {
 
   // — Member lifecycle —
 
-  /** A new member, or a member that has lost its disk. */
+  /** Called when a member is created or has lost its disk. */
   created(id: MemberId, disk: VirtualDisk): void {
     const restored = disk.restored();
     const [ledger] = this.ledgers;
@@ -110,7 +110,7 @@ export class Invariants {
     }
   }
 
-  /** An older copy of the data directory was restored, and the member did not detect it. */
+  /** Called when an older copy of the data directory is restored without the member detecting it. */
   diskReplaced(id: MemberId, copy: VirtualDisk): void {
     this.of(id).disk = copy;
   }
@@ -143,7 +143,7 @@ export class Invariants {
     this.of(id).isRunning = false;
   }
 
-  /** A stopped member recovers from a lost majority, which begins a new epoch. */
+  /** Called when a stopped member recovers from a lost majority, which starts a new epoch. */
   recovered(id: MemberId, { hardState, entry }: RecoveryWrite): void {
     const member = this.of(id);
     const before = member.disk.restored();
@@ -175,7 +175,7 @@ export class Invariants {
     member.ledger = ledger;
   }
 
-  /** A member without a log joins a newer epoch. */
+  /** Called when a member with no log joins a newer epoch. */
   epochChanged(id: MemberId, epoch: number): void {
     const member = this.of(id);
     const ledger = this.ledgers.find((known) => known.epoch === epoch);
@@ -189,7 +189,7 @@ export class Invariants {
 
   // — Effects of a core —
 
-  /** A disk write was requested. */
+  /** Called when the core requests a disk write. */
   wrote(id: MemberId, effect: PersistEffect): void {
     checkWrite(this.of(id), effect, this.coverage);
   }
@@ -198,7 +198,7 @@ export class Invariants {
     checkSent(this.of(id), to, message);
   }
 
-  /** All members are correct, so a rejected message is a failure. */
+  /** Called for each trace event. No member sends invalid messages, so rejecting one as invalid is a failure. */
   traced(id: MemberId, event: TraceEvent): void {
     if (event.type === 'rejected-message')
       violated('correct-message-accepted', `${id} rejected a message of ${event.from}: ${event.reason}`);
@@ -219,7 +219,7 @@ export class Invariants {
     checkSnapshotTaken(this.of(id), snapshot, state);
   }
 
-  /** A snapshot is about to become durable. */
+  /** Called just before a snapshot becomes durable. */
   snapshotStored(id: MemberId, snapshot: SnapshotMetadata): void {
     checkSnapshotStored(this.of(id), snapshot);
   }
@@ -295,7 +295,7 @@ export class Invariants {
   }
 }
 
-/** Terms and indexes never decrease, are in the right order, and agree with what the member has written. */
+/** Checks that terms and indexes never decrease, are correctly ordered, and match what the member has written. */
 function checkProgress(member: ObservedMember, status: RaftStatus): void {
   const { id, log } = member;
   const { term, commitIndex, appliedIndex, lastIndex, snapshotIndex, durableIndex } = status;

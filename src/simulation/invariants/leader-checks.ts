@@ -23,7 +23,10 @@ interface Observations {
   readonly newest: Ledger;
 }
 
-/** A leader steps down after its removal, knows what its followers have on disk, and changes the membership correctly. */
+/**
+ * Checks that a leader steps down once removed, correctly tracks what its followers have on disk, and only makes valid
+ * membership changes.
+ */
 export function checkLeader(
   leader: ObservedMember,
   status: RaftStatus,
@@ -59,8 +62,8 @@ export function checkLeader(
 }
 
 /**
- * The vote policy only changes on request. Under `keep`, a leader never removes a vote that some majority of the
- * members would need.
+ * Checks that the vote policy only changes on request, and that under `keep` a leader never removes a vote that some
+ * majority of the members would need.
  */
 function checkVoteRule(before: Configuration, { index, configuration, changes }: ConfigurationEntry): void {
   if (configuration.votes !== before.votes && !changes.some(({ type }) => type === 'set-votes'))
@@ -70,7 +73,7 @@ function checkVoteRule(before: Configuration, { index, configuration, changes }:
     violated('votes-are-kept', `after entry ${index}, some majority of the members cannot commit`);
 }
 
-/** An observer remains an observer until it is removed, and can request nothing but its own removal. */
+/** Checks that an observer remains one until it is removed, and requests nothing but its own removal. */
 function checkObservers(
   before: Configuration,
   { index, configuration, changes, requestedBy }: ConfigurationEntry,
@@ -108,7 +111,7 @@ function checkMatchIndexes(
   }
 }
 
-/** Committed entries are durable on a quorum, are never replaced, and obey the current-term rule (§5.4.2). */
+/** Checks that committed entries are durable on a quorum, are never replaced, and obey the current-term rule (§5.4.2). */
 export function checkCommit(
   member: ObservedMember,
   status: RaftStatus,
@@ -169,7 +172,10 @@ function countChanges(changes: readonly ConfigurationChange[], coverage: Coverag
   }
 }
 
-/** A leadership transfer ends within an election timeout. Then this leader accepts commands again, or another one leads. */
+/**
+ * Checks that a leadership transfer finishes within an election timeout, with either a new leader or this one accepting
+ * commands again.
+ */
 export function checkTransfer(
   leader: ObservedMember,
   { transferTarget }: RaftStatus,
@@ -186,7 +192,10 @@ export function checkTransfer(
     violated('transfer-ends', `${leader.id} still transfers to ${transferTarget} after an election timeout`);
 }
 
-/** Every member gets its next heartbeat within the interval that the leader announced. Otherwise it would campaign. */
+/**
+ * Checks that each member is sent its next heartbeat within the interval that the leader announced. Otherwise it would
+ * start an election.
+ */
 export function checkHeartbeats(
   leader: ObservedMember,
   { configuration }: RaftStatus,

@@ -85,7 +85,7 @@ export class Ledger {
     }
   }
 
-  /** All members have the same state after the same entry. */
+  /** Checks that all members have the same state after applying the same entry. */
   checkState(id: MemberId, index: number, state: string): void {
     const known = this.states.get(index);
     if (known === undefined) this.states.set(index, state);

@@ -6,7 +6,7 @@ import type { PersistEffect } from '../hardware/disk.ts';
 import type { WorldSettings } from '../shared/settings.ts';
 import type { ObservedMember } from './observed-member.ts';
 
-/** Messages, queues and logs stay within the configured limits. */
+/** Checks that messages, queues and logs stay within the configured limits. */
 export function checkSizes(
   member: ObservedMember,
   status: RaftStatus,
@@ -47,7 +47,10 @@ function checkLeaderSizes(
   }
 }
 
-/** The log is compacted after each snapshot. A leader keeps entries only for a follower that is present and needs them. */
+/**
+ * Checks that the log is compacted after each snapshot. A leader may only retain entries for a responsive follower that
+ * needs them.
+ */
 function checkLogIsCompacted(
   { id, steppedAtMs, resumedAtMs }: ObservedMember,
   { role, firstIndex, snapshotIndex, durableIndex, peers }: RaftStatus,

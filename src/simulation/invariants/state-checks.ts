@@ -28,7 +28,7 @@ export function checkApplied(member: ObservedMember, { entry, disposition }: Com
   if (disposition === 'apply') member.sessions.set(entry.member, entry.sequence);
 }
 
-/** A snapshot describes exactly the entries that its member has applied. `state` is the digest of the state machine. */
+/** Checks that a snapshot covers exactly the entries that the member has applied. `state` is the state machine's digest. */
 export function checkSnapshotTaken(member: ObservedMember, snapshot: SnapshotMetadata, state: string): void {
   member.ledger.checkSnapshot(member.id, snapshot);
   if (snapshot.index !== member.lastAppliedIndex)
@@ -43,14 +43,14 @@ export function checkSnapshotTaken(member: ObservedMember, snapshot: SnapshotMet
   member.ledger.checkState(member.id, snapshot.index, state);
 }
 
-/** The epoch and term of a snapshot are durable before the snapshot is, because a restart needs them. */
+/** Checks that a snapshot's epoch and term are persisted before the snapshot itself, because a restart needs them. */
 export function checkSnapshotStored({ id, disk, ledger }: ObservedMember, { index, term }: SnapshotMetadata): void {
   const { hardState } = disk;
   if (hardState.epoch !== ledger.epoch || hardState.term < term)
     violated('snapshot-matches-log', `${id} stores a snapshot at ${index} before its epoch and term are durable`);
 }
 
-/** An installed snapshot never returns a member to an older state. */
+/** Checks that installing a snapshot never takes a member back to an older state. */
 export function checkSnapshotInstalled(member: ObservedMember, snapshot: SnapshotMetadata): void {
   if (snapshot.index < member.lastAppliedIndex)
     violated(
@@ -62,7 +62,7 @@ export function checkSnapshotInstalled(member: ObservedMember, snapshot: Snapsho
   member.sessions = new Map(member.ledger.sessionsAt(snapshot.index));
 }
 
-/** Only entries that a durable snapshot covers are deleted. */
+/** Checks that compaction only deletes entries covered by a durable snapshot. */
 export function checkCompacted(member: ObservedMember, through: number): void {
   const { log, disk } = member;
   if (through > (disk.snapshot?.metadata.index ?? 0))

@@ -44,7 +44,7 @@ function checkHardState({ id, disk }: ObservedMember, next: NonNullable<PersistE
     violated('one-vote-per-term', `${id} changes its vote in term ${next.term}`);
 }
 
-/** A member never drops a committed entry that it holds. */
+/** Checks that a member never drops a committed entry from its log. */
 function checkNoCommittedEntryDropped(member: ObservedMember, from: number, term: number): void {
   // Entries that a leader of a later term committed do not count: for a leader of this term, they were not committed yet.
   if (from > member.ledger.committedBefore(term + 1)) return;
@@ -53,7 +53,7 @@ function checkNoCommittedEntryDropped(member: ObservedMember, from: number, term
     violated('committed-is-durable', `${member.id} drops the committed entry ${from}`);
 }
 
-/** Terms, votes and entries are on the sender's disk before a message relies on them. */
+/** Checks that the sender has persisted any term, vote or entries that a message relies on. */
 export function checkSent(member: ObservedMember, to: MemberId, message: Message): void {
   const { hardState } = member.disk;
   const { type, term } = message;

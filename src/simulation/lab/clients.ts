@@ -15,11 +15,11 @@ export const clientPatienceMs = 700;
 
 interface WaitingClient {
   readonly request: ClientRequest;
-  /** The sequence of a write, or the request ID of a read. */
+  /** A write's sequence number, or a read's request ID. */
   readonly key: number;
 }
 
-/** The clients. Each one sits at a laptop, sends one request to the member there, and waits for the answer. */
+/** The lab's clients. Each one sends a single request to the member on its laptop, and waits for the response. */
 export class Clients {
   private readonly cluster: SimulatedCluster;
   private readonly recording: Recording;
@@ -38,7 +38,7 @@ export class Clients {
     return sequence !== null;
   }
 
-  /** Returns false if the laptop is not running. */
+  /** Starts a read. Returns false if the laptop is not running. */
   read(member: SimulatedMember): boolean {
     if (member.run === null || member.isPaused) return false;
     // A single voter answers before `startRead` returns.

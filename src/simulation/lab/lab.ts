@@ -76,14 +76,17 @@ export class Lab {
   private readonly narrator = new Narrator();
   private readonly ballots = new Ballots();
   private readonly stateMachines = new StateMachines();
-  /** Null with the correct core, which the invariants check. */
+  /** Tracks the damage done by a bug. Null for the correct core, which is checked by the invariants instead. */
   private readonly harms: Harms | null;
   private readonly clients: Clients;
   private readonly traffic: Traffic;
   private readonly actions: TimedLabAction[] = [];
   private broken: (BrokenRule & { readonly atMs: number }) | null = null;
 
-  /** Computes everything until the given moment, at about 100,000 events per second. `core` must have the moment's bug. */
+  /**
+   * Runs the simulation up to the given moment, at about 100,000 events per second. `core` must be the build that
+   * contains the moment's bug.
+   */
   constructor(core: CoreModule, { actions, atMs, ...setUp }: LabMoment) {
     const { seed, bug, figure } = setUp;
     const settings = settingsOf(setUp);

@@ -20,7 +20,10 @@ export interface LinkedTask extends TaskStart {
   readonly task: number;
 }
 
-/** Returns the encoded moment, after `lesson,partition,1,810,12;` for a task, or after `example,double-vote;`. */
+/**
+ * Encodes the moment, with a prefix such as `lesson,partition,1,810,12;` for a task or `example,double-vote;` for an
+ * example.
+ */
 export function encodeLink({ moment, task, example }: LabLink): string {
   const text = encodeMoment(moment);
   if (task !== undefined) return `lesson,${task.lesson},${task.task},${task.atMs},${task.earlierActions};${text}`;

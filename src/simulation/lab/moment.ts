@@ -15,7 +15,7 @@ export interface LabSetUp {
   readonly members: number;
   /** If omitted, all members run the correct core. */
   readonly bug?: LabBugId;
-  /** Defaults to all of them. */
+  /** The enabled Raft extensions. Defaults to all of them. */
   readonly extensions?: Extensions;
   /** If omitted, members only take snapshots on request. */
   readonly takesSnapshots?: true;
@@ -27,7 +27,7 @@ export interface LabSetUp {
 export interface LabMoment extends LabSetUp {
   /** In chronological order. */
   readonly actions: readonly TimedLabAction[];
-  /** An integer, not before the last action. */
+  /** The virtual time in whole milliseconds, no earlier than the last action. */
   readonly atMs: number;
 }
 

@@ -86,7 +86,7 @@ export class Environment {
     this.queue.add(atMs, run);
   }
 
-  /** Schedules a part of a fault. Does nothing if all faults have ended by then. */
+  /** Schedules one step of a fault. It is skipped if the fault phase has ended by then. */
   scheduleFault(delayMs: number, run: () => void): void {
     this.scheduleFaultAt(this.nowMs + delayMs, run);
   }

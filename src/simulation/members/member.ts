@@ -66,7 +66,7 @@ export class SimulatedMember implements DurableState, WritingMember {
   hasLeft = false;
   /** The position in the log where the member joined again after it lost its disk. */
   joinedAt: JoinPosition | null = null;
-  /** Events that wait until the laptop wakes. */
+  /** Events deferred until the laptop wakes. */
   private readonly deferred: (() => void)[] = [];
   private readonly environment: Environment;
   private readonly links: MemberLinks;
@@ -181,7 +181,7 @@ export class SimulatedMember implements DurableState, WritingMember {
     environment.invariants.created(this.id, this.disk);
   }
 
-  /** The laptop sleeps. Events wait until it wakes. */
+  /** Puts the laptop to sleep. Events are deferred until it wakes. */
   pause(clockContinues: boolean): void {
     if (this.run === null || this.isPaused) return;
     this.environment.trace(`${this.id} sleeps`);
@@ -274,7 +274,8 @@ export class SimulatedMember implements DurableState, WritingMember {
         installSnapshot(environment, this, run, effect.snapshot.index);
       }
     }
-    // Before the other effects: commits must be justified by what was on the disks before this step.
+    // Check before performing the other effects, because commits must be justified by what was on disk before this
+    // step.
     const localMs = this.clock.localMs(environment.nowMs);
     environment.invariants.stepped(input, status, result, persist, localMs, environment.settings);
     environment.observer?.stepped(this.number, input, result.effects);

@@ -5,15 +5,15 @@ import type { Effect, Input, Message } from '../../raft/types.ts';
  * by number.
  */
 export interface Observer {
-  /** The state of a member may have changed. */
+  /** Called when a member's state may have changed. */
   changed(member: number): void;
   /** Called after a member's core has stepped, but before the effects are performed. `changed` follows. */
   stepped(member: number, input: Input, effects: readonly Effect[]): void;
-  /** A client of the member gets the answer to a linearizable read. */
+  /** Called when one of the member's clients gets the result of a linearizable read. */
   answered(member: number, request: number, value: string | null): void;
   /** Delivers a message: calls `arrive` at `arrivesAtMs`, at another time, twice or never. */
   carry(message: SentMessage, arrivesAtMs: number, arrive: () => void): void;
-  /** The network loses a message, or its receiver is not running. */
+  /** Called when the network drops a message, or its recipient is not running. */
   lost(message: SentMessage): void;
 }
 

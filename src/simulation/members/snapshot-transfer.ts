@@ -114,7 +114,8 @@ function store(environment: Environment, transfer: ChunkTransfer): void {
   const snapshot: VirtualSnapshot = { metadata: awaited.snapshot, data: concat(partial.chunks) };
   environment.at(environment.nowMs + environment.random.between(1, 50) * environment.drawDiskMs(), () => {
     if (receiver.run !== receiverRun) return fail(environment, transfer);
-    // Finished even if a newer snapshot was announced meanwhile. The core must handle the late result of an old attempt.
+    // Store it even if a newer snapshot has been announced since. The core must cope with a late result from an old
+    // attempt.
     environment.invariants.snapshotStored(receiver.id, snapshot.metadata);
     disk.storeSnapshot(snapshot);
     if (disk.partial === partial) disk.partial = null;
@@ -127,7 +128,7 @@ function store(environment: Environment, transfer: ChunkTransfer): void {
   });
 }
 
-/** The sender notices the failure after a while. By then, another attempt may be running. */
+/** Reports the failure to the sender after a delay, by which time another attempt may be running. */
 function fail(environment: Environment, { sender, senderRun, effect }: SendAttempt): void {
   const { to, term, session } = effect;
   environment.coverage.count('snapshot transfers failed');
@@ -143,7 +144,7 @@ function isBroken({ network }: Environment, { sender, receiver, connection }: Ch
   return !network.isPairOpen(sender.number, receiver.number, connection);
 }
 
-/** All members split a snapshot in the same way, so that one sender can continue the transfer of another. */
+/** Splits a snapshot into chunks. Every member splits it identically, so one sender can resume another's transfer. */
 function split(data: Uint8Array, chunkBytes: number): Uint8Array[] {
   const size = Math.max(chunkBytes, Math.ceil(data.length / maxChunks));
   const chunks: Uint8Array[] = [];

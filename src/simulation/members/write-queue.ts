@@ -16,7 +16,7 @@ export interface WritingMember {
   readonly diskSlowness: number;
   readonly plannedCrash: PlannedCrash | null;
   crashAsPlanned(survivingWrites: number): void;
-  /** All writes up to this one are durable. */
+  /** Called once all writes up to this one are durable. */
   written(persistId: PersistId): void;
 }
 
@@ -39,7 +39,7 @@ export class WriteQueue {
     this.startSync();
   }
 
-  /** The process has crashed. */
+  /** Called when the process crashes. */
   stop(): void {
     this.isStopped = true;
   }
@@ -56,7 +56,7 @@ export class WriteQueue {
     const { writer, environment } = this;
     const { nowMs, coverage } = environment;
     if (this.isStopped) return;
-    // Checked often, because a stall may end earlier than planned.
+    // Poll frequently, because a stall may end earlier than planned.
     if (writer.diskStalledUntilMs > nowMs)
       return environment.at(Math.min(writer.diskStalledUntilMs, nowMs + 50), () => this.finishSync());
     if (writer.plannedCrash?.point === 'torn') {

@@ -1,6 +1,6 @@
 /** Uniform random numbers. The same seed gives the same numbers on every machine and JavaScript engine. */
 export class Random {
-  /** In [0, 1). */
+  /** Returns a number in [0, 1). */
   readonly next: () => number;
 
   constructor(seed: number) {

@@ -2,7 +2,7 @@ import type { Extensions } from '../../raft/extensions.ts';
 import type { Timing, VoteRule } from '../../raft/types.ts';
 import type { Random } from './random.ts';
 
-/** Each seed enables a random set of these, and draws how often each happens. */
+/** The kinds of fault. Each seed enables a random subset, and picks a frequency for each. */
 export const faultKinds = [
   'loss',
   'duplication',
@@ -65,7 +65,10 @@ export interface WorldSettings {
   /** Average time between two client operations, and between two faults. */
   readonly clientGapMs: number;
   readonly faultGapMs: number;
-  /** With short faults, the cluster has a leader most of the time. Some bugs show only then. */
+  /**
+   * The maximum duration of a fault. Some bugs only appear when faults are short, so that the cluster usually has a
+   * leader.
+   */
   readonly maxFaultMs: number;
   readonly registers: number;
   readonly clientTimeoutMs: number;
@@ -129,7 +132,7 @@ export const calmSettings: WorldSettings = {
 export interface DrawOptions {
   readonly minMembers: number;
   readonly maxMembers: number;
-  /** Events until the faults end. A large cluster gets more. */
+  /** The number of events in the fault phase. It is scaled up for large clusters. */
   readonly steps: number;
 }
 
@@ -140,7 +143,7 @@ export function drawSettings(random: Random, { minMembers, maxMembers, steps }: 
   // Many faults together can hide a bug that one kind alone reveals. Therefore, some seeds have only one or two kinds.
   const share = random.pick([0.1, 0.25, 0.5, 0.75, 1]);
   const faults = new Set(faultKinds.filter(() => random.chance(share)));
-  // A lost majority changes everything afterwards, so most seeds do without.
+  // Losing the majority affects the whole rest of the run, so most seeds leave it out.
   if (random.chance(0.5)) faults.delete('recovery');
   // A newcomer that joins two epochs at the same time is most at risk while it receives a snapshot.
   else if (faults.has('recovery') && random.chance(0.7)) faults.add('snapshot');
@@ -190,7 +193,8 @@ function drawLimits(random: Random, members: number) {
   return {
     messageEntries: random.pick([1, 5, 512, 512]),
     inFlightAppends: random.pick([1, 4, 64, 64]),
-    // A held proposer pauses before each retry. With a lower limit, the backlog after the faults would take minutes.
+    // A throttled proposer waits before each retry. With a lower limit, clearing the backlog after the faults would
+    // take minutes.
     uncommittedEntries: random.pick([100, 200, 20_000]),
     appliedEntries: random.pick([1, 10, 1024]),
     forwardedProposals: random.pick([1, 10, 2048]),

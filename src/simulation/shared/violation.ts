@@ -52,7 +52,7 @@ export const invariantNames = [
   'serves-after-faults',
   'progress-in-partial-fault',
   'states-agree',
-  // The core as a program.
+  // General correctness of the core's implementation.
   'correct-message-accepted',
   'impossible-number-rejected',
   'no-timer-in-the-past',

@@ -71,7 +71,10 @@ export function allFollowLeader(view: LabView): boolean {
   return view.members.every((_, member) => followsLeader(view, member));
 }
 
-/** Compares the last entries, which is enough (log matching). After a snapshot, the log may be empty. */
+/**
+ * Whether the member's log matches the leader's. By log matching, it is enough to compare the last entries. The log may
+ * be empty after a snapshot.
+ */
 export function hasLeadersLog(view: LabView, member: number): boolean {
   const leader = leaderState(view);
   const { lastIndex, log = [] } = view.members[member] ?? {};
@@ -106,7 +109,7 @@ export function hasRolledBack(task: TaskHistory, member: number, text: string): 
   return eventsOf(task, 'rolled-back', member).some(({ texts }) => texts.includes(text));
 }
 
-/** False if the client has crashed with its laptop, and so did not wait until the end. */
+/** Whether the client timed out. False if it stopped waiting because its laptop crashed. */
 export function hasGivenUp({ requests = [] }: LabView, text: string): boolean {
   return requests.some(
     (request) =>

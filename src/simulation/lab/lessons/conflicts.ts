@@ -27,7 +27,7 @@ export const partition = {
   tasks: [
     {
       id: 'write-to-majority',
-      // Ana and Bo lose the other three, who elect Chen. Ana still leads, and appends “soup”.
+      // Ana and Bo are partitioned from the other three, who elect Chen. Ana still acts as leader, and appends “soup”.
       begin: anaLeads(
         'paper',
         5,

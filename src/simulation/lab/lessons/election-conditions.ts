@@ -7,7 +7,10 @@ import type { EventOf } from './conditions.ts';
 import type { TaskHistory } from './lesson.ts';
 import type { LabEvent, LabView } from '../view/view.ts';
 
-/** A candidate counts its own vote, and sends its requests, once its new term is on the disk. */
+/**
+ * Whether the member is requesting votes. A candidate only counts its own vote and sends its requests once its new term
+ * is on disk.
+ */
 export function asksForVotes({ members }: LabView, member: number, term = members[member]?.term): boolean {
   const { power, role, votes = [], term: ownTerm } = members[member] ?? {};
   return power === 'on' && role === 'candidate' && ownTerm === term && votes.includes(member);

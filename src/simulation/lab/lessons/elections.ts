@@ -175,7 +175,7 @@ function showsSplitVote(task: TaskHistory): boolean {
   );
 }
 
-/** True if the random timeouts alone have let a candidate of a split vote win. */
+/** Whether a candidate from a split vote has gone on to win through randomised timeouts alone. */
 function isWonAfterSplit(task: TaskHistory): boolean {
   const victory = shownVictory(task);
   if (victory === undefined) return false;

@@ -170,7 +170,7 @@ function hasAnaKeptLeading({ now }: TaskHistory): Answer | null {
   return leads(now, ana) ? null : 'no';
 }
 
-/** True if Ana has stepped down for a term that only Eli can have begun. */
+/** Whether Ana has stepped down because of a term that only Eli could have started. */
 function isDeposedByEli(task: TaskHistory): boolean {
   const isDeposed = eventsOf(task, 'stepped-down', ana).some(({ reason }) => reason === 'newer-term');
   return isDeposed && !leads(task.now, ana) && eventsOf(task, 'campaign').every(({ member }) => member === eli);

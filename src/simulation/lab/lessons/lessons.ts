@@ -19,12 +19,12 @@ const inOrder = [
   olderTerm,
   snapshot,
   latestText,
-  // Without and with one extension.
+  // Lessons that compare Raft with and without one extension.
   preVote,
   checkQuorum,
   earlyRetries,
   resending,
-  // With all extensions.
+  // Lessons with all extensions enabled.
   newMembers,
   removedLeader,
 ] as const;

@@ -11,7 +11,8 @@ export const newMembers = {
   tasks: [
     {
       id: 'free-disk',
-      // Dee and Eli become voters in one step, because “rope” and the change after it wait for the full disks until then.
+      // Dee and Eli are promoted together, because the full disks hold up “rope” and the membership change that follows
+      // it.
       begin: moment(
         '3;4;500',
         'time-out,0@1;add,3@150;pause,3@151;full-disk,1@220;full-disk,2@220;write,0,rope@225;add,4@230;resume,3@240',

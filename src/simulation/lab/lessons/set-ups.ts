@@ -11,7 +11,10 @@ export function moment(...parts: readonly string[]): LabMoment {
   return decoded;
 }
 
-/** Ana leads five members, and all have the same three commands after 450 ms. Later actions may follow. */
+/**
+ * Returns a moment in which Ana leads a cluster of five, whose members all have the same three commands by 450 ms.
+ * `later` adds further actions.
+ */
 export function anaLeads(options: string, seed: number, atMs = 450, ...later: readonly string[]): LabMoment {
   const earlier = 'time-out,0@1;write,0,rope@150;write,1,map@200;write,2,bread@250';
   return moment(options, `5;${seed};${atMs}`, earlier, ...later);

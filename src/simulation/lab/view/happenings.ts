@@ -30,7 +30,7 @@ export function happeningsOf(event: TraceEvent, before: MemberView, raft: Raft):
         type: 'committed',
         index,
         text,
-        // Earlier entries are committed with the last one, and not by counting.
+        // Earlier entries are committed implicitly with the last one, rather than by counting replicas.
         ...(index === event.index &&
           before.group.votersOutgoing.length === 0 && { stored: holders(raft, before, index) }),
       }));

@@ -23,7 +23,7 @@ const responses: Partial<Record<Message['type'], readonly Message['type'][]>> = 
   'vote-request': ['vote-response'],
 };
 
-/** A lost message is shown for this time. */
+/** How long a lost message remains visible. */
 const lostMessageMs = 20;
 
 const poorLinks: Readonly<Record<Exclude<LinkFault, 'cut'>, PoorLink>> = {
@@ -63,7 +63,7 @@ export class Traffic {
     this.cluster.at(atMs, () => this.end(track, 'lost'));
   }
 
-  /** The core of a member has handled a message. */
+  /** Called when a member's core has handled a message. */
   received(
     { from, message }: MessageInput,
     verdict: Verdict,

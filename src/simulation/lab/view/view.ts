@@ -34,7 +34,7 @@ export interface MemberView {
   /** A paused laptop sleeps: messages wait until it wakes. */
   readonly power: 'on' | 'paused' | 'off';
   readonly disk: 'normal' | 'slow' | 'full';
-  /** A laptop that is off follows nobody. */
+  /** A laptop that is off is shown as a follower with no leader. */
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
   readonly term: number;
   /** The leader that this member knows. */
@@ -62,7 +62,7 @@ export interface MemberView {
   readonly applied?: readonly string[];
   /** Only for a student's program, whose state does not follow from `applied`: the store that it reports, if any. */
   readonly reported?: ReportedStoreView;
-  /** Empty unless this member leads. */
+  /** The leader's view of each peer. Empty unless this member is the leader. */
   readonly peers?: readonly PeerView[];
   readonly snapshot?: SnapshotView | null;
   /** The reason why the laptop is off, if nobody switched it off. */
@@ -90,7 +90,7 @@ export interface SnapshotView {
 export interface ClientRequest {
   readonly id: number;
   readonly kind: 'write' | 'read';
-  /** The laptop at which the client sits. */
+  /** The laptop that the client runs on. */
   readonly member: number;
   /** The written text, or the answer to a read. */
   readonly text: string;
@@ -123,13 +123,13 @@ export interface EntryView {
 /** A configuration of the cluster. */
 export interface GroupView {
   readonly voters: readonly number[];
-  /** The voters of the old configuration during a joint change. Both majorities count. */
+  /** The old configuration's voters during joint consensus, when a majority of both sets is required. */
   readonly votersOutgoing: readonly number[];
-  /** They receive the log, but have no vote. */
+  /** Members that receive the log but do not vote. */
   readonly learners: readonly number[];
 }
 
-/** One direction between two members. */
+/** One direction of the link between two members. */
 export interface LinkView {
   readonly from: number;
   readonly to: number;
