@@ -3,7 +3,7 @@ import { systemClock } from '../system/clock.ts';
 import { logger } from '../system/logger.ts';
 import type { Member } from './member.ts';
 
-/** There is briefly no majority at startup and during elections, which is not worth logging. */
+/** How long a problem must last before it is logged. The majority is briefly missing at startup and during elections. */
 const settleMs = 2_000;
 
 type LastingKind = Exclude<MemberProblem['kind'], 'not-a-member'>;
@@ -34,7 +34,8 @@ export function logCondition(member: Member): void {
     for (const { kind, text } of problemsOf(status)) if (kind !== 'not-a-member') present.set(kind, text);
     for (const [kind, text] of present) if (!logged.has(kind)) logger.warn(text);
     for (const kind of logged.keys()) {
-      // Leaving the group, or hearing of a recovery, does not bring a majority back.
+      // Don't log a problem as resolved if it is merely masked, because this member has left the group or learned of a
+      // recovery.
       const isHidden = status.phase.type !== 'member' || (kind === 'no-majority' && present.has('left-behind'));
       if (!present.has(kind) && !isHidden) console.log(`raftpad: ${endings[kind]}`);
     }

@@ -21,7 +21,7 @@ import type { DeletionTest } from './places/places.ts';
 import { withSupersededEdits } from './superseded-edits.ts';
 
 export interface MergeContext {
-  /** Not called if one version covers the other. */
+  /** Allocates the merge's stamp. Not called for a fast-forward, where one version covers the other. */
   readonly nextStamp: () => Stamp;
   readonly sign: Signer;
   readonly wasDeleted: DeletionTest;

@@ -21,7 +21,7 @@ const rulesOfEvents = [
 ];
 const rulesOfStarts = [startRules, applyRules];
 
-/** Yields the rules that a step breaks. These are safety rules, so a program cannot break them by doing nothing. */
+/** Yields the rules that a step breaks. The rules only forbid actions: see omissions.ts for missing ones. */
 export function* brokenRules(step: Transition, facts: ClusterFacts): BrokenRules {
   for (const rules of step.event.event === 'start' ? rulesOfStarts : rulesOfEvents) yield* rules(step, facts);
 }

@@ -102,7 +102,7 @@ const stepOf = ({ phase }: MemberStatus): RepairStep | null => ('step' in phase 
 
 /** Prints the outcome of a membership change, or the full status with `--json`. */
 export function printMembership(status: MemberStatus, terminal: Terminal): void {
-  // The leader is often not known yet at this point.
+  // Don't report a missing majority: right after a membership change, the leader is often not known yet.
   const problems = problemsOf(status).filter(({ kind }) => kind !== 'no-majority');
   terminal.result(status, [
     `${status.self.name} ${describeMembership(status)}.`,

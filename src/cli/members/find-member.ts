@@ -49,11 +49,11 @@ async function runningIn(folders: readonly string[]): Promise<FoundMember[]> {
   const connected = await Promise.all(folders.map((folder) => RunningMember.connect(folder)));
   const members = connected.filter((member) => member !== null);
   const found = await Promise.all(members.map(async (member) => ({ member, status: await member.status() })));
-  // Symbolic links can give one folder two names.
+  // Deduplicate, because symbolic links can make one member reachable under two paths.
   return [...new Map(found.map((each) => [each.status.self.dataDirectory, each])).values()];
 }
 
-/** Throws CommandFailure, which says why the member is in no group. */
+/** Returns the status of the member's group. If it is not in one, throws a CommandFailure that explains why. */
 export function requireGroup(status: MemberStatus): ClusterStatus {
   if (status.phase.type === 'member' && status.cluster !== null) return status.cluster;
   throw new CommandFailure('unavailable', `This member ${describeMembership(status)}.`);

@@ -113,8 +113,8 @@ export function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, historie
 }
 
 /**
- * Bo typed a word into the line and deleted it again. This differs from a merge choosing the line, which also leaves
- * the text unchanged but is meant to keep it.
+ * Whether a change was reverted, as when Bo types a word and deletes it again. A line that a merge chose also has
+ * unchanged text, but does not count, because the merge meant to keep it.
  */
 function isUndone(lines: Lines, { base, baseDoubts }: Base, histories: LineHistories): boolean {
   return sides.some((side) => {
@@ -182,10 +182,10 @@ function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
 }
 
 /**
- * Bo's “l” in `Bring the mil` was never acknowledged, so his laptop repeated it, and he continued to `Bring the milk`.
- * The edit did arrive if it created the line or the other side has a trace of it. `Bring the mil` is then the base, and
- * the word appears once, complete. The trace may be in another line, because two copies of a split can give the old ID
- * to different halves.
+ * Finds a replayed edit that may belong to the base. Suppose Bo's “l” in `Bring the mil` was never acknowledged, so his
+ * laptop replayed it, and he went on to `Bring the milk`. The edit did arrive if it created the line or the other side
+ * has a trace of it. `Bring the mil` is then the base, so the word appears once, complete. The trace may be in another
+ * line, because two copies of a split can give the old ID to different halves.
  */
 function unansweredEdit(
   lines: Lines,
@@ -217,7 +217,10 @@ function continuesTyping(line: StampedLine | null, step: Stamp | undefined): boo
   return step !== undefined && !isLogWriter(step.writer) && line?.stamp.writer === step.writer;
 }
 
-/** The log changes `[[Plan]]` to `[[Trip]]` when that note is renamed, and leaves the line's edit as it was. */
+/**
+ * Whether a line's only change is an automatic link update. When a note is renamed, the log changes `[[Plan]]` to
+ * `[[Trip]]` without changing the line's edit reference.
+ */
 function isLinkUpdate(base: StampedLine, line: StampedLine | null): boolean {
   const withoutTitles = (text: string): string => text.replace(/\[\[[^[\]|]*/g, '[[');
   if (line === null || line.text === base.text || !sameEdit(line.edit, base.edit)) return false;

@@ -1,4 +1,7 @@
-/** The steps of a writer, except merges. The caller chooses the stamp, and must never use one twice for a note. */
+/**
+ * Applies a writer's steps (other than merges) to a stamped note. The caller chooses each stamp, and must never reuse
+ * one within a note.
+ */
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import { authorOf } from '../text/author-ids.ts';
@@ -31,7 +34,7 @@ export interface StepRules {
 
 const latestRules: StepRules = { pairsWithoutComments: true };
 
-/** Returns only the rules, in the form that a step carries. */
+/** Extracts just the `StepRules` fields, for storing in a step. */
 export function stepRulesIn({ pairsWithoutComments }: StepRules): StepRules {
   return pairsWithoutComments ? { pairsWithoutComments } : {};
 }
@@ -67,7 +70,10 @@ export function retitle(note: StampedNote, title: string, stamp: Stamp, edit: Ed
   return { ...note, title: { text: title, stamp, edit }, clock: clockAfter(note.clock, stamp) };
 }
 
-/** Gives a new stamp to the lines and the title whose stamp is in doubt, for example after a false claim about their writer. */
+/**
+ * Restamps any lines, and the title, whose stamps cannot be trusted, for example after a false claim about their
+ * writer.
+ */
 export function restamp(note: StampedNote, isInDoubt: (stamp: Stamp) => boolean, stamp: Stamp): StampedNote {
   const renew = <Part extends Stamped>(part: Part): Part => {
     const { logged } = part.stamp;
@@ -151,8 +157,9 @@ function stepOf(
 }
 
 /**
- * A thread that moves from a deleted line to its neighbour would make the two look alike. A line with nothing but comments keeps
- * them, because an empty line has no successor.
+ * Returns the text used to match lines. Comments are stripped, because a thread that moves from a deleted line to its
+ * neighbour would make the two look alike. A comment-only line is left as is, because an empty line never matches a
+ * changed one.
  */
 function comparedText(line: string, { pairsWithoutComments }: StepRules): string {
   return pairsWithoutComments ? withoutCriticMarks(line) || line : line;
@@ -188,7 +195,10 @@ function changedLines(changes: ChangeSet, before: Text, after: Text): ChangedLin
   return places;
 }
 
-/** An edit's IDs only collide if its name was used before, for example by a laptop restored from a backup. */
+/**
+ * Returns the first of `count` unused line IDs. An edit's usual IDs are only taken if its name was used before, for
+ * example by a laptop restored from a backup.
+ */
 function firstFreeId(runs: LineRuns, edit: EditName, count: number): LineId {
   let id = firstIdOf(edit);
   while (runs.usesId(id, count)) id = derivedId(id);

@@ -13,8 +13,8 @@ import { limits } from '../types.ts';
 import type { AcceptedEdit, Command, NoEffectReason } from '../types.ts';
 
 /**
- * True for an edit made during an outage, and for any merge, including one of tag renames. Link updates look like the
- * latter.
+ * Whether an edit was made during an outage or is a merge. This includes merged tag renames, and also link updates,
+ * which are indistinguishable from them.
  */
 export function isFromOutage({ sequence, afterBreak }: Pick<AcceptedEdit, 'sequence' | 'afterBreak'>): boolean {
   return afterBreak === true || sequence === 0;

@@ -3,7 +3,7 @@ import { joinedAuthors } from './edit-authors.ts';
 import { insertionsOf } from './rebase.ts';
 import type { Edit } from './rebase.ts';
 
-/** Far more places than one person edits before an edit is confirmed. */
+/** The maximum number of tracked ranges, far more than one person edits while waiting for an acknowledgement. */
 const maxPlaces = 100;
 
 /** Tracks the ranges that one editor recently inserted, in order to set `Edit.continues`. */
@@ -38,7 +38,7 @@ export class OwnText {
     return position === this.#deletedAt || this.#ranges.some(([from, to]) => from < position && position <= to);
   }
 
-  /** Returns the places after `changes` by the same editor. */
+  /** Updates the ranges after a change by the same editor. */
   afterOwn(changes: ChangeSet): OwnText {
     const ranges = this.#mapped(changes, true);
     let deletedAt: number | null = null;
@@ -51,7 +51,7 @@ export class OwnText {
     return new OwnText(ranges.slice(-maxPlaces), deletedAt);
   }
 
-  /** Returns the places after `changes` by another editor. */
+  /** Updates the ranges after a change by another editor. */
   afterOther(changes: ChangeSet): OwnText {
     if (changes.empty) return this;
     const deletedAt = this.#deletedAt === null ? null : changes.mapPos(this.#deletedAt, -1);

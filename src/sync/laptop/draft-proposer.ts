@@ -24,13 +24,16 @@ interface Attempt {
   readonly findings: readonly MergeFinding[];
 }
 
-/** Kept low so that thousands of drafts don't hold up edits to other notes. */
+/** The maximum number of concurrent merges, kept low so that thousands of drafts don't hold up edits to other notes. */
 const maxInFlight = 32;
 /** Dropping versions beyond this limit is safe: the neighbour offers them again after its next comparison. */
 const maxForwarded = 256;
-/** A merge can only lose this many races to laptops running 0.5 or older, which don't give way. */
+/**
+ * How many times to attempt a merge that requires an unchanged note. Only laptops running 0.5 or older, which don't
+ * yield, can make it lose this many races.
+ */
 const exactAttempts = 8;
-/** Lost races do not count. */
+/** The maximum number of failed attempts, not counting races lost to other laptops. */
 const maxFailures = 16;
 
 /**

@@ -50,7 +50,7 @@ export class RebaseGuard {
       case 'draft-if-line-is-harmed':
         return edit !== undefined && this.#harmsLine(session, edit);
       case 'draft-if-word-is-touched':
-        // Ana changes `10` to `15` and Bo to `20`, and neither has seen the other's change.
+        // For example, Ana changes `10` to `15` while Bo changes it to `20`, and neither has seen the other's edit.
         return (
           edit !== undefined &&
           ((!log.sharesPlace && log.isDisturbedBy(edit, disturbs)) || this.#harmsLine(session, edit))

@@ -40,7 +40,10 @@ export type DraftChange = Pick<EditName, 'editor' | 'visitor' | 'atMs'>;
 
 /** How many changes are kept for rebasing. An edit with an older base is replayed by its author instead. */
 const recentChanges = 200;
-/** Successive steps share their text structurally, but an adopted version is a full copy. */
+/**
+ * Above this text length, adopting a version discards the recent ones to save memory. Successive steps share their text
+ * structurally, but an adopted version is a full copy.
+ */
 const longestCopiedText = 20_000;
 
 /** A version of a note that is ahead of the log, plus the local edits that have not yet become steps of it. */
@@ -192,7 +195,7 @@ export class SessionDraft {
   /** Returns the change from the committed text to the local one. */
   pendingChanges(): ChangeDesc {
     const [committed, version] = [this.#committed ?? newNote('', null), this.#version];
-    // Each draft begins and ends with the committed text.
+    // Fast path: a draft's text equals the committed text when it starts and when it ends.
     if (version.text === committed.text) this.#uncommitted ??= ChangeSet.empty(version.text.length).desc;
     this.#uncommitted ??= changeBetween(committed, version).desc;
     const waiting = this.#waiting.changes();

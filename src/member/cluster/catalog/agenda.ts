@@ -134,7 +134,10 @@ export class Agenda {
     return found;
   }
 
-  /** Changes only the character in the box, so that the edit merges with any typing. Resolves like `Documents.edit`. */
+  /**
+   * Ticks or unticks a task by changing only the character in its checkbox, so that the edit merges with any typing.
+   * Resolves like `Documents.edit`.
+   */
   async tick(note: NoteId, id: string, isDone: boolean, commitLimit: TimeLimit | null): Promise<number | null> {
     const { documents } = this.#options;
     const { text } = documents.use(note);

@@ -1,4 +1,4 @@
-/** Previews which notes a step would expose to any member's visitors. */
+/** Previews which notes an action (a `SharingStep`) would expose to any member's visitors. */
 import type { Text } from '@codemirror/state';
 import type { GroupVisitLine, SharingPreview, SharingStep } from '../../../api/contract.ts';
 import { tagsAndLinksInSteps } from '../../../markdown/note-contents.ts';
