@@ -75,7 +75,7 @@ const purge: readonly MemberMutation[] = [
     file: 'sync/laptop/draft-keeper.ts',
     snippet: 'host.derivedId(note)',
     replacement: 'host.derivedId(note + this.#parts.self)',
-    foundBy: { test: 'test/sync/laptop/returns.test.ts', title: 'into a single new note' },
+    foundBy: { test: 'test/sync/laptop/returns.test.ts', title: 'a single new note' },
   },
   {
     name: 'A purge keeps the old log',
@@ -148,7 +148,7 @@ const rejoin: readonly MemberMutation[] = [
     file: 'member/lifecycle/rejoin/carry-revocations.ts',
     snippet: 'const revoked = uncarriedRemovals(abandoned, cluster);',
     replacement: 'const revoked = [];',
-    foundBy: { test: 'test/virtual/rejoin/access.test.ts', title: 'a laptop that the team removed stays out' },
+    foundBy: { test: 'test/virtual/rejoin/access.test.ts', title: 'a laptop that the team removed' },
   },
   {
     name: 'A rejoin reopens revoked invites',

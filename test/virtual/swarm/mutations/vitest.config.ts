@@ -1,17 +1,25 @@
 /** Runs tests with the bug named in RAFTPAD_MUTATION. Only members in the test's own process get it. */
 import { pathToFileURL } from 'node:url';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vitest/config';
 import { mutate } from '../../../../src/simulation/mutations/mutation.ts';
 import usual from '../../../../vitest.config.ts';
-import { plantedMutation, sourceUrlOf } from './member-mutations.ts';
+import { plantedMutation, sourceUrlOf, type MemberMutation } from './member-mutations.ts';
 
-function transform(source: string, path: string): string | null {
-  if (plantedMutation === undefined || pathToFileURL(path).href !== sourceUrlOf(plantedMutation).href) return null;
-  return mutate(source, plantedMutation);
+function mutationOf(path: string): MemberMutation | null {
+  return plantedMutation && pathToFileURL(path).href === sourceUrlOf(plantedMutation).href ? plantedMutation : null;
 }
 
-export default defineConfig({
-  plugins: [{ name: 'plant-bug', enforce: 'pre', transform }],
-  // The cache would keep the planted bug for later runs.
-  test: { ...usual.test, globalSetup: [], fsModuleCache: false },
-});
+const plantBug: Plugin = {
+  name: 'plant-bug',
+  enforce: 'pre',
+  transform(source, path) {
+    const mutation = mutationOf(path);
+    return mutation && mutate(source, mutation);
+  },
+  configureVitest({ defineCacheKeyGenerator }) {
+    // The cache must neither hide the planted bug nor keep it for later runs.
+    defineCacheKeyGenerator(({ id }) => (mutationOf(id) === null ? null : false));
+  },
+};
+
+export default defineConfig({ plugins: [plantBug], test: { ...usual.test, globalSetup: [], fsModuleCache: true } });
