@@ -6,6 +6,8 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { threadSplices, threadsOf } from '../../src/notes/text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
+import { delays } from './stories/delays.ts';
+import { playStory } from './stories/play-story.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 import { commitUnconfirmed } from './support/unconfirmed-change.ts';
@@ -85,6 +87,69 @@ knownIssue(
   (text) => expect(text).not.toContain('job'),
 );
 
+describe('a known issue of stalls', () => {
+  let text: string;
+  beforeAll(async () => {
+    const story = {
+      base: '| day | cooks |\n| --- | --- |\n| Monday |  |\n',
+      a: [{ after: 'Monday | ', type: 'Ines' }],
+      b: [{ after: 'Monday | ', type: 'Omar' }],
+    };
+    const stall = delays.find(({ name }) => name === 'delay: Bo stalls')!;
+    ({ text } = await playStory(story, stall, 1));
+    expect(text).toContain('| Omar |');
+  });
+  it.fails("a keystroke in flight stays out of the other person's version", () => expect(text).toContain('| Ines |'));
+});
+
+describe('a known issue of snapshots', () => {
+  let notices: string[];
+  beforeAll(async () => {
+    const snapshots = { everyEntries: 1, everyBytes: Infinity, trailingEntries: 0 };
+    const office = await Office.open({ laptops: 3, snapshots });
+    const { time, network } = office;
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    const base = 'We meet at nine.';
+    const note = await office.createNote(base);
+    office.arrange('AC');
+    await time.pass(15_000);
+    await atOnce(replacing(base, 'nine', 'ten'), replacing(base, 'nine', 'six'))({ office, note, ana, bo });
+    await time.pass(1_000);
+    office.arrange('BC');
+    await time.pass(30_000);
+    expect(bo.notices).toMatchObject([{ type: 'two-versions' }]);
+    const { snapshotsSent } = network;
+    await office.gather();
+    expect(network.snapshotsSent).toBeGreaterThan(snapshotsSent);
+    notices = ana.notices.map(({ type }) => type);
+    await office.close();
+  });
+  it.fails('a conflict that arrives in a snapshot is announced', () => expect(notices).toContain('two-versions'));
+});
+
+describe('a known issue of removals', () => {
+  let title: string;
+  beforeAll(async () => {
+    const office = await Office.open({ laptops: 5 });
+    const { time } = office;
+    const [ana, , , dee, eva] = office.laptops as [Laptop, Laptop, Laptop, Laptop, Laptop];
+    const note = await office.createNote('Tents');
+    office.arrange('ABC', 'DE');
+    await time.pass(15_000);
+    await time.finish(ana.call('remove', { members: [eva.member.self] }));
+    for (const laptop of [dee, eva]) {
+      await time.finish(laptop.call('notes.rename', { note, title: `By ${laptop.name}` }));
+      await time.pass(3_000);
+    }
+    eva.cutPower();
+    office.laptops.pop();
+    ({ title } = (await office.gather())[0]!);
+    expect(title).not.toBe('By Eva');
+    await office.close();
+  });
+  it.fails("a member's title returns when a removed laptop's is dropped", () => expect(title).toBe('By Dee'));
+});
+
 const door = 'The red door may be opened by staff.';
 knownIssue(
   'taking different sides of a merge warning at once does not run the texts together',
@@ -103,6 +168,33 @@ knownIssue(
   },
   (text) => expect(text).not.toMatch(/door.*door/),
 );
+
+describe('a known issue of merge warnings', () => {
+  let flagged: string[];
+  beforeAll(async () => {
+    const office = await Office.open({ laptops: 3 });
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    const rest = 'Lunch is at noon in the hall.\nWe leave at six from the north gate.';
+    const note = await office.createNote(`${door}\n${rest}`);
+    async function editApart(ofAna: Splice[], ...ofBo: Splice[][]): Promise<string> {
+      office.arrange('AC');
+      await office.time.pass(15_000);
+      await office.time.finish(ana.call('notes.edit', { note, splices: ofAna }));
+      for (const splices of ofBo) await office.time.finish(bo.call('notes.edit', { note, splices }));
+      return (await office.gather())[0]!.text;
+    }
+    const text = await editApart(replacing(door, 'may', 'may not'), replacing(door, 'staff', 'guests'));
+    const { text: line } = office.doubtsIn(note)[0]!;
+    const move = [...replacing(text, `${line}\n`, ''), { from: text.length, to: text.length, insert: `\n${line}` }];
+    const change = replacing(`${rest}\n${line}`, 'red', 'blue');
+    expect(await editApart(replacing(text, 'noon', 'one'), move, change)).toMatch(/gate\.\nThe blue door/);
+    flagged = office.doubtsIn(note).map((doubt) => doubt.text);
+    await office.close();
+  });
+  it.fails('a warning follows a line that a later merge moves and changes', () =>
+    expect(flagged.join()).toContain('blue door'),
+  );
+});
 
 knownIssue(
   'a line stays deleted although its author missed that it was committed',

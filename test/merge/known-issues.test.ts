@@ -1,0 +1,47 @@
+/** Reproduces the bugs in docs/reference/known-issues.md that need no members. See test/virtual/known-issues.test.ts. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { mergeNotes } from '../../src/merge/merge-notes.ts';
+import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { committed, sign } from './apart.ts';
+import { typed, type Action } from './typing.ts';
+
+function knownIssue(claim: string, play: () => StampedNote, expectFixed: (note: StampedNote) => void): void {
+  describe('a known issue', () => {
+    let note: StampedNote;
+    beforeAll(() => void (note = play()));
+    it.fails(claim, () => expectFixed(note));
+  });
+}
+
+const mergedBy = (writer: string, a: StampedNote, b: StampedNote): StampedNote =>
+  mergeNotes(a, b, { nextStamp: () => ({ writer, step: 1 }), sign, wasDeleted: () => false, arrived: [] }).note;
+
+const apart = (base: StampedNote, ofAna: Action[], ofBo: Action[]) =>
+  [typed(base, 'Ana', ofAna), typed(base, 'Bo', ofBo)] as const;
+
+knownIssue(
+  'a new line stays below both parts of a line that was split and reworded',
+  () => mergedBy('Chen', ...apart(committed('- milk and eggs'), ['milk{ and >\n- }'], ['eggs{>\n  - free range}'])),
+  ({ text }) => expect(text.toString()).toBe('- milk\n- eggs\n  - free range'),
+);
+
+knownIssue(
+  'a split paragraph merges cleanly after two laptops have merged the same versions',
+  () => {
+    const sides = apart(committed('We go at six. Be on time. Bring your boots.'), ['{six>ten}'], ['{boots>hat}']);
+    const ana = typed(mergedBy('Chen', ...sides), 'Ana', ['time.{ >\n}']);
+    const bo = typed(mergedBy('Dee', ...sides), 'Bo', ['your{> big}']);
+    return mergedBy('Eva', ana, bo);
+  },
+  ({ text }) => expect(text.toString()).toBe('We go at ten. Be on time.\nBring your big hat.'),
+);
+
+knownIssue(
+  'a new line stays between two lines that were both split',
+  () => {
+    const base = committed('We go at six. Be there.\nIt rains. Bring your boots.');
+    const splits = ['six.{ >\n\n}', 'rains.{ >\n\n}', 'there.{>\n- jam}'];
+    return mergedBy('Chen', ...apart(base, splits, ['there.{>\nCall.}']));
+  },
+  ({ text }) => expect(text.toString()).toContain('It rains.\n\nBring your boots.'),
+);
