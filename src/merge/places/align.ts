@@ -42,10 +42,15 @@ export function align(
     .filter((base) => histories.commonStepAfter(base) === undefined)
     .map((base) => ({ ...base, place: placeOfDeleted(base) }));
   const deletedPlaces = new Map(deletedByBoth.map(({ id, place }) => [id, place]));
-  // Side 1 has seen less of the log, so it is a draft, and knows where its deleted lines were.
-  const oldOrder = orderOf([], notes[1].earlier, [...linesById[1].values()])
-    .flatMap((id) => places.get(id) ?? deletedPlaces.get(id) ?? [])
-    .filter(({ base }) => base !== null);
+  const oldOrderOn = (side: Side): LinePlace[] =>
+    orderOf([], notes[side].earlier, [...linesById[side].values()])
+      .flatMap((id) => places.get(id) ?? deletedPlaces.get(id) ?? [])
+      .filter(({ base }) => base !== null);
+  // Only a draft knows where its deleted lines were. Side 1 has seen less of the log, so it is normally one, but in a
+  // rejoin it can be the committed note.
+  const hasForgottenLines =
+    notes[1].earlier.length === 0 && [...places.values()].some(({ base, lines }) => base !== null && lines[1] === null);
+  const oldOrder = oldOrderOn(hasForgottenLines ? 0 : 1);
   const deletedInDrafts = new Set(gone.map((id) => histories.baseOf(id)?.text));
   return {
     notes,

@@ -84,3 +84,19 @@ it('without a merge base, they give the same results or become recovered text', 
   const withoutBase = await differingFromOffline('without a base');
   expect(withoutBase.filter(({ name, text }) => text !== null && !equalSides.includes(name))).toEqual([]);
 });
+
+it('a hard-wrapped paragraph that the team deletes and the traveller changes is kept whole', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const paragraph = 'We meet at the old north gate on\nFriday at nine, and leave by bus.\n\n';
+  const note = await group.office.createNote(`Trip\n\n${paragraph}End\n`);
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.replace(ana, note, paragraph, '');
+  await group.replace(chen, note, 'nine', 'ten');
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+  expect(await group.read(ana, note)).toContain(
+    '> We meet at the old north gate on\n> Friday at ten, and leave by bus.',
+  );
+});
