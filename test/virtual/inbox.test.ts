@@ -168,7 +168,13 @@ describe('a comment without a mention', () => {
     await office.gather();
     const linesOn = async (laptop: Laptop) => (await call(laptop, 'inbox.list', {})).mentions.lines;
     expect(await linesOn(ana)).toMatchObject([
-      { onMyText: 'suggestion', text: '"nine" → "ten"', isNew: true, origin: { by: 'Bo' } },
+      {
+        onMyText: 'suggestion',
+        text: '"nine" → "ten"',
+        suggestion: { before: 'nine', after: 'ten' },
+        isNew: true,
+        origin: { by: 'Bo' },
+      },
     ]);
     expect(await linesOn(chen)).toMatchObject([{ onMyText: 'comment', text: 'Who?' }]);
     expect([await linesOn(bo), (await call(ana, 'mentions.list', {})).total, count()]).toEqual([[], 0, 1]);

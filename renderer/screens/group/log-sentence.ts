@@ -1,6 +1,7 @@
 import type { LogLine } from '../../../src/api/contract.ts';
 import type { Messages } from '../../i18n/en/index.ts';
 import type { ShownChange, ShownDeparture } from '../../client/shown-change.ts';
+import { readableSides } from '../../editor/comments/suggestion-line.ts';
 
 /** Describes a log entry in a sentence. */
 export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 'term'>): string {
@@ -34,7 +35,7 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
     case 'empty-bin':
       return t.returnedNotes.emptyBinEntry;
     case 'edit-note':
-      return t.log.editNote(what.title, oneLine(what.inserted), what.deletedLength);
+      return t.log.editNote(what.title, oneLine(insertedText(what)), what.deletedLength);
     case 'set-register':
       return isOwnRegister(what.name) ? t.log.ownRegister : t.log.setRegister(what.name, what.bytes);
     case 'compare-and-set-register':
@@ -58,6 +59,12 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
     default:
       return unreachable(what);
   }
+}
+
+/** Returns what an edit inserts, without the markup of comments and suggestions. */
+export function insertedText(edit: Extract<LogLine['what'], { type: 'edit-note' }>): string {
+  if (edit.suggestion === undefined) return edit.withoutMarkup ?? edit.inserted;
+  return readableSides(edit.suggestion).join(' → ');
 }
 
 /** Returns the sentence, with an explanation if the entry is a joint configuration. */

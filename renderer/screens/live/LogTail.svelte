@@ -3,7 +3,7 @@
   import type { LogLine } from '../../../src/api/contract.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Entry from '../../lab/logs/Entry.svelte';
-  import { logTooltip } from '../group/log-sentence.ts';
+  import { insertedText, logTooltip } from '../group/log-sentence.ts';
   import type { RecentLog } from './recent-log.svelte.ts';
 
   const cell = { width: 44, height: 34, gap: 5 };
@@ -17,8 +17,9 @@
     if (what.type === 'no-op') return '★';
     if (what.type === 'merge-note') return t.live.panel.merge;
     if (what.type !== 'edit-note') return '';
-    if (what.inserted === '') return what.deletedLength > 0 ? `−${what.deletedLength}` : '';
-    return what.inserted.trim() || (what.inserted.includes('\n') ? '⏎' : '␣');
+    const inserted = insertedText(what);
+    if (inserted === '') return what.deletedLength > 0 ? `−${what.deletedLength}` : '';
+    return inserted.trim() || (inserted.includes('\n') ? '⏎' : '␣');
   }
 </script>
 

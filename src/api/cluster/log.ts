@@ -34,6 +34,10 @@ export interface LogLine {
         readonly title: string;
         readonly inserted: string;
         readonly deletedLength: number;
+        /** Present if `inserted` contains comment markup: the inserted words or, if there are none, the first comment's text. */
+        readonly withoutMarkup?: string;
+        /** Present if that comment is a suggestion. */
+        readonly suggestion?: { readonly before: string; readonly after: string };
       }
     | { readonly type: 'set-register' | 'compare-and-set-register'; readonly name: string; readonly bytes: number }
     /** An invite was created, claimed, used or revoked. `MemberStatus.invites` has the result. */

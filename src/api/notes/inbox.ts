@@ -74,6 +74,8 @@ export interface AddressedLine extends MentionLine {
    * `"old" → "new"`.
    */
   readonly onMyText?: 'comment' | 'suggestion';
+  /** Present if `text` is a suggestion: its old and new Markdown, each shortened to 200 characters. */
+  readonly suggestion?: { readonly before: string; readonly after: string };
   /**
    * Set on a `reply` when `by` has closed a thread that the user took part in. `text` holds the replies since the
    * user's last comment, or that comment if there are none. `place` is the start of the note.

@@ -3,7 +3,8 @@ import { Hasher, hashToHex } from '../../notes/encoding/hash128.ts';
 import { BareText } from '../../notes/text/bare-text.ts';
 import { numbering, threadsOf } from '../../notes/text/comment-threads.ts';
 import { criticMarkAt, withoutCriticMarks, type CriticMark } from '../../notes/text/critic-marks.ts';
-import { readRewording } from '../../notes/text/suggestions.ts';
+import { describeSuggestion } from '../../notes/text/describe.ts';
+import type { SuggestedWording } from '../../notes/text/suggestions.ts';
 import { wholePairsLength } from '../../notes/text/unicode.ts';
 import { permits } from '../node-kinds.ts';
 import { tagsAndLinksInSteps } from '../note-contents.ts';
@@ -63,7 +64,8 @@ export interface AgendaComment {
   /** See `CommentSignature`. */
   readonly time: string | null;
   readonly text: string;
-  readonly isSuggestion: boolean;
+  /** Undefined for an ordinary comment. */
+  readonly suggestion: SuggestedWording | undefined;
   /** The people mentioned. Mentions in a suggestion are merely quoted, and don't count. */
   readonly people: readonly string[];
 }
@@ -191,13 +193,13 @@ function* agendaThreads(marks: readonly CriticMark[], group: GroupNames): Genera
   for (const thread of threadsOf(marks).threads) {
     const comments: AgendaComment[] = [];
     for (const { signature, text } of thread.comments) {
-      const isSuggestion = comments.length === 0 && readRewording({ text }) !== null;
+      const suggestion = comments.length === 0 ? describeSuggestion(text).suggestion : undefined;
       comments.push({
         by: signature?.name ?? null,
         time: signature?.time ?? null,
         text: shortened(text.replace(/\s+/g, ' ')),
-        isSuggestion,
-        people: isSuggestion ? [] : namesIn(yield* mentionsAround([], text, group)),
+        suggestion,
+        people: suggestion !== undefined ? [] : namesIn(yield* mentionsAround([], text, group)),
       });
       yield;
     }

@@ -101,16 +101,8 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
       return { type: command.type, note: command.note, title: titleOf(command.note), pinned: command.pinned };
     case 'empty-bin':
       return { type: 'empty-bin' };
-    case 'edit-note': {
-      const { inserted, deletedLength } = describeEdit(command.changes);
-      return {
-        type: 'edit-note',
-        note: command.note,
-        title: titleOf(command.note),
-        inserted,
-        deletedLength,
-      };
-    }
+    case 'edit-note':
+      return { type: 'edit-note', note: command.note, title: titleOf(command.note), ...describeEdit(command.changes) };
     case 'set-register':
     case 'compare-and-set-register':
       return { type: command.type, name: command.name, bytes: command.value.byteLength };

@@ -3,6 +3,8 @@ import { logSentence } from '../../../renderer/screens/group/log-sentence.ts';
 import { writeBlockerOf, spareVoters } from '../../../renderer/client/quorum.ts';
 import { shortened } from '../../../renderer/lab/names.ts';
 import { en } from '../../../renderer/i18n/en/index.ts';
+import { writeComment } from '../../../src/notes/text/critic-marks.ts';
+import { describeEdit } from '../../../src/notes/text/describe.ts';
 
 describe('the number of voters that may fail', () => {
   const members = (voters: number, connected: number): Parameters<typeof spareVoters>[0] =>
@@ -37,6 +39,27 @@ test('writes are blocked by an unknown or unreachable leader, or otherwise by fu
 test('the log describes an edit in one line', () => {
   const what = { type: 'edit-note', note: 'a', title: 'List', inserted: 'tea\nbread', deletedLength: 1 } as const;
   expect(logSentence(en, { what, term: 1 })).toBe('List: “tea⏎bread”, 1 character deleted');
+});
+
+const comment = (text: string): string =>
+  writeComment({ name: 'Ana', time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
+
+test.each([
+  [
+    'a comment',
+    ['{==', `==}${comment('Which kind of tea shall we bring along?')}`],
+    'Which kind of tea shall we bring along?',
+  ],
+  [
+    'a suggestion',
+    ['{==', `==}${comment('"tea |" → "tea |\n| **rice** | two large bags |"')}`],
+    'tea → tea rice · two large bags',
+  ],
+  ['commented text', [`Buy {==tea==}${comment('Why?')} today`], 'Buy tea today'],
+])('the log shows %s without markup', (_what, insertions, shown) => {
+  const edit = describeEdit(insertions.flatMap((text) => [3, [0, text] as const]));
+  const what = { type: 'edit-note', note: 'a', title: 'List', ...edit } as const;
+  expect(logSentence(en, { what, term: 1 })).toBe(`List: “${shown}”`);
 });
 
 test('names are truncated by display width', () => {

@@ -241,12 +241,14 @@ function mentionLines(source: SearchableNote, { mentions, threads }: NoteAgenda,
   for (const { from, to, comments } of threads) {
     let hasWritten = false;
     for (const comment of comments) {
-      const { by, time, text, people, isSuggestion } = comment;
+      const { by, time, text, people, suggestion } = comment;
       const line = { ...placeIn(source, from, to), text, by, atMs: Date.parse(time ?? '') || null };
       if (isOwn(comment)) hasWritten = true;
       else if (people.includes(reader.name)) lines.push({ ...line, type: 'comment' });
       else if (hasWritten) lines.push({ ...line, type: 'reply' });
-      else if (by !== null) lines.push({ ...line, type: 'comment', onMyText: isSuggestion ? 'suggestion' : 'comment' });
+      else if (by === null) continue;
+      else if (suggestion === undefined) lines.push({ ...line, type: 'comment', onMyText: 'comment' });
+      else lines.push({ ...line, type: 'comment', onMyText: 'suggestion', suggestion });
     }
   }
   return lines;

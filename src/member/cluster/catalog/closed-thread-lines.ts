@@ -7,6 +7,7 @@ import type { SearchableNote } from '../../../search/search-notes.ts';
 import { lengthOfThreads } from '../../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { readComment } from '../../../notes/text/critic-marks.ts';
+import { describeSuggestion } from '../../../notes/text/describe.ts';
 import { commentSources } from '../../../notes/text/removed-threads.ts';
 import { wholePairsLength } from '../../../notes/text/unicode.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';
@@ -44,7 +45,18 @@ export function outcomeLines(
     const news = comments.slice(Math.min(lastOwn + 1, comments.length - 1));
     const words = news.map((comment) => comment.text.replace(/\s+/g, ' ')).join(' · ');
     const excerpt = words.slice(0, wholePairsLength(words, maxInboxLength));
-    return { note, title, place: [0, 0], line: 1, type: 'reply', text: excerpt, by, atMs, closed: { thread, outcome } };
+    return {
+      note,
+      title,
+      place: [0, 0],
+      line: 1,
+      type: 'reply',
+      text: excerpt,
+      by,
+      atMs,
+      closed: { thread, outcome },
+      ...(comments.length === 1 && describeSuggestion(comments[0]?.text ?? '')),
+    };
   });
 }
 
