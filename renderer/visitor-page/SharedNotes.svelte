@@ -6,18 +6,17 @@
   import { plainPreview } from '../screens/notes/plain-preview.ts';
   import Icon from '../ui/Icon.svelte';
   import Faces from '../ui/people/Faces.svelte';
+  import { VirtualList } from '../ui/virtual-list.svelte.ts';
   import TopBar from './frame/TopBar.svelte';
   import type { VisitState } from './state/visit-state.svelte.ts';
 
   let { visit }: { visit: VisitState } = $props();
 
-  const rowsAtOnce = 50;
-
   const t = $derived(i18n.messages);
   const scope = $derived(visit.link.welcome?.scope);
   const answer = $derived(visit.search.answer.query.trim() === '' ? null : visit.search.answer);
   const rows = $derived(answer?.hits.filter(({ line }) => visit.notes.find(line.note) !== null) ?? listed());
-  let shownRows = $state(rowsAtOnce);
+  const virtual = new VirtualList({ items: () => rows, keyOf: ({ line }) => line.note, estimatedRowPx: 70 });
 
   function listed(): SearchHit[] {
     const lines = [...(visit.notes.notes ?? [])].sort((a, b) => Number(b.pinned) - Number(a.pinned));
@@ -44,8 +43,8 @@
     />
   </label>
   <ul>
-    {#each rows.slice(0, shownRows) as { line, titleMatches, match } (line.note)}
-      <li>
+    {#each virtual.rows as { item: { line, titleMatches, match }, index, attributes } (line.note)}
+      <li aria-posinset={index + 1} aria-setsize={rows.length} {...attributes}>
         <button type="button" data-testid="note-item" onclick={() => visit.show(line.note, match?.place)}>
           <span class="first">
             {#if line.pinned}<Icon name="pin" size={15} />{/if}
@@ -65,9 +64,6 @@
       </li>
     {/each}
   </ul>
-  {#if rows.length > shownRows}
-    <button type="button" class="button" onclick={() => (shownRows += rowsAtOnce)}>{t.visitorPage.showMore}</button>
-  {/if}
   <p class="none" role="status">
     {#if answer !== null && answer.failure !== null}
       {answer.failure === 'disconnected' ? t.visitorPage.saved.notConnected : t.failures[answer.failure]}

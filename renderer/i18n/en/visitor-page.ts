@@ -42,7 +42,6 @@ export const visitorPageEn = {
   sharedBy: (host: string) => `Shared from ${laptop(host)}`,
   search: 'Search these notes',
   noNotes: 'No notes are shared at the moment.',
-  showMore: 'Show more',
   saved: {
     onHost: (host: string) => `On ${laptop(host)}`,
     onLaptops: (holders: number, all: number) =>

@@ -33,7 +33,6 @@ export const visitorPageZhCN: typeof visitorPageEn = {
   sharedBy: (host) => `分享自${laptop(host)}`,
   search: '搜索这些笔记',
   noNotes: '目前没有分享的笔记。',
-  showMore: '显示更多',
   saved: {
     onHost: (host) => `已保存在${laptop(host)}`,
     onLaptops: (holders, all) => (holders < all ? `已保存在 ${holders}/${all} 台电脑` : `已保存在 ${all} 台电脑`),

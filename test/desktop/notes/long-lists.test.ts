@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { threadSplices } from '../../../src/notes/text/comment-threads.ts';
+import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { fill } from '../../member/support/filled-log.ts';
 import { checkScreen } from '../support/appearance.ts';
@@ -12,7 +14,7 @@ const maxRenderedRows = 60;
 const idOf = (number: number): string => number.toString(16).padStart(32, '0');
 
 /**
- * Yields commands that create `length` notes, tags and deleted notes. The oldest note has `length` versions, and all
+ * Yields commands that create `length` notes, tags, tasks and deleted notes. The oldest note has `length` versions, and all
  * the others link to it.
  */
 function* longLists(): Generator<Command> {
@@ -24,7 +26,7 @@ function* longLists(): Generator<Command> {
     yield { type: 'edit-note', note: idOf(1), base, sequence: base + 1, changes, atMs: (atMs += hourMs) };
   }
   for (let number = 2; number <= 2 * length; number += 1) {
-    const [note, text] = [idOf(number), `See [[Handbook]] #topic${number}`];
+    const [note, text] = [idOf(number), `See [[Handbook]] #topic${number}\n\n- [ ] Job ${number} @Ana`];
     yield { type: 'create-note', note, title: `Day ${number}`, atMs: (atMs += hourMs) };
     yield { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, text]], atMs };
     if (number > length) yield { type: 'delete-note', note, base: 1, sequence: 2, atMs };
@@ -88,6 +90,51 @@ describe('a long list renders only the rows near the viewport', () => {
     await untilInView(app.get(testId).first().and(focused()));
     await app.page.keyboard.press('Escape');
   });
+
+  it('in the inbox, however many tasks are loaded', async () => {
+    await app.get('nav-for-me').click();
+    const tasks = app.get('my-tasks');
+    for (const loaded of [25, 225])
+      await tasks.getByRole('button', { name: `Show more (${length - 1 - loaded})` }).click();
+    await walkFromEnd(tasks, length - 1);
+  });
+
+  it('in an expanded review, whose suggestions are shown as plain text', async () => {
+    const member = await app.connectToMember();
+    const { note } = await member.call('notes.create', { title: 'Stock' });
+    const [head, row, rows] = ['| what | count |\n| - | - |\n', '| tea | 1 |\n', 100];
+    const insert = head + row.repeat(rows);
+    await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true });
+    const splices = Array.from({ length: rows }, (_, i) => {
+      const signature = { name: 'Bo', time: '2026-03-14T09:30:00Z', thread: `row${100 + i}` };
+      const suggestion = writeComment(signature, '"tea | 1" → "**rice** | 2"');
+      return threadSplices(head.length + i * row.length + 2, 'tea | 1', signature.thread, suggestion);
+    });
+    await member.call('notes.edit', { note, splices: splices.flat(), committed: true });
+
+    await app.get('nav-for-me').click();
+    await app.get('expand-review').click();
+    await walkFromEnd(app.get('mentions'), rows + 1);
+    expect(await app.get('mention').first().textContent()).toContain('“tea · 1” → “rice · 2”');
+    await checkScreen(app, 'long-review');
+    await member.call('notes.delete', { note });
+    await app.get('note-item').filter({ hasText: 'Stock' }).waitFor({ state: 'detached' });
+    member.close();
+  });
+
+  /** Presses End, Up a few times and Home in a list of the inbox. */
+  async function walkFromEnd(list: Locator, size: number): Promise<void> {
+    const rowAt = (position: number): Locator => list.locator(`[aria-posinset="${position}"][aria-setsize="${size}"]`);
+    const hasFocus = app.page.locator(':focus-within');
+    await rowAt(1).getByTestId('open-line').press('End');
+    for (let step = 0; step < 3; step += 1) await app.page.keyboard.press('ArrowUp');
+    await untilInView(rowAt(size - 3).and(hasFocus));
+    await rowAt(size - 10).waitFor();
+    expect(await list.getByRole('listitem').count()).toBeLessThan(maxRenderedRows);
+    expect(await list.locator('li [tabindex="0"]').count()).toBe(1);
+    await app.page.keyboard.press('Home');
+    await untilInView(rowAt(1).and(hasFocus));
+  }
 
   it('and keeps the focus and the selection of rows that have scrolled away', async () => {
     await noteRow(3).click();

@@ -184,6 +184,24 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
     expect(chen.errors).toEqual([]);
   });
 
+  it('renders only the rows of a long list that are near the screen', async () => {
+    const ana = await startHost();
+    await addNote(ana, 'Handbook', 'Rules');
+    await Promise.all(Array.from({ length: 149 }, (_, day) => addNote(ana, `Day ${day}`, 'Sunny')));
+    const mia = await startPhone();
+    await mia.scan((await share(ana, { scope: { type: 'all' } })).url, 'Mia');
+    const rowAt = (position: number) => mia.page.locator(`[aria-posinset="${position}"][aria-setsize="150"]`);
+
+    await rowAt(1).getByRole('button').focus();
+    for (let step = 0; step < 50; step += 1) await mia.page.keyboard.press('Tab');
+    await rowAt(51).locator(':focus').waitFor();
+    await mia.page.evaluate('document.querySelector("[data-testid=shared-notes]").scrollTop = 100_000');
+    await rowAt(150).waitFor();
+    expect(await mia.get('note-item').count()).toBeLessThan(60);
+    await rowAt(150).tap();
+    await mia.get('note-title').filter({ hasText: 'Handbook' }).waitFor();
+  });
+
   it("lists and searches a tag's notes, and closes one that loses the tag", story, async () => {
     const ana = await startHost();
     const food = await addNote(ana, 'Food', '#trip\n\nSoup and bread. See [[Route]] and [[Salaries]]\n\nDrinks');

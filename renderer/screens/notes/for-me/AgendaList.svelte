@@ -4,25 +4,37 @@
   const openFolds = $state<Record<string, boolean>>({});
 </script>
 
-<script lang="ts">
+<script lang="ts" generics="Item">
   import type { Snippet } from 'svelte';
+  import type { HTMLLiAttributes } from 'svelte/elements';
   import type { PartialList } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
+  import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
   import { gridKeys } from './grid-keys.ts';
 
   interface Props {
     title: string;
     list: PartialList<unknown>;
+    /** The rows that show the loaded lines. */
+    items: readonly Item[];
+    keyOf: (item: Item) => string;
     /** Whether the list starts collapsed, because its items need no action. */
     isFolded?: boolean;
     testId: string;
     onmore: () => void;
-    children: Snippet;
+    row: Snippet<[Item, HTMLLiAttributes]>;
   }
-  let { title, list, isFolded = false, testId, onmore, children }: Props = $props();
+  let { title, list, items, keyOf, isFolded = false, testId, onmore, row }: Props = $props();
   const hidden = $derived(list.total - list.lines.length);
   const isOpen = $derived(!isFolded || openFolds[testId] === true);
+  const virtual = new VirtualList<Item>({
+    items: () => items,
+    keyOf: (item) => keyOf(item),
+    estimatedRowPx: 59,
+    // The End key moves to the last row.
+    alwaysRendered: () => [items.length - 1],
+  });
 </script>
 
 {#snippet heading()}
@@ -46,7 +58,11 @@
       {/if}
     </h2>
     {#if isOpen}
-      <ul {@attach gridKeys}>{@render children()}</ul>
+      <ul {@attach gridKeys}>
+        {#each virtual.rows as { item, index, attributes } (keyOf(item))}
+          {@render row(item, { ...attributes, 'aria-posinset': index + 1, 'aria-setsize': items.length })}
+        {/each}
+      </ul>
       {#if hidden > 0}
         <button type="button" class="button quiet" onclick={onmore}
           >{i18n.messages.forMe.more(i18n.number(hidden))}</button

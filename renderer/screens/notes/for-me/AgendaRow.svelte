@@ -1,6 +1,7 @@
 <!-- A task, mention or open question, with its author, time and note. Clicking jumps to its line, even in another group. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { HTMLLiAttributes } from 'svelte/elements';
   import type { DoubtLine, InboxMention, InboxTask, TaskLine, TwoVersionsLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -12,6 +13,7 @@
     text: string;
     author: string | null;
     testId: string;
+    attributes: HTMLLiAttributes;
     /** True for an item of an expanded review. */
     isNested?: boolean;
     /** The leading checkbox or icon. */
@@ -19,7 +21,7 @@
     /** A button at the end. */
     action?: Snippet;
   }
-  let { line, text, author, testId, isNested = false, children, action }: Props = $props();
+  let { line, text, author, testId, attributes, isNested = false, children, action }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const isNew = $derived('isNew' in line && line.isNew);
@@ -45,7 +47,7 @@
   }
 </script>
 
-<li class:nested={isNested} data-testid={testId} data-new={isNew}>
+<li class:nested={isNested} data-testid={testId} data-new={isNew} {...attributes}>
   {@render children()}
   <button type="button" data-testid="open-line" onclick={open}>
     <span dir="auto" class:new={isNew}

@@ -1,8 +1,9 @@
 <!-- The inbox across all groups: the user's mentions and tasks, and merge warnings about their text. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { InboxMention, InboxTask, TaskLine } from '../../../../src/api/contract.ts';
-  import { inboxRows } from '../../../../src/api/notes/inbox-order.ts';
+  import type { HTMLLiAttributes } from 'svelte/elements';
+  import type { DoubtLine, InboxMention, InboxTask, TaskLine, TwoVersionsLine } from '../../../../src/api/contract.ts';
+  import { readableSuggestion } from '../../../editor/comments/suggestion-line.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { ForMeState, type ForMeRow, type InGroup } from '../../../state/notes/for-me-state.svelte.ts';
@@ -15,6 +16,7 @@
   import { plainPreview } from '../plain-preview.ts';
   import AgendaList from './AgendaList.svelte';
   import AgendaRow from './AgendaRow.svelte';
+  import { mentionRows, type MentionRow } from './mention-rows.ts';
   import { reviewSummary } from './review-summary.ts';
 
   type FinishableLine = InGroup<TaskLine | InboxTask | InboxMention>;
@@ -34,8 +36,9 @@
     untrack(() => page.groupsChanged());
   });
 
-  /** A comment is plain text already. */
   function wordsOf(line: FinishableLine): string {
+    if ('suggestion' in line) return readableSuggestion(line.suggestion);
+    // A comment is plain text already.
     return 'type' in line && line.type !== 'text' ? line.text : plainPreview(line.text) || line.text;
   }
 
@@ -51,9 +54,10 @@
     return type === 'text' ? 'mention' : onMyText === 'suggestion' ? 'suggest' : 'comment';
   }
 
-  function keyOf([{ folder, note, mention }, ...others]: ForMeRow<InboxMention>): string {
-    return `${folder} ${note} ${others.length > 0 ? 'review' : mention}`;
-  }
+  const taskKey = ({ folder, note, task }: InGroup<TaskLine>): string => `${folder} ${note} ${task}`;
+  const doubtKey = (line: InGroup<DoubtLine | TwoVersionsLine>): string =>
+    `${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`;
+  const mentionKey = ({ key }: MentionRow): string => key;
 
   /** Shows the user's own change immediately, even though the pointer is holding the list still. */
   async function setDone(row: ForMeRow, isDone: boolean): Promise<void> {
@@ -79,15 +83,28 @@
 
 <svelte:window onfocus={() => page.load()} />
 
-{#snippet taskRows(tasks: readonly InGroup<TaskLine | InboxTask>[])}
-  {#each tasks as task (`${task.folder} ${task.note} ${task.task}`)}
-    {@const text = wordsOf(task)}
-    <AgendaRow line={task} {text} author={authorOf(task)} testId="task">
-      <label>
-        <input type="checkbox" aria-label={text} onchange={({ currentTarget }) => ticked(task, currentTarget)} />
-      </label>
-    </AgendaRow>
-  {/each}
+{#snippet doubtRow(line: InGroup<DoubtLine | TwoVersionsLine>, attributes: HTMLLiAttributes)}
+  {@const names = line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.doubts.unknown)}
+  {@const text = 'doubt' in line ? line.text : line.sides[0].text || line.sides[1].text}
+  {@const authors = t.doubts.mergedFrom(names)}
+  <AgendaRow
+    {line}
+    text={plainPreview(text) || text}
+    author={'doubt' in line ? authors : `${t.versions.choice} · ${authors}`}
+    {attributes}
+    testId="my-doubt"
+  >
+    <span><Icon name="warning" /></span>
+  </AgendaRow>
+{/snippet}
+
+{#snippet taskRow(task: InGroup<TaskLine | InboxTask>, attributes: HTMLLiAttributes)}
+  {@const text = wordsOf(task)}
+  <AgendaRow line={task} {text} author={authorOf(task)} {attributes} testId="task">
+    <label>
+      <input type="checkbox" aria-label={text} onchange={({ currentTarget }) => ticked(task, currentTarget)} />
+    </label>
+  </AgendaRow>
 {/snippet}
 
 {#snippet doneButton(row: ForMeRow, text: string, isDone: boolean)}
@@ -100,33 +117,29 @@
   >
 {/snippet}
 
-{#snippet mentionRows(mentions: readonly InGroup<InboxMention>[], isDone: boolean)}
-  {#each inboxRows(isDone ? mentions.map((line) => ({ ...line, isNew: false })) : mentions) as row (keyOf(row))}
-    {@const isReview = row.length > 1}
-    {@const key = `${isDone} ${keyOf(row)}`}
+{#snippet mentionRow({ key, lines, isDone, isNested }: MentionRow, attributes: HTMLLiAttributes)}
+  {#if lines.length > 1}
     {@const isExpanded = expanded[key] === true}
-    {#if isReview}
-      {@const summary = reviewSummary(row)}
-      <AgendaRow {...summary} testId="review">
-        <button
-          type="button"
-          class="button quiet square"
-          aria-label={t.forMe.expand}
-          title={t.forMe.expand}
-          aria-expanded={isExpanded}
-          data-testid="expand-review"
-          onclick={() => (expanded[key] = !isExpanded)}><Icon name={isExpanded ? 'down' : 'turn'} size={16} /></button
-        >
-        {#snippet action()}{@render doneButton(row, summary.text, isDone)}{/snippet}
-      </AgendaRow>
-    {/if}
-    {#each isReview && !isExpanded ? [] : row as line (line.mention)}
-      <AgendaRow {line} text={wordsOf(line)} author={authorOf(line)} isNested={isReview} testId="mention">
-        <span><Icon name={iconOf(line)} /></span>
-        {#snippet action()}{@render doneButton([line], wordsOf(line), isDone)}{/snippet}
-      </AgendaRow>
-    {/each}
-  {/each}
+    {@const summary = reviewSummary(lines)}
+    <AgendaRow {...summary} {attributes} testId="review">
+      <button
+        type="button"
+        class="button quiet square"
+        aria-label={t.forMe.expand}
+        title={t.forMe.expand}
+        aria-expanded={isExpanded}
+        data-testid="expand-review"
+        onclick={() => (expanded[key] = !isExpanded)}><Icon name={isExpanded ? 'down' : 'turn'} size={16} /></button
+      >
+      {#snippet action()}{@render doneButton(lines, summary.text, isDone)}{/snippet}
+    </AgendaRow>
+  {:else}
+    {@const [line] = lines}
+    <AgendaRow {line} text={wordsOf(line)} author={authorOf(line)} {isNested} {attributes} testId="mention">
+      <span><Icon name={iconOf(line)} /></span>
+      {#snippet action()}{@render doneButton(lines, wordsOf(line), isDone)}{/snippet}
+    </AgendaRow>
+  {/if}
 {/snippet}
 
 <main class="screen" data-testid="for-me" aria-busy={page.isReading}>
@@ -141,50 +154,53 @@
       {:else if isEmpty && !page.isReading}
         <p class="lead">{t.forMe.empty} {t.forMe.emptyHint(app.member.status?.self.name ?? '')}</p>
       {/if}
-      <AgendaList title={t.doubts.forMe} list={lists.doubts} testId="my-doubts" onmore={() => page.showMore('doubts')}>
-        {#each lists.doubts.lines as line (`${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`)}
-          {@const names = line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.doubts.unknown)}
-          {@const text = 'doubt' in line ? line.text : line.sides[0].text || line.sides[1].text}
-          {@const authors = t.doubts.mergedFrom(names)}
-          <AgendaRow
-            {line}
-            text={plainPreview(text) || text}
-            author={'doubt' in line ? authors : `${t.versions.choice} · ${authors}`}
-            testId="my-doubt"
-          >
-            <span><Icon name="warning" /></span>
-          </AgendaRow>
-        {/each}
-      </AgendaList>
+      <AgendaList
+        title={t.doubts.forMe}
+        list={lists.doubts}
+        items={lists.doubts.lines}
+        keyOf={doubtKey}
+        row={doubtRow}
+        testId="my-doubts"
+        onmore={() => page.showMore('doubts')}
+      />
       <AgendaList
         title={t.forMe.mentions}
         list={lists.mentions}
+        items={mentionRows(lists.mentions.lines, { isDone: false, expanded })}
+        keyOf={mentionKey}
+        row={mentionRow}
         testId="mentions"
         onmore={() => page.showMore('mentions')}
-      >
-        {@render mentionRows(lists.mentions.lines, false)}
-      </AgendaList>
-      <AgendaList title={t.forMe.mine} list={lists.mine} testId="my-tasks" onmore={() => page.showMore('mine')}>
-        {@render taskRows(lists.mine.lines)}
-      </AgendaList>
+      />
+      <AgendaList
+        title={t.forMe.mine}
+        list={lists.mine}
+        items={lists.mine.lines}
+        keyOf={taskKey}
+        row={taskRow}
+        testId="my-tasks"
+        onmore={() => page.showMore('mine')}
+      />
       <AgendaList
         title={t.forMe.others}
         list={lists.others}
+        items={lists.others.lines}
+        keyOf={taskKey}
+        row={taskRow}
         isFolded
         testId="other-tasks"
         onmore={() => page.showMore('others')}
-      >
-        {@render taskRows(lists.others.lines)}
-      </AgendaList>
+      />
       <AgendaList
         title={t.forMe.done}
         list={lists.done}
+        items={mentionRows(lists.done.lines, { isDone: true, expanded })}
+        keyOf={mentionKey}
+        row={mentionRow}
         isFolded
         testId="done-mentions"
         onmore={() => page.showMore('done')}
-      >
-        {@render mentionRows(lists.done.lines, true)}
-      </AgendaList>
+      />
       {#if page.isReading}<Spinner label={t.forMe.reading} />{/if}
     </div>
   </div>
