@@ -5,11 +5,14 @@ import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { committed, sign } from './apart.ts';
 import { typed, type Action } from './typing.ts';
 
+/** Line IDs break ties between new lines and differ in every run of a scene, so a single run could pass by luck. */
+const runs = 40;
+
 function knownIssue(claim: string, play: () => StampedNote, expectFixed: (note: StampedNote) => void): void {
   describe('a known issue', () => {
-    let note: StampedNote;
-    beforeAll(() => void (note = play()));
-    it.fails(claim, () => expectFixed(note));
+    let notes: StampedNote[];
+    beforeAll(() => void (notes = Array.from({ length: runs }, play)));
+    it.fails(claim, () => notes.forEach(expectFixed));
   });
 }
 
