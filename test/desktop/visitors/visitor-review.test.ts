@@ -139,7 +139,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
         await mia.get('close-comments').tap();
       }
       await mia.page.goto('about:blank');
-      await edit(6, 22, '');
+      await edit(6, 22, '```\n- Homework help\n```\n'); // code takes no comments
       await mia.context.setOffline(false);
       await mia.scan(url);
       await expect.poll(() => ana.text()).toMatch(/Green\?[^]*Which one\?/);

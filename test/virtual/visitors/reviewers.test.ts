@@ -10,6 +10,7 @@ import { newThreadId, withoutCriticMarks, writeComment } from '../../../src/note
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
+import { moveStrandedComments } from '../../../src/sync/session/stranded-comments.ts';
 import { sharedWork } from './scene.ts';
 
 const ownName = 'Mia (visitor)';
@@ -62,7 +63,10 @@ async function review(access: VisitAccess = 'suggest') {
     const updates = [{ clientId: 'editor', changes: changes.toJSON() as Change, continues: false }];
     const { refused } = await time.finish(mia.call('notes.push', { note, epoch, version, updates }));
     await time.pass(300);
-    expect(await read()).toBe(refused === null ? changes.apply(Text.of(text.split('\n'))).toString() : text);
+    const before = Text.of(text.split('\n'));
+    const after = changes.apply(before);
+    const accepted = moveStrandedComments({ changes, before, after })?.apply(after) ?? after;
+    expect(await read()).toBe(refused === null ? accepted.toString() : text);
     return refused;
   }
   const suggest = (before: string, after: string, thread = 'mmmmmm') =>
