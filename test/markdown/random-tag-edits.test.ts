@@ -50,7 +50,7 @@ function wordsOf(text: string): string[] {
   return new ShownText(ParsedNote.of(body)).text.replaceAll('#', '').match(/\S+/g) ?? [];
 }
 
-it('adding, moving, renaming and removing tags changes no other shown word', () => {
+it('adding, moving, renaming and removing tags leaves all other visible words unchanged', () => {
   fc.assert(
     fc.property(note, fc.array(edit, { minLength: 1, maxLength: 4 }), (source, edits) => {
       for (const each of edits) {

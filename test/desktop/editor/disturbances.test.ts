@@ -230,7 +230,7 @@ describe('when the focused control disappears, focus', () => {
     }
   });
 
-  it('waits for an arrow key if a colleague restores a note from the bin, but follows a note restored locally', async () => {
+  it('is parked until an arrow key is pressed if a colleague restores the note, but follows a note restored locally', async () => {
     for (const title of ['First', 'Second']) await bo.call('notes.delete', { note: await writeNote(bo, title, 'x') });
     await app.get('nav-bin').click();
     await app.page.getByRole('button', { name: 'Restore Second' }).focus();
@@ -252,7 +252,7 @@ describe('when the focused control disappears, focus', () => {
     await focus().toMatch(/^textarea note-title/);
   });
 
-  it('returns to the text after Restore, and to the list after Undo in a notice reached with F6', async () => {
+  it('returns to the editor after Restore, and to the note list after Undo in a notice reached with F6', async () => {
     const note = await openNewNote('');
     await bo.call('notes.delete', { note, ...patiently });
     await app.get('restore-open').press('Enter');
@@ -295,7 +295,7 @@ describe('when the focused control disappears, focus', () => {
   });
 });
 
-it('the arrow keys visit each note once, even while a colleague moves it to the top', async () => {
+it("the arrow keys step through the note list in order, even while a colleague's edits reorder it", async () => {
   await openNewNote('');
   const listed = await app.page.evaluate<string[]>(
     `[...document.querySelectorAll('[data-note]')].slice(0, 3).map((row) => row.dataset.note)`,

@@ -217,7 +217,7 @@ describe('keys, clicks and input methods in a window', () => {
     ['before the marker of an item', '‸1. tea\n   - ‸map\n2. hut', ['好，'], '1. 好，\n   - map\n2. hut'],
     ['at the underline of a heading', 'Tea\n‸---\n\nmap', ['好'], 'Tea\n---\n好\n\nmap'],
     ['over a word', 'See ‸Plan‸ now', ['【【'], 'See [[Plan]] now'],
-    ['over two items, sign by sign', '‸- tea\n- map‸', ['【', '【'], '- [[tea]]\n- [[map]]'],
+    ['over two items, one character at a time', '‸- tea\n- map‸', ['【', '【'], '- [[tea]]\n- [[map]]'],
   ])('an IME composition that starts %s gives the same result as typing', async (_place, picture, words, expected) => {
     await editor.open(picture.replaceAll('‸', ''));
     await editor.select(picture.indexOf('‸'), picture.replace(/‸(?=.*‸)/s, '').indexOf('‸'));
@@ -233,7 +233,7 @@ describe('keys, clicks and input methods in a window', () => {
     await app.untilText('Start\n\nWe sail on Monday.');
   });
 
-  it('a rejected comment leaves the code intact, and says where further typing will go', async () => {
+  it('trying to comment on code leaves it intact, and warns that typing still goes into the note', async () => {
     await editor.open('```\nreturn total\n```');
     await editor.select('```\nreturn '.length, '```\nreturn total'.length);
     for (const key of ['Mod-Shift-m', '"?"']) await editor.press(key);

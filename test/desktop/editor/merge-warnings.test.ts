@@ -73,7 +73,7 @@ describe('merge warnings', () => {
       await focused().toBe('editor');
     });
 
-    await step('the card keeps the focus and its place while a colleague types', async () => {
+    await step('the card keeps its focus and position while a colleague types', async () => {
       await press('F8');
       await ana.page.locator('[data-testid=doubt]:focus', { hasText: 'gate' }).waitFor();
       const sideOfBo = ana.get('doubt').first().getByTestId('doubt-side').filter({ hasText: 'may not be opened' });
@@ -96,7 +96,7 @@ describe('merge warnings', () => {
       expect(await ana.page.getByText('Replaced.').count()).toBe(0);
     });
 
-    await step('a small window opens the card below the text, and the result can be kept', async () => {
+    await step('a small window shows the card below the text, where the merged result can be accepted', async () => {
       await ana.resize(480, 600);
       await ana.get('doubt-bubble').click();
       await focused().toBe('doubt');

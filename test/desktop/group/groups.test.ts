@@ -126,7 +126,7 @@ describe('private notes', () => {
 
 describe('a laptop in two groups', () => {
   it(
-    'votes in the hidden group, loses no keystrokes when switching, and never joins a group twice',
+    'keeps voting in the background group, loses no keystrokes when switching, and never joins a group twice',
     { tags: 'linux' },
     async () => {
       const { app, team, lecture } = await studentOfTwo(true);
@@ -163,7 +163,7 @@ describe('a laptop in two groups', () => {
   );
 
   it(
-    'points to a join request in the hidden group, survives its member exiting, and asks about its guests',
+    "flags a join request in the background group, survives that group's member exiting, and prompts about its guests",
     { tags: 'linux' },
     async () => {
       const { app, team, lecture } = await studentOfTwo();
@@ -256,8 +256,8 @@ describe('a laptop in two groups', () => {
   });
 });
 
-describe('a hidden group that recovered without this laptop', () => {
-  it('gets a dot, and readmits the laptop through an invite opened before the two reconnect', async () => {
+describe('a background group that recovered without this laptop', () => {
+  it('is flagged with a dot, and readmits the laptop with an invite opened before they reconnect', async () => {
     const { app, team } = await studentOfTwo();
     await app.kill();
     await team.until('the majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null, patienceMs);
@@ -282,7 +282,7 @@ describe('a hidden group that recovered without this laptop', () => {
 });
 
 describe('switching groups', () => {
-  it('asks for confirmation during an import, waits for a copy, and keeps the name from the welcome screen', async () => {
+  it('asks for confirmation during an import, waits for copying to finish, and keeps the laptop name entered at first launch', async () => {
     const [app, team] = await Promise.all([desktop.start('Mira', '--no-mdns'), hostOf('Team', 'Design', 'Our plan')]);
     await app.get('create-laptop-name').fill('Mira’s Air');
     await app.get('just-write').click();
@@ -322,8 +322,8 @@ describe('switching groups', () => {
   });
 });
 
-describe('a reused folder', () => {
-  it('shows nothing of its former group, and lists the archived notes at once', async () => {
+describe('a data folder that is reused for another group', () => {
+  it('shows no state from its former group, and lists the archived notes immediately', async () => {
     const [app, team, lecture] = await Promise.all([
       desktop.start('Mira', '--no-mdns'),
       hostOf('Team', 'Design', 'Our plan'),

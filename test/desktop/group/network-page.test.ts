@@ -41,7 +41,7 @@ describe('“Find the others”', { tags: 'linux' }, () => {
   const capture = (name: string): Promise<void> => captureScreen(app, `network-page-${name}`);
   const check = (name: string): Promise<void> => checkScreen(app, `network-page-${name}`);
 
-  it('keeps up as a network is set up step by step', story, async () => {
+  it('updates its diagnosis as a network is set up step by step', story, async () => {
     await step('opens from the first screen, and reports that there is no network', async () => {
       await app.get('find-out-why').click();
       await finding('no-network').waitFor();
@@ -111,7 +111,7 @@ describe('“Find the others”', { tags: 'linux' }, () => {
       await check('incoming-blocked');
     });
 
-    await step('reports that multicast does not arrive', async () => {
+    await step('reports that multicast packets are not being received', async () => {
       run('nft', 'flush chain inet raftpad_test input');
       run('nft', 'add rule inet raftpad_test input udp dport 5353 drop');
       await finding('multicast-not-heard').waitFor();

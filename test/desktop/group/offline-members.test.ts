@@ -30,9 +30,9 @@ describe('in a group of five that the app created', () => {
     await ana.untilSaved();
   });
 
-  it('three come back the next morning, write, and remove the other two', story, async () => {
+  it('three members come back the next morning, write, and remove the other two', story, async () => {
     await step(
-      'everyone quits in turn, and with only two back, trying to invite immediately lists the missing laptops',
+      'after everyone quits and only two return, an attempt to invite someone lists the missing laptops',
       async () => {
         await ana.close();
         for (const member of others) await member.end('SIGTERM');
@@ -54,7 +54,7 @@ describe('in a group of five that the app created', () => {
       await ana.get('cancel-button').click();
     });
 
-    await step('the three that quit first can commit', async () => {
+    await step('the three laptops that quit first form a majority, and can commit', async () => {
       const chen = await desktop.members.restart(others[1]!);
       await ana.get('to-notes').click();
       await ana.openNote('Plan');
@@ -64,7 +64,7 @@ describe('in a group of five that the app created', () => {
       expect(await notesOf(chen)).toEqual([['Plan', 'Tuesday']]);
     });
 
-    await step('the Laptops page removes those not seen for two weeks', async () => {
+    await step('the Laptops page can remove laptops that have not been seen for two weeks', async () => {
       await ana.get('nav-cluster').click();
       await ana
         .get('unseen-laptops')

@@ -9,11 +9,11 @@ import { setUpDesktop } from '../support/set-up.ts';
 const [anasPort, bosPort] = [await reservePort(), await reservePort()];
 const nft = (commands: string): void => void execFileSync('nft', [commands]);
 
-describe('a laptop that reaches another one only through Shelf', { tags: 'linux' }, () => {
+describe('a laptop that can reach another only through a relay', { tags: 'linux' }, () => {
   const desktop = setUpDesktop();
   afterAll(() => nft('add table inet apart; delete table inet apart'));
 
-  it('says so on the Laptops page and in the live view', async () => {
+  it('names the relay on the Laptops page and in the live view', async () => {
     requireOwnNetwork();
     nft('add table inet apart; add chain inet apart in { type filter hook input priority 0; }');
     nft(`add rule inet apart in tcp dport { ${anasPort}, ${bosPort} } drop`);

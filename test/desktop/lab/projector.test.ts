@@ -4,7 +4,7 @@ import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
-describe('a projector', () => {
+describe('projector mode', () => {
   const desktop = setUpDesktop();
 
   it('never shows a note title from any group', { tags: 'electron' }, async () => {

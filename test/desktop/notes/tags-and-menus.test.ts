@@ -46,7 +46,7 @@ it('a tree of 60 tags leaves eight notes visible, and renaming a tag does not ma
   expect(await app.get('note-item').filter({ hasText: 'Day' }).getByTestId('unread').count()).toBe(0);
 });
 
-it("a note's menus have at most eleven commands, one of which leads to every format", async () => {
+it("a note's menus have at most eleven commands, one of which opens the full list of formats", async () => {
   await open('Menus', '#first\n\nRope\n\n');
   await app.page.locator('[data-tag=first]').click();
   await app.get('note-item').filter({ hasText: 'Menus' }).click({ button: 'right' });
@@ -74,7 +74,7 @@ it('properties are folded until the cursor enters them', async () => {
   await expect.poll(() => app.shownText()).not.toContain('draft');
 });
 
-it('a note moved by a colleague says so, even in the bin', async () => {
+it('a note that a colleague moved to another group is labelled as moved, including in the bin', async () => {
   const note = await open('Leaving', 'Boats');
   await bo.call('notes.delete', { note, moved: true, ...patiently });
   await app.get('note-gone').getByText('Bo moved it to another group').waitFor();

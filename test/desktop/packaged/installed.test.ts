@@ -41,7 +41,7 @@ describe(`the installed .deb on ${displayServer}`, () => {
     execFileSync('ip', ['link', 'delete', 'lan']);
   });
 
-  it('answers in a terminal that has no display', async () => {
+  it('handles command-line options without a display', async () => {
     const raftpad = (...args: string[]) => ana.run('env', '--ignore-environment', '/usr/bin/raftpad', ...args);
     expect(await raftpad('--version')).toBe(`${appVersion}\n`);
     expect(await raftpad('--help')).toContain('--profile NAME');

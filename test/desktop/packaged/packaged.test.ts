@@ -43,7 +43,7 @@ it("the packaged app's main process and member start from their code caches", as
   expect((await log()).match(/.*code cache.*/g)).toBeNull();
 });
 
-it('the packaged app ignores the development server, and keeps its strict policy', async () => {
+it('the packaged app ignores the development server, and keeps its strict content security policy', async () => {
   const server = await countingServer();
   vi.stubEnv('RAFTPAD_DEV_PORT', new URL(server.remote).port);
   onTestFinished(() => void vi.unstubAllEnvs());

@@ -166,7 +166,7 @@ describe('the app', () => {
       await everyoneVotes([boris], 3);
     });
 
-    await step('does not ask again, and gives up its vote before the system shuts down', async () => {
+    await step('closes its window without asking again, and gives up its vote before the system shuts down', async () => {
       await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
       await Promise.all([
         app.electron.evaluate(({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown'))),

@@ -119,11 +119,11 @@ const focused = (open: (scene: Scene) => Promise<unknown>, selector: string, tex
 
 export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   // Menus
-  'the menu of /': suggestions(' /todo', /^Task/, `- [ ] ${lastLine.slice(0, 3)}`),
-  'the menu of @': suggestions(' @B', /^@Bo$/, 'socks @Bo '),
-  'the menu of [[': suggestions(' [[Bud', /^Budget$/, 'socks [[Budget]]'),
-  'the menu of headings after [[': suggestions(' [[Budget#', /^Food$/, 'socks [[Budget#Food]]'),
-  'the menu of #': suggestions(' #mon', /^#money$/, 'socks #money'),
+  'the / menu': suggestions(' /todo', /^Task/, `- [ ] ${lastLine.slice(0, 3)}`),
+  'the @ menu': suggestions(' @B', /^@Bo$/, 'socks @Bo '),
+  'the [[ menu': suggestions(' [[Bud', /^Budget$/, 'socks [[Budget]]'),
+  'the heading menu after [[': suggestions(' [[Budget#', /^Food$/, 'socks [[Budget#Food]]'),
+  'the # menu': suggestions(' #mon', /^#money$/, 'socks #money'),
   'the rest of the menu of /': {
     ...suggestions('\n/', /^More formats/, ''),
     async finish(scene) {
@@ -132,7 +132,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       await untilNoteHas(scene, 'socks\n### ');
     },
   },
-  'the list of more formats': {
+  'the "More formats" list': {
     async begin(scene) {
       await selectWord(scene);
       await scene.app.page.getByRole('button', { name: 'More formats' }).click();
@@ -142,14 +142,14 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
     finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '<sup>socks</sup>')),
   },
-  'the menu of the note': menuOf('menu-button'),
-  'the menu of the list': menuOf('list-menu'),
-  'the menu of the groups': menuOf('group-menu'),
+  'the note menu': menuOf('menu-button'),
+  'the list menu': menuOf('list-menu'),
+  'the group menu': menuOf('group-menu'),
   'the outline': menuOf('outline', '# One\n\n# Two\n\n# Three'),
-  'the links to the note': menuOf('backlinks'),
-  'the context menu of a note': menu(({ row }) => row.click({ button: 'right' })),
-  'the context menu of a tag': menu(({ app }) => app.page.locator('[data-tag=money]').click({ button: 'right' })),
-  'the people that a comment suggests': {
+  'the backlinks menu': menuOf('backlinks'),
+  "a note's context menu": menu(({ row }) => row.click({ button: 'right' })),
+  "a tag's context menu": menu(({ app }) => app.page.locator('[data-tag=money]').click({ button: 'right' })),
+  'mention completion in a comment': {
     async begin(scene) {
       await selectWord(scene);
       await scene.press('ControlOrMeta+Shift+m');
@@ -170,14 +170,14 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       await scene.press('ArrowUp');
     },
   },
-  'the palette that opens a note beside': {
+  'the palette for the second pane': {
     begin: (scene) =>
       scene
         .press('ControlOrMeta+t')
         .then(() => untilFocused(scene, 'input'))
         .then(() => scene.press('ArrowDown')),
   },
-  'the dialog that renames a tag': field(({ app }) => app.page.locator('[data-tag=money]').press('F2')),
+  'the tag renaming dialog': field(({ app }) => app.page.locator('[data-tag=money]').press('F2')),
   'the dialog that moves a tag into another': field(async (scene) => {
     await scene.app.page.locator('[data-tag=money]').click({ button: 'right' });
     await click('nest-tag')(scene);
@@ -186,9 +186,9 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     await scene.row.click({ button: 'right' });
     await click('take-tag')(scene);
   }),
-  'the dialog of templates': field(click('list-menu', 'from-template', 'title-from-template')),
-  'the dialog that exports': dialog(click('menu-button', 'export-note', 'format-html')),
-  'the report of an export': {
+  'the template dialog': field(click('list-menu', 'from-template', 'title-from-template')),
+  'the export dialog': dialog(click('menu-button', 'export-note', 'format-html')),
+  'an export report': {
     text: '%%Not for print%%',
     needsElectron: true,
     async begin(scene) {
@@ -197,7 +197,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       await untilFocused(scene, '[data-testid=export-report] button');
     },
   },
-  'the report of a review from Word': {
+  'a Word review import report': {
     needsElectron: true,
     async begin(scene) {
       await scene.app.chooseInDialogs(
@@ -207,9 +207,9 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       await scene.app.get('review-as-note').waitFor();
     },
   },
-  'the dialog that moves to another group': dialog(click('menu-button', 'transfer-note', 'transfer-move')),
-  'the dialog that shares': dialog(click('menu-button', 'share-note', 'share-access-write'), 'select'),
-  'the question before sharing more': {
+  'the dialog for moving to another group': dialog(click('menu-button', 'transfer-note', 'transfer-move')),
+  'the share dialog': dialog(click('menu-button', 'share-note', 'share-access-write'), 'select'),
+  'the confirmation before sharing more': {
     ...dialog(async (scene) => {
       const member = await scene.app.connectToMember();
       await member.call('visits.create', { scope: { type: 'tag', tag: 'clients' } });
@@ -224,10 +224,10 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       member.close();
     },
   },
-  'the dialog that invites': dialog(click('nav-people', 'invite-button'), 'select'),
-  'the question before leaving': dialog(onLaptops('leave-button')),
-  'the question before a removal': dialog(onLaptops('remove-member')),
-  'the question before emptying the bin': dialog(click('nav-bin', 'empty-bin')),
+  'the invite dialog': dialog(click('nav-people', 'invite-button'), 'select'),
+  'the confirmation before leaving': dialog(onLaptops('leave-button')),
+  'the confirmation before removing a laptop': dialog(onLaptops('remove-member')),
+  'the confirmation before emptying the bin': dialog(click('nav-bin', 'empty-bin')),
   'the closed threads': {
     ...dialog(click('review-button', 'next-comment', 'resolve-comment', 'review-button', 'show-closed-threads')),
     text: thread,
@@ -237,12 +237,12 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
 
   // Fields
   'the title': field(keys('F2')),
-  'the field that finds': field(keys('ControlOrMeta+f')),
-  'the field that replaces': field(async (scene) => {
+  'the Find field': field(keys('ControlOrMeta+f')),
+  'the Replace field': field(async (scene) => {
     await scene.press('ControlOrMeta+f');
     await scene.app.page.getByRole('button', { name: 'Replace…' }).click();
   }),
-  'the address of a link': {
+  "a link's URL field": {
     ...field((scene) => selectWord(scene).then(() => scene.press('ControlOrMeta+Shift+k'))),
     finish: (scene) => scene.type('y.org\n').then(() => untilNoteHas(scene, '[socks](https://way.org)')),
   },
@@ -265,18 +265,18 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
   },
   'a reply': field(click('review-button', 'next-comment', 'comment-field'), thread),
-  'a changed comment': field(async (scene) => {
+  'a comment being edited': field(async (scene) => {
     await click('review-button', 'next-comment')(scene);
     await scene.app.get('edit-comment').press('Enter');
   }, thread),
-  'the name of the laptop': field(click('nav-settings', 'laptop-name')),
+  'the laptop name field': field(click('nav-settings', 'laptop-name')),
 
   // Selections
-  'a selected word with its bar': {
+  'a selected word with its toolbar': {
     begin: (scene) => selectWord(scene).then(() => scene.app.page.getByRole('toolbar').waitFor()),
     finish: (scene) => scene.type('gloves').then(() => untilNoteHas(scene, 'warm gloves')),
   },
-  'a button of the bar': {
+  'a toolbar button': {
     async begin(scene) {
       await selectWord(scene);
       await scene.press('Alt+F10');
@@ -285,16 +285,16 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
     finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '**socks**')),
   },
-  'bold for the next letter': {
+  'bold toggled on for the next character': {
     begin: (scene) => scene.type(' ').then(() => scene.press('ControlOrMeta+b')),
     finish: (scene) => scene.type('x').then(() => untilNoteHas(scene, 'socks **x**')),
   },
-  'a cell of a table': {
+  'a table cell': {
     text: table,
     begin: ({ app }) => app.page.getByRole('cell', { name: 'Tent' }).click(),
     finish: (scene) => scene.press('End', 's').then(() => untilNoteHas(scene, '| Tents |')),
   },
-  'the choice between two versions': focused(click('next-doubt'), '[data-testid=keep-second]', twoVersions),
+  "a conflict's buttons": focused(click('next-doubt'), '[data-testid=keep-second]', twoVersions),
   'selected notes': {
     begin: ({ app }) =>
       app
@@ -310,7 +310,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   },
 
   // Drags
-  'a selection with the mouse': {
+  'a mouse selection': {
     text: 'Tents and ropes',
     async begin({ app }) {
       const line = app.page.locator('.cm-line', { hasText: 'Tents and ropes' });
@@ -325,7 +325,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       await untilNoteHas(scene, '\nMaps\n');
     },
   },
-  'the handle of a picture': {
+  "an image's resize handle": {
     text: pictureName,
     async begin({ app }) {
       await app.get('picture').locator('img').hover();
@@ -336,7 +336,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
     finish: (scene) => scene.app.page.mouse.up().then(() => untilNoteHas(scene, `|${picture.width - 100}]`)),
   },
-  'a note on its way to a tag': {
+  'a note being dragged to a tag': {
     async begin({ app, row }) {
       await row.hover();
       await app.page.mouse.down();
@@ -347,7 +347,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
     finish: (scene) => scene.app.page.mouse.up().then(() => untilNoteHas(scene, '#money')),
   },
-  'a pressed row of the list': {
+  'a list row with the mouse button held down': {
     holds: 'list',
     async begin({ app }) {
       await app
@@ -358,7 +358,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
     finish: (scene) => scene.app.page.mouse.up().then(() => untilNoteHas(scene, '# Food')),
   },
-  'the pointer at the button that folds': {
+  'the pointer over a fold button': {
     text: '# Gear',
     async begin({ app }) {
       await app.page.locator('.cm-line', { hasText: 'Gear' }).hover();
@@ -372,18 +372,18 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   },
 
   // Input methods
-  'a composed word in the text': {
+  'an IME composition in the text': {
     begin: ({ devTools }) => compose(devTools),
     finish: (scene) => commit(scene.devTools).then(() => untilNoteHas(scene, 'socks你好')),
   },
-  'a composed word in the title': {
+  'an IME composition in the title': {
     begin: (scene) => scene.press('F2').then(() => compose(scene.devTools)),
     async finish({ app, devTools }) {
       await commit(devTools);
       expect(await app.get('note-title').inputValue()).toBe('你好');
     },
   },
-  'a composed word in a reply': {
+  'an IME composition in a reply': {
     text: thread,
     begin: (scene) =>
       click('review-button', 'next-comment', 'comment-field')(scene).then(() => compose(scene.devTools)),
@@ -395,7 +395,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
 
   // Focused rows
   'a note in the list': { begin: ({ row }) => row.focus() },
-  'the divider of the panes': focused(keys(), '[data-testid=pane-divider]'),
+  'the pane divider': focused(keys(), '[data-testid=pane-divider]'),
   'a tag in the tree': focused(keys(), '[data-tag=money]'),
   'a task in "For me"': focused(({ app }) => app.showOtherTasks(), '[data-testid=task] input'),
   'a mention in "For me"': {
@@ -407,7 +407,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     },
   },
   'a note in the bin': focused(click('nav-bin'), '[data-testid=restore-note]'),
-  'a laptop of the group': focused(onLaptops(), '[data-testid=remove-member]'),
+  'a laptop in the member list': focused(onLaptops(), '[data-testid=remove-member]'),
 };
 
 async function compose(devTools: CDPSession): Promise<void> {

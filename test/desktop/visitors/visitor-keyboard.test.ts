@@ -14,13 +14,13 @@ const table = '| What | Who |\n| --- | --- |\n| Tent | Ana ‸ |';
 const changesAroundWord: readonly (readonly [name: string, picture: string, old: string, next: string])[] = [
   ['writes below', 'Monday ‸\n\nNext', 'Next', 'Next point'],
   ['writes before it', 'On Monday ‸ at nine', 'On', 'On a'],
-  ['writes behind it', 'On Monday ‸ at nine', 'nine', 'nine or ten'],
+  ['writes after it', 'On Monday ‸ at nine', 'nine', 'nine or ten'],
   ['writes directly before it', 'On ‸ at nine', 'On ', 'On ('],
-  ['writes directly behind it', 'On ‸ at nine', ' at', ') at'],
+  ['writes directly after it', 'On ‸ at nine', ' at', ') at'],
   ['splits the line before it', 'One. Two ‸ three', '. ', '.\n\n'],
-  ['splits the line behind it', 'One ‸ two. Three', '. ', '.\n\n'],
+  ['splits the line after it', 'One ‸ two. Three', '. ', '.\n\n'],
   ['joins its line with the one above', 'One\n\ntwo ‸ three', '\n\n', ' '],
-  ['makes a heading of its line', 'One ‸', 'One', '# One'],
+  ['turns its line into a heading', 'One ‸', 'One', '# One'],
   ['makes it bold', 'One ‸ two** three', 'One', '**One'],
   ['adds an item above', '1. tent\n2. map ‸', 'tent', 'tent\n2. rope'],
   ['writes in its cell', table, 'Ana', 'Ana and'],
@@ -79,7 +79,7 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
       await editor.untilText('On a Monday at nine');
     });
 
-    await step("a finished word follows the rules for marks, even after a colleague's edit", async () => {
+    await step("a composed word is escaped like typed text, even after a colleague's edit", async () => {
       await open(table);
       await editor.setWord('a');
       await colleagueWrites('Tent', 'Tents');

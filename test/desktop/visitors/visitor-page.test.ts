@@ -20,7 +20,7 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
     return ana!;
   }
 
-  it('lets a person write along with the laptops, until the host ends the link', story, async () => {
+  it('lets a visitor edit alongside the members until the host ends the link', story, async () => {
     const ana = await startHost();
     const bo = await desktop.start('bo', '--no-mdns', '--listen', `${lanAddress}:0`);
     await bo.join(ana, 'Bo');
@@ -30,7 +30,7 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
     const { url, visit } = await share(ana, { scope: { type: 'note', note }, access: 'write' });
     const mia = await startPhone();
 
-    await step('the page asks for a name, and needs at most 600 kB', async () => {
+    await step('the page asks for a name, and downloads at most 600 kB', async () => {
       await mia.scan(url);
       expect(await mia.page.evaluate('isSecureContext')).toBe(false);
       await mia.get('name-form').waitFor();
@@ -233,7 +233,7 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
       await mia.page.goBack();
     });
 
-    await step('a refused tag is explained, and the other text stays', async () => {
+    await step('a disallowed tag is rejected with an explanation, and the rest of the text is kept', async () => {
       await mia.tapBehind('Drinks');
       await mia.page.keyboard.insertText(' #template tea');
       await mia.get('toast').filter({ hasText: 'The rest of your text was kept' }).waitFor();

@@ -36,7 +36,7 @@ it.each<[string, (text: string) => string | null]>([
   ['drop a line', () => null],
   ['drop a word', (text) => text.replace(new RegExp(countedWord.source), '')],
   ['invent a word', (text) => `${text} unheard`],
-])('the gate keeps the text, and says so, if the rules %s', (_name, harm) => {
+])('the gate restores the text and reports a correction if the rules %s', (_name, harm) => {
   const stories = Array.from({ length: 60 }, (_, i) => storyOf(5 * i));
   const endings = stories.map((story, i) => {
     const damage: Damage = (lines) => {
@@ -52,7 +52,7 @@ it.each<[string, (text: string) => string | null]>([
   expect(endings.filter(({ isMended }) => isMended).length).toBeGreaterThan(stories.length / 2);
 });
 
-it('a failure shrinks to the steps that it needs', () => {
+it('a failing story shrinks to the steps needed to reproduce it', () => {
   const dropsTickedTasks: typeof mergeNotes = (theirs, own, context) => {
     const merged = mergeNotes(theirs, own, context);
     const lines = linesOf(merged.note).filter(({ text }) => !text.includes('[x]'));

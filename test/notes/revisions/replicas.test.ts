@@ -32,7 +32,7 @@ afterAll(() => {
 const seen = { versions: 0, droppedForOthers: 0, installs: 0, purged: 0, earlierImages: 0 };
 
 it(
-  `members agree, versions keep their texts, and budgets hold, in ${seedCount} seeds`,
+  `members converge, versions keep their text, and size limits hold (${seedCount} seeds)`,
   () => {
     const chosen = seeds(seedCount);
     for (const seed of chosen) {

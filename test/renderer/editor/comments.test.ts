@@ -62,7 +62,7 @@ describe('A new comment', () => {
     },
   );
 
-  it('changes nothing that readers see, whatever its passage and text, and can be resolved', () => {
+  it('never changes the visible text, whatever its passage and content, and can be resolved', () => {
     const signs = [
       '{>>',
       '<<}',
@@ -194,7 +194,7 @@ describe('A comment with a reply', () => {
     ['edits it', (other: Keyboard) => edit(other, key, 'Why?', 'How?'), ['How?', 'The bus', 'When?']],
     ['deletes it', (other: Keyboard) => remove(other, key, 'Why?'), ['The bus', 'When?']],
     ['resolves it', (other: Keyboard) => resolve(other, key), ['When?', 'The bus']],
-  ])('keeps the words in its field if someone else %s meanwhile', (_name, action, comments) => {
+  ])('keeps an edit in progress if someone else %s in the meantime', (_name, action, comments) => {
     const keys = answered();
     const other = new Keyboard(keys.state.doc.toString());
     rewrite(keys, key, 'Why?', 'When?');

@@ -28,7 +28,7 @@ it.each([
   ['a <u>b‸c</u>', 'Enter', 'a <u>b</u>\n<u>‸c</u>'],
   ['a <kbd>‸b‸</kbd> c', 'Backspace', 'a ‸ c'],
   ['a <!--b‸c-->', 'Enter', 'a <!--b-->\n<!--‸c-->'],
-])('in %j, %s keeps the tags whole', (before, key, after) => {
+])('in %j, %s keeps the HTML tags balanced', (before, key, after) => {
   expect(Keyboard.at(before).press(key).text).toBe(after);
 });
 

@@ -24,7 +24,7 @@ it.each<[string, (keys: Keyboard) => unknown]>([
   expect(progressOf(keys.state).unconfirmed.map(({ comments }) => comments)).toEqual([intent, 'undo', intent]);
 });
 
-it('a typed reason becomes a reply before the decision, and leaves no draft behind', () => {
+it('a reason typed on a suggestion is sent as a reply before the decision, and leaves no draft', () => {
   const keys = editor();
   write(keys, thread, 'Ten is too late.');
   sendReasons(keys.view, acceptableKeys(keys.state), { sign: () => ({ name: 'Ana', time }) });
@@ -33,7 +33,7 @@ it('a typed reason becomes a reply before the decision, and leaves no draft behi
   expect(cardTexts(keys)).toEqual([]);
 });
 
-it('undoing a passage, which is not recorded, leaves a colleague’s reply in the note', () => {
+it('undoing the insertion of a commented passage keeps a colleague’s reply in the note', () => {
   const keys = new Keyboard('', 0, 0, synchronization(0));
   const passage = editor().state.doc.toString();
   const reply = writeComment({ name: 'Chen', time, thread }, 'Agreed.');

@@ -28,7 +28,7 @@ function shown(state: EditorState): string {
 }
 
 describe('the outline', () => {
-  it('has the headings of a long note, but none from front matter, code or quotes', () => {
+  it('lists the headings of a long note, except those in front matter, code or quotes', () => {
     const text = `|---\na: b\n---\n# One\n\`\`\`\n# code\n\`\`\`\n> # quote\n\n${'Text\n\n'.repeat(5_000)}Two\n---`;
     const state = folded(text);
     const headings = [...headingsOf(wholeTree(state))];
@@ -53,24 +53,24 @@ describe('a fold', () => {
   const note = 'x\n# Aa|\nbb\ncc\n# D';
   const remote = Transaction.remote.of(true);
   it.each<[string, TransactionSpec, string]>([
-    ['stays while its heading grows', { changes: { from: 6, insert: '!' } }, 'x\n# Aa!…\n# D'],
-    ['stays while the line above changes', { changes: { from: 1, insert: '\ny' } }, 'x\ny\n# Aa…\n# D'],
-    ['stays while others write in it', { changes: { from: 8, insert: '\n!' }, annotations: remote }, 'x\n# Aa…\n# D'],
+    ['stays closed while its heading is extended', { changes: { from: 6, insert: '!' } }, 'x\n# Aa!…\n# D'],
+    ['stays closed while the line above changes', { changes: { from: 1, insert: '\ny' } }, 'x\ny\n# Aa…\n# D'],
+    ['stays closed while others write in it', { changes: { from: 8, insert: '\n!' }, annotations: remote }, 'x\n# Aa…\n# D'],
     [
-      'stays while others write at its end',
+      'stays closed while others write at its end',
       { changes: { from: 12, insert: '!' }, annotations: remote },
       'x\n# Aa…\n# D',
     ],
-    ['opens at Enter in its heading', { changes: { from: 6, insert: '\n' } }, 'x\n# Aa\n\nbb\ncc\n# D'],
+    ['opens when Enter is pressed in its heading', { changes: { from: 6, insert: '\n' } }, 'x\n# Aa\n\nbb\ncc\n# D'],
     ['opens when an undo changes it', { changes: { from: 7, to: 8 } }, 'x\n# Aa\nb\ncc\n# D'],
     ['opens when the next line joins it', { changes: { from: 12, to: 13 } }, 'x\n# Aa\nbb\ncc# D'],
     ['opens when others delete its heading', { changes: { from: 2, to: 6 }, annotations: remote }, 'x\n\nbb\ncc\n# D'],
-    ['opens for a hit at its end', { selection: { anchor: 10, head: 12 } }, 'x\n# Aa\nbb\ncc\n# D'],
+    ['opens for a search match at its end', { selection: { anchor: 10, head: 12 } }, 'x\n# Aa\nbb\ncc\n# D'],
   ])('%s', (_claim, change, expected) => {
     expect(shown(folded(note).update(change).state)).toBe(expected);
   });
 
-  it('never has the cursor in its last hidden line', () => {
+  it('keeps the cursor out of its last hidden line', () => {
     const cursorAfter = (userEvent: string): number =>
       folded(note).update({ selection: { anchor: 12 }, userEvent }).state.selection.main.head;
     expect([cursorAfter('select.pointer'), cursorAfter('select')]).toEqual([6, 13]);

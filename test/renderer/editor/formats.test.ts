@@ -151,7 +151,7 @@ it.each([
   expect(Keyboard.at(before).press(...words.map((word) => `Compose:"${word}"`)).text).toBe(after);
 });
 
-it('a typed mark wraps a passage with a comment', () => {
+it('typing ** wraps a selection that contains a comment', () => {
   const keys = Keyboard.at(`a ‸b {==c${thread} d‸`).press('"**"');
   expect(keys.state.doc.toString()).toBe(`a **b {==c${thread} d**`);
 });
@@ -167,7 +167,7 @@ async function chooseFirst(source: CompletionSource, keys: Keyboard): Promise<st
   return keys.text;
 }
 
-describe.each([formattingEn, formattingZhCN])('The menu with the entry $names.task', (words) => {
+describe.each([formattingEn, formattingZhCN])('The slash menu (in the language of $names.task)', (words) => {
   const source = formatCompletion(words, formatsOf(words));
 
   it.each([
@@ -203,7 +203,7 @@ describe.each([formattingEn, formattingZhCN])('The menu with the entry $names.ta
   });
 
   it.each(['|a|\n|-|\n|b /todo‸|', '[^1]: a /todo‸', '## a /hashtag‸'])(
-    'offers nothing that would fail in %j',
+    'offers no formats in %j, where they cannot be applied',
     async (text) => {
       expect((await suggestions(source, Keyboard.at(text)))!.options).toEqual([]);
     },
@@ -221,7 +221,7 @@ describe.each([formattingEn, formattingZhCN])('The menu with the entry $names.ta
   });
 });
 
-describe('A link', () => {
+describe('Link completion', () => {
   const texts = new Map([
     ['Trip', '# Boats\n\n## **Day** 1\n\na ^abc\n\n```\n# code\n```\n\n## Boats\n\n[^1]: b'],
     ['C# basics', ''],

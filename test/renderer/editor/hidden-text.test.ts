@@ -72,7 +72,7 @@ it('hidden text never changes unintentionally, IME input matches typing, and und
     expect.soft(await editAtRandom(new HeadlessTestEditor(), seed, 15)).toBe(null);
 });
 
-it('the random user presses every editor shortcut, except those that need a real layout', () => {
+it('the random editing test covers every editor shortcut, except those that need a real layout', () => {
   const bindings = new FullKeyboard('').state.facet(keymap).flat();
   const bound = bindings.flatMap(({ key, shift }) => (key === undefined ? [] : shift ? [key, `Shift-${key}`] : key));
   const pressed = [...new HeadlessTestEditor().keys, 'Mod-z', 'Mod-Shift-z'].map((key) => key.replace('Word-', 'Mod-'));

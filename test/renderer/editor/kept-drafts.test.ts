@@ -22,7 +22,7 @@ describe('An unsent comment', () => {
     ['the passage was deleted', 'Bus: 800\nThe hall costs [] a day\nBring tents'],
     ['all text was replaced', 'Quiz\nWhy 80?[]'],
     ['the note was emptied', '[]'],
-  ])('finds its passage when %s', (_name, expected) => {
+  ])('is reattached to its passage when %s', (_name, expected) => {
     const before = Keyboard.at('Bus: 800\nThe hall costs ‸800‸ a day\nBring tents');
     write(before, begin(before)!, 'With tax?');
     const card = cardsOf(reopened(before, expected.replace(/[[\]]/g, '')).state).at(-1);

@@ -86,14 +86,14 @@ async function whatWorks(example: string): Promise<string> {
   return works.join(' ');
 }
 
-it("the table lists exactly the grammar's nodes", () => {
+it("nodeKinds lists exactly the grammar's node types", () => {
   const names = bodyParser.nodeSet.types.flatMap(({ name }) => name || []);
   expect(Object.keys(nodeKinds).sort()).toEqual([...names, 'Section'].sort());
 });
 
-describe('paste, each menu, mentions, tags and spelling agree', () => {
+describe('paste, completion menus, mentions, tags and spell checking behave consistently', () => {
   it.each(Object.entries(examples).flatMap(([name, each]) => (each === null ? [] : [[name, ...each] as const])))(
-    'on %s',
+    'in a %s node',
     async (name, example, works) => {
       const names: string[] = [];
       ParsedNote.of(example).tree.iterate({ enter: (node) => void names.push(node.name) });
@@ -119,11 +119,11 @@ it.each([
   ['tags:\n  - §', true],
   ['tags: a §', false],
   ['title: Day §', false],
-])('the properties %j offer tags only where they count: %s', async (yaml, counts) => {
+])('tags are suggested in the properties %j only if they would be recognised: %s', async (yaml, counts) => {
   expect(await whatWorks(`---\n${yaml}\n---`)).toBe(counts ? '[[P #t tag' : '[[P');
 });
 
-it('the code names only nodes that exist, and matches none with a pattern', () => {
+it('the source refers only to node types that exist, and never matches them by pattern', () => {
   const files = globSync(['src/{markdown,search}/**/*.ts', 'src/member/files/**/*.ts', 'renderer/editor/**/*.ts']);
   const name = /(?:\bname [!=]== |getChild(?:ren)?\(|case )'([A-Z][a-z]+[A-Z]\w+)'/g;
   const pattern = new RegExp(String.raw`[/|:^](?:${Object.keys(nodeKinds).join('|')})[|)$]|name\.\w+With\('[A-Z]`);

@@ -13,35 +13,35 @@ const table = '| Item | Euro |\n| --- | --- |\n| Boat | 240 |';
 const list = '<ul><li>a<li>b</ul>';
 
 it.each([
-  ['a table leaves the line behind it alone', '‸Pay', cells, `${table}\n\n‸Pay`],
-  ['a table keeps apart from the lines around it', 'one\n‸\ntwo', cells, `one\n\n${table}\n‸\ntwo`],
-  ['a table divides bold text', '**one‸two**', cells, `**one**\n\n${table}\n\n**‸two**`],
-  ['a table stays in its quote', '> one\n>\n> ‸', cells, `> one\n>\n> ${table.replaceAll('\n', '\n> ')}‸`],
-  ['a list does not take the line behind it', '‸\nPay', list, '- a\n- b\n‸\nPay'],
-  ['a list continues a list', '- one\n- ‸\n- two', list, '- one\n- a\n- b‸\n- two'],
-  ['a list continues behind an item', '- one‸\n- two', list, '- one\n- a\n- b‸\n- two'],
-  ['a list stays in its remark', 'one <!-- ‸ --> two', list, 'one <!-- - a - b‸ --> two'],
-  ['words stay in their line', 'one ‸ two', '<i>and</i>', 'one *and*‸ two'],
+  ['a pasted table does not absorb the following line', '‸Pay', cells, `${table}\n\n‸Pay`],
+  ['a pasted table is separated from the surrounding lines', 'one\n‸\ntwo', cells, `one\n\n${table}\n‸\ntwo`],
+  ['a pasted table splits bold text', '**one‸two**', cells, `**one**\n\n${table}\n\n**‸two**`],
+  ['a table pasted into a quote stays inside it', '> one\n>\n> ‸', cells, `> one\n>\n> ${table.replaceAll('\n', '\n> ')}‸`],
+  ['a pasted list does not absorb the following line', '‸\nPay', list, '- a\n- b\n‸\nPay'],
+  ['a list pasted into an empty item continues the list', '- one\n- ‸\n- two', list, '- one\n- a\n- b‸\n- two'],
+  ['a list pasted after an item continues the list', '- one‸\n- two', list, '- one\n- a\n- b‸\n- two'],
+  ['a list pasted into a remark stays inside it', 'one <!-- ‸ --> two', list, 'one <!-- - a - b‸ --> two'],
+  ['pasted words stay inline', 'one ‸ two', '<i>and</i>', 'one *and*‸ two'],
   [
-    'cells fill a table, which grows',
+    'pasted cells fill a table, which grows to fit',
     '| a | b |\n| --- | --- |\n| 1 | 2‸ |\n\nEnd',
     cells,
     '| a | b |  |\n| --- | --- | --- |\n| 1 | Item‸ | Euro |\n|  | Boat | 240 |\n\nEnd',
   ],
   [
-    'cells leave the others as they are',
+    'pasted cells leave the other cells unchanged',
     '> | ‸a | b | c |\n> | - | - | - |\n> | 1 | 2 | 3 |',
     cells,
     '> | Item‸ | Euro | c |\n> | - | - | - |\n> | Boat | 240 | 3 |',
   ],
-  ['a list fits into a cell', '| a |\n| - |\n| ‸ |', list, '| a |\n| - |\n| • a<br>• b‸ |'],
+  ['a list pasted into a cell stays inside it', '| a |\n| - |\n| ‸ |', list, '| a |\n| - |\n| • a<br>• b‸ |'],
 ])('%s', (_what, before, html, after) => {
   const keyboard = Keyboard.at(before);
   insertPasted(keyboard.view, toMarkdown(readClipboardHtml(html) as Content));
   expect(keyboard.text).toBe(after);
 });
 
-it('finds cells in plain text only if it is a table', () => {
+it('pasted plain text is split into cells only if it is a table', () => {
   expect(cellsInText('a|b\t1\r\n\t2\r\n')).toEqual([
     ['a\\|b', '1'],
     ['', '2'],
@@ -61,6 +61,6 @@ it.each([
   ['我们在码‸头见，九点。', '我们在码头见，‸九点。'],
   ['|a|b|\n|-|-|\n|te‸nt|2|', '|a|b|\n|-|-|\n|tent‸|2|'],
   ['a\n‸\nb', 'a\n‸\nb'],
-])('a file that is dropped at %j goes to %j', (pointed, place) => {
+])('a file dropped at %j is inserted at %j', (pointed, place) => {
   expect(dropPosition(Keyboard.at(pointed).state, pointed.indexOf('‸'))).toBe(place.indexOf('‸'));
 });

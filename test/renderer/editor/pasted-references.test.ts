@@ -25,19 +25,19 @@ function paste(target: Keyboard, text: string): Keyboard {
 
 const copy = (source: string, key = 'Copy'): string => editor('Source', source).press(key).clipboard;
 
-describe('a passage from another note', () => {
+describe('a passage pasted from another note', () => {
   it.each([
     ['brings its footnote', '‸a[^1]‸\n\n[^1]: A', '‸', 'a[^1]‸\n\n[^1]: A'],
-    ['gets a free label', '‸a[^1]‸\n\n[^1]: A', '‸ b[^1]\n\n[^1]: B\n', 'a[^2]‸ b[^1]\n\n[^1]: B\n\n[^2]: A\n'],
-    ['reuses an equal footnote', '‸a[^1]‸\n\n[^1]: A', '‸ b[^x]\n\n[^x]: A', 'a[^x]‸ b[^x]\n\n[^x]: A'],
+    ['gets an unused footnote label', '‸a[^1]‸\n\n[^1]: A', '‸ b[^1]\n\n[^1]: B\n', 'a[^2]‸ b[^1]\n\n[^1]: B\n\n[^2]: A\n'],
+    ['reuses an identical footnote', '‸a[^1]‸\n\n[^1]: A', '‸ b[^x]\n\n[^x]: A', 'a[^x]‸ b[^x]\n\n[^x]: A'],
     ['ignores the case of labels', '‸a[^X] c[^x]‸\n\n[^x]: A', '‸\n\n[^X]: B', 'a[^1] c[^1]‸\n\n[^X]: B\n\n[^1]: A'],
     [
-      'does not take over a footnote of the note',
+      'does not override an existing footnote',
       '‸a[^1]\n\n[^1]: A‸',
       '‸\n\nb[^1]\n\n[^1]: B',
       'a[^2]\n\n[^2]: A‸\n\nb[^1]\n\n[^1]: B',
     ],
-    ['gives no meaning to brackets in the note', '‸a[^1]‸\n\n[^1]: A', 'b[^1] ‸', 'b[^1] a[^2]‸\n\n[^2]: A'],
+    ['does not turn existing brackets into references', '‸a[^1]‸\n\n[^1]: A', 'b[^1] ‸', 'b[^1] a[^2]‸\n\n[^2]: A'],
     [
       'keeps its own plain brackets plain',
       '‸a[^1] [x]‸',
@@ -62,15 +62,15 @@ describe('a passage from another note', () => {
       '‸\n\n[x]: /b',
       '[a][1], ![b][1], [x][1], [x][1]‸\n\n[x]: /b\n\n[1]: /a "T"',
     ],
-    ['brings the address of a partly copied link', '‸a [b‸c][x]\n\n[x]: /a', '‸', 'a [b][x]‸\n\n[x]: /a'],
+    ['brings the URL of a partly copied link', '‸a [b‸c][x]\n\n[x]: /a', '‸', 'a [b][x]‸\n\n[x]: /a'],
     ['leaves its code alone', '‸`[^1]` a[^1]‸\n\n[^1]: A', '‸\n\n[^1]: B', '`[^1]` a[^2]‸\n\n[^1]: B\n\n[^2]: A'],
     ['is plain text in code', '‸a[^1]‸\n\n[^1]: A', '```\n‸\n```', '```\na[^1]‸\n```'],
     ['keeps its footnote out of unclosed code', '‸a[^1]‸\n\n[^1]: A', 'b ‸\n```\nc', 'b a[^1]‸\n\n[^1]: A\n\n```\nc'],
-    ['fits into a cell', '‸a[^1]‸\n\n[^1]: A', '| b |\n|-|\n| c‸ |', '| b |\n|-|\n| ca[^1]‸ |\n\n[^1]: A'],
-    ['fits beside a comment', '‸a[^1]‸\n\n[^1]: A', '{==b==}{>>c<<} ‸', '{==b==}{>>c<<} a[^1]‸\n\n[^1]: A'],
+    ['can go into a table cell', '‸a[^1]‸\n\n[^1]: A', '| b |\n|-|\n| c‸ |', '| b |\n|-|\n| ca[^1]‸ |\n\n[^1]: A'],
+    ['can go next to a comment', '‸a[^1]‸\n\n[^1]: A', '{==b==}{>>c<<} ‸', '{==b==}{>>c<<} a[^1]‸\n\n[^1]: A'],
     ['leaves the comments of its footnote behind', '‸a[^1]‸\n\n[^1]: {==A==}{>>c<<}', '‸', 'a[^1]‸\n\n[^1]: A'],
     [
-      'links to the headings that it left behind',
+      'links back to headings in the source note',
       '‸[[#Costs]], [see](#costs)‸\n# Costs',
       '‸\n# Costs',
       '[[Source#Costs]], [[Source#costs|see]]‸\n# Costs',
@@ -87,7 +87,7 @@ describe('a passage from another note', () => {
     expect(keys.text).toBe('a {==b[^2]==}{>>c<<} d‸\n\n[^1]: B\n\n[^2]: A');
   });
 
-  it('brings the footnotes of cells that fill a table', () => {
+  it('brings its footnotes along when pasted into table cells', () => {
     const cells = copy('‸| a[^1] |\n|-|‸\n\n[^1]: A');
     const keys = editor('Target', '| ‸b |\n|-|');
     beginPaste(clipboardWith(cells));
@@ -95,14 +95,14 @@ describe('a passage from another note', () => {
     expect(keys.text).toBe('| a[^1]‸ |\n|-|\n\n[^1]: A');
   });
 
-  it('travels on the clipboard to a window that has copied something else', () => {
+  it('is read from the clipboard, even if this window has since copied something else', () => {
     const clipboard = clipboardWith(copy('‸a[^1]‸\n\n[^1]: A'));
     writePassage(clipboard);
     copy('‸a[^1]‸\n\n[^1]: B');
     expect(readPassage(clipboard)).toMatchObject({ definitions: '[^1]: A', title: '' });
   });
 
-  it('has its sources inline in a suggestion', () => {
+  it('has its footnotes and link definitions inlined when pasted as a suggestion', () => {
     expect(withInlineReferences('a[^1] [b][x] [c]', '[^1]: See [x]\n\n[x]: /a')).toBe('a^[See [x](/a)] [b](/a) [c]');
   });
 });

@@ -27,39 +27,39 @@ describe('at a fold', () => {
   it.each([
     ['End stays in the heading', '# a‸\nb\n# c', 'End "x"', '# ax⟦\nb⟧\n# c'],
     ['End and Enter leave the next item alone', '- a‸\n  - b\n- c', 'End Enter "x"', '- a\n  - x\n  - b\n- c'],
-    ['a retyped heading keeps its text', '# ‸a\nb\n# c', 'Shift-End "x"', '# x⟦\nb⟧\n# c'],
-    ['the only heading keeps its text too', '‸# a\nb', 'Shift-End Backspace', '\nb'],
-    ['Delete only opens', '# a‸\nb', 'Delete', '# a\nb'],
-    ['Delete behind a comment only opens', `# {==a==}${comment}‸\nb`, 'Delete', `# {==a==}${comment}\nb`],
-    ['Backspace from below only opens', '# a‸\nb\n# c', 'ArrowRight Home Backspace Backspace', '# a\nb\nc'],
-    ['a selection of everything includes it', '# a‸\nb', 'Mod-a "x"', 'x'],
+    ['retyping the heading keeps the folded text', '# ‸a\nb\n# c', 'Shift-End "x"', '# x⟦\nb⟧\n# c'],
+    ["deleting the note's only heading keeps the folded text", '‸# a\nb', 'Shift-End Backspace', '\nb'],
+    ['Delete only unfolds it', '# a‸\nb', 'Delete', '# a\nb'],
+    ['Delete after a comment only unfolds it', `# {==a==}${comment}‸\nb`, 'Delete', `# {==a==}${comment}\nb`],
+    ['Backspace from below only unfolds it', '# a‸\nb\n# c', 'ArrowRight Home Backspace Backspace', '# a\nb\nc'],
+    ['Select all includes the folded text', '# a‸\nb', 'Mod-a "x"', 'x'],
     ['a section moves down, and stays folded', '# a‸\nb\n\n# c\nd\n', 'Alt-ArrowDown', '# c\nd\n\n# a⟦\nb\n⟧'],
     ['a section moves up, and stays folded', '# c\nd\n\n# a‸\nb', 'Alt-ArrowUp', '# a⟦\nb\n⟧\n# c\nd'],
     ['an item moves, and stays folded', '1. a‸\n   - b\n2. c', 'Alt-ArrowDown', '1. c\n2. a⟦\n   - b⟧'],
     ['an item is indented, and stays folded', '- c\n- a‸\n  - b', 'Tab', '- c\n  - a⟦\n    - b⟧'],
-    ['a line passes all of it', '# a‸\nb\n# c', 'ArrowRight Alt-ArrowUp', '# c\n# a\nb'],
-    ['Replace all shows what it changes', '# a‸\nb', 'Find:"b" ReplaceAll:"x"', '# a\nx'],
+    ['a moved line skips over the whole fold', '# a‸\nb\n# c', 'ArrowRight Alt-ArrowUp', '# c\n# a\nb'],
+    ['Replace all unfolds what it changes', '# a‸\nb', 'Find:"b" ReplaceAll:"x"', '# a\nx'],
     ['an input method writes in the heading', '# ‸a\nb', 'Shift-End Compose:"好"', '# 好⟦\nb⟧'],
   ])('%s', (_claim, text, keys, expected) => {
     expect(withFolds(after(text, `Fold ${keys}`))).toBe(expected);
   });
 
-  it('a thread in it can be resolved', () => {
+  it('a thread in the folded text can be resolved', () => {
     const keyboard = after(`# a‸\n{==b==}${comment}`, 'Fold');
     resolve(keyboard, 'k3f9x2');
     expect(withFolds(keyboard)).toBe('# a\nb');
   });
 
-  it('a drop goes to the end of the heading', () => {
+  it('dropped text is inserted at the end of the heading', () => {
     const keyboard = after('x\n# a‸\nb\n# c', 'Fold');
     keyboard.dispatch({ changes: { from: 7, insert: 'y' }, userEvent: 'input.drop' });
     expect(withFolds(keyboard)).toBe('x\n# ay⟦\nb⟧\n# c');
   });
 });
 
-describe('a command that knows nothing of hidden text', () => {
+describe('a command that is unaware of hidden text', () => {
   it.each([`![a](${address})`, '[a](x.org/2020/a)', '[[Plan 2020|a]]', `a${comment}`, '$a+2020$'])(
-    'cannot cut into %s',
+    'cannot modify the hidden part of %s',
     (hidden) => {
       const keyboard = Keyboard.at(`‸b ${hidden}`);
       const from = keyboard.state.doc.toString().indexOf('20') + 1;
@@ -80,12 +80,12 @@ describe('find', () => {
     ['across bold text', 'warm **clothes** here', 'Find:"warm clothes h"', 1],
     ['across a link', 'see [the map](x.org) now', 'Find:"see the map now"', 1],
     ['across a comment', `the {==old==}${comment} hall`, 'Find:"the old hall"', 1],
-    ['an escaped sign', 'a\\*b &amp; c', 'Find:"a*b & c"', 1],
+    ['an escaped character', 'a\\*b &amp; c', 'Find:"a*b & c"', 1],
     ['nothing hidden', `20 ![a|200](${address}) [](${address}) [b](x.org/20) [[20|c]] d${comment}`, 'Find:"20"', 1],
-    ['no number of a list or a footnote', '1. a[^1] 1\n\n[^1]: b', 'Find:"1"', 1],
-    ['no command of a formula', '$a \\times t$', 'Find:"t"', 1],
-    ['the start of each text', '- **a**\n\n# a b a', 'Pattern:"^a"', 2],
-  ])('sees %s', (_claim, text, query, total) => {
+    ['no list or footnote numbers', '1. a[^1] 1\n\n[^1]: b', 'Find:"1"', 1],
+    ['no TeX commands in a formula', '$a \\times t$', 'Find:"t"', 1],
+    ["^ at the start of each block's text", '- **a**\n\n# a b a', 'Pattern:"^a"', 2],
+  ])('matches %s', (_claim, text, query, total) => {
     const { state } = after(`‸${text}`, query);
     expect(countHits(state, queryOf(state)).total).toBe(total);
   });
@@ -112,22 +112,22 @@ describe('Replace all', () => {
       'Find:"a b c" ReplaceAll:"d e f"',
       `d {==e==}${comment} f`,
     ],
-    ['keeps bold text whole', '**a b** **b**', 'Find:"b" ReplaceAll:""', '**a**  '],
+    ['keeps bold text intact', '**a b** **b**', 'Find:"b" ReplaceAll:""', '**a**  '],
     [
       'keeps the target of a reference',
       '[hut]\n\n[hut]: x.org',
       'Pattern:"hut$" ReplaceAll:"inn"',
       '[inn][hut]\n\n[hut]: x.org',
     ],
-    ['fills in groups', 'a-b', 'Pattern:"(a)-(b)" ReplaceAll:"$2$$$1\\n$&"', 'b$a\na-b'],
-    ['takes other replacements as they are', 'a', 'Find:"a" ReplaceAll:"$& \\n"', '$& \\n'],
+    ['substitutes capture groups', 'a-b', 'Pattern:"(a)-(b)" ReplaceAll:"$2$$$1\\n$&"', 'b$a\na-b'],
+    ['inserts the replacement literally for a plain-text search', 'a', 'Find:"a" ReplaceAll:"$& \\n"', '$& \\n'],
   ])('%s', (_claim, text, keys, expected) => {
     const keyboard = after(`‸${text}`, keys);
     expect(keyboard.state.doc.toString()).toBe(expected);
     expect(keyboard.press('Mod-z').state.doc.toString()).toBe(text);
   });
 
-  it('leaves the source of formulas and diagrams to Replace, which shows it', () => {
+  it('skips the source of formulas and diagrams, which a single Replace reveals and changes', () => {
     const keyboard = after('‸end $end$\n\n```mermaid\nend\n```', 'Find:"end" ReplaceAll:"x"');
     expect(replaceAll(keyboard.view).left).toBe(2);
     expect(keyboard.press('Replace:"y"').state.doc.toString()).toBe('x $y$\n\n```mermaid\nend\n```');

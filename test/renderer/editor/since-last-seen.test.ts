@@ -50,7 +50,7 @@ it.each([
   ['很多家长希望我们可以延长周末的开放时间。', '家长们建议周末多开放两小时。'],
   ['- tents\n- Ana buys rope\n- soup', '- tents\n- call the mayor\n- soup'],
   ['| a | 1 |\n| b | 2 |\n| c | 3 |', '| a | 1 |\n| c | 4 |'],
-])('restoring everything gives %j back from %j', (seen, present) => {
+])('restoring every change recovers %j from %j', (seen, present) => {
   expect(restoredText(seen, present)).toBe(seen);
 });
 
@@ -70,7 +70,7 @@ it.each(seeds(40))('restoring everything, in any order, gives the earlier text e
   expect(restoredText(seen, present, random)).toBe(seen);
 });
 
-it('restoring swaps one passage, and never words that the person has not been shown', () => {
+it('Restore replaces a single passage, and refuses if it has changed since it was shown', () => {
   const { changes, apply, differences } = visit('We lost 950 books. We open at 9.', 'We lost 905 books. We open at 8.');
   const [{ texts }, [books, hour]] = [changes, differences()];
   apply({ changes: { from: 30, to: 31, insert: '7' }, annotations });
@@ -78,7 +78,7 @@ it('restoring swaps one passage, and never words that the person has not been sh
   expect(apply(changes.restoreChange(texts, books!)!)).toBe('We lost 950 books. We open at 7.');
 });
 
-it('Restore is offered again after undo, and gives the same figure', () => {
+it('Restore is offered again after undo, and restores the same number', () => {
   const { changes, apply, run, differences } = visit('We lost 950 books.', 'We lost 905 books.');
   apply(changes.restoreChange(changes.texts, differences()[0]!)!);
   run(undo);
@@ -113,7 +113,7 @@ it('commenting on a change leaves it restorable, and pasting a deleted line back
 });
 
 it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 100)))(
-  'typing, undo and Restore never offer a figure that nobody wrote (seed %i)',
+  'after random typing, undo and Restore, no number that nobody wrote is offered (seed %i)',
   (seed) => {
     const random = new Random(seed);
     const figures = (count: number): string =>

@@ -59,7 +59,7 @@ it('corrections from one selection are decided separately, even after another wo
   expect(textOf(keys)).toBe('Teh cats sat on the mat.');
 });
 
-it('a new column stays one suggestion', () => {
+it('adding a table column creates a single suggestion', () => {
   const after = 'Costs\n\n| a | b | c |\n| - | - | - |\n| 1 | 2 | 3 |\n| 4 | 5 | 6 |\n\nEnd';
   const keys = reworded('Costs\n\n| a | b |\n| - | - |\n| 1 | 2 |\n| 4 | 5 |\n\nEnd', after);
   expect([acceptAll(keys.view).accepted, textOf(keys)]).toEqual([1, after]);
@@ -96,7 +96,7 @@ it.each([
   ['accepted', 'ten', false],
   ['accepted', 'nine sharp', false],
   ['rejected', 'ten', true],
-] as const)('a late reply to the %s suggestion %j brings it back: %s', (decision, words, returns) => {
+] as const)('a late reply to the %s suggestion %j reopens it: %s', (decision, words, returns) => {
   const keys = new Keyboard('at nine today');
   const key = suggest(keys, 'nine', words);
   write(keys, key, 'Why?');

@@ -36,7 +36,7 @@ it('undo keeps what others have written in the restored text', () => {
   expect(after(deletion, restoration, changed, 'undo')).toBe('Bread\nSoup of the week\nSalt\n');
 });
 
-it('the step is still consumed, so it takes another undo to revert the one before', () => {
+it('an undo that has nothing to restore still consumes its step, leaving the earlier edit for the next undo', () => {
   const earlier: Step = ['types', { from: whole.length, insert: 'Tea\n' }];
   expect(after(earlier, deletion, restoration, 'undo')).toBe(`${whole}Tea\n`);
   expect(after(earlier, deletion, restoration, 'undo', 'undo')).toBe(whole);

@@ -17,12 +17,12 @@ it.each([
   raw`docs\_build\html`,
   raw`HKLM\Software\{1234}`,
   'C:\\Temp\\',
-])('the pasted path %s becomes code', (path) => {
+])('the pasted path %s is formatted as inline code', (path) => {
   expect(withLiteralPaths(path)).toBe(`\`${path}\``);
   expect(withLiteralPaths(`See "${path}", or\n- ${path} today`)).toBe(`See "\`${path}\`", or\n- \`${path}\` today`);
 });
 
-it('two paths in a sentence are separate, and leave its punctuation outside', () => {
+it('two pasted paths in a sentence become separate code spans, excluding the punctuation', () => {
   expect(withLiteralPaths(raw`From \\a\b to \\c\d.`)).toBe('From `\\\\a\\b` to `\\\\c\\d`.');
   expect(withLiteralPaths(raw`文件在\\a\b。`)).toBe('文件在`\\\\a\\b`。');
 });

@@ -16,7 +16,7 @@ const sentencesOf = ({ steps }: RunReplay): string[] =>
 const withSteps = (...steps: CheckedRun['steps']): RunReplay => new RunReplay({ ...exampleRun, steps });
 
 describe('a run of a student’s program', () => {
-  it('has a sentence for each step, with its cause and its changes', () => {
+  it('describes each step in a sentence, giving its cause and effect', () => {
     expect(sentencesOf(replay).slice(1)).toEqual([
       'Chen’s election timer fires. Chen campaigns in term 1.',
       'Bo receives Ana’s RequestVote for term 1. Bo moves to term 1 and votes for Ana.',
@@ -87,7 +87,7 @@ describe('a manually played run', () => {
     return [members[1]?.power, links.length, messages.map(({ from, to }) => `${from}>${to}`)];
   };
 
-  it('shows its latest faults, and keeps the other messages waiting', () => {
+  it('shows the latest injected faults, and leaves undelivered messages in flight', () => {
     expect(pictureOf(played(1), 1)).toEqual(['off', 4, ['0>2']]);
     expect(pictureOf(played(2), 2)).toEqual(['off', 4, ['0>2', '2>0']]);
     expect(faultsAfter(played(1).steps.at(-1)!, checkedEn)).toEqual([
@@ -108,7 +108,7 @@ describe('a run from the later stages', () => {
   const request = { client: 1, number: 1, op: 'append', key: 'x', value: 'Tea' } as const;
   const called = { ...start, event: { type: 'request', request }, state } as const;
 
-  it('names an entry after its call, and lists a retry with its call and both responses', () => {
+  it('labels a log entry with its client request, and groups a retry with that request and both responses', () => {
     const responses = ['Tea', 'TeaTea'].map((value) => ({ client: 1, number: 1, value }));
     const run = withSteps(called, { ...called, responses });
     expect(run.view(shownMsOf(1)).members[0]?.log).toMatchObject([{ text: 'Tea' }]);
@@ -128,7 +128,7 @@ describe('a run from the later stages', () => {
     ]);
   });
 
-  it('shows the store that a program reports, and otherwise claims no state after a retry', () => {
+  it('shows the key–value store if the program reports it, and otherwise does not guess it after a retry', () => {
     const retried = { ...called, applied: [1, 2].map((index) => ({ index, command: log[0]!.command })) };
     const factsAfter = (step: CheckedRun['steps'][number]) =>
       memberFacts(withSteps(step).view(shownMsOf(1)).members[0]!, en.lab, en.stage.facts)

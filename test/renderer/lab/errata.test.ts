@@ -36,7 +36,7 @@ describe('a run that strays from its lesson', () => {
     expect(taskAfter('resending', { type: 'hold', message: id })).toMatchObject({ done: 0, answer: null });
   });
 
-  it('does not tick figure 8 if Eli wins after Bo has committed “rope”', () => {
+  it('does not complete the Figure 8 task if Eli wins after Bo has committed “rope”', () => {
     const task = taskAfter('older-term', { type: 'time-out', member: 1 }, { type: 'time-out', member: 4 });
     expect(task).toMatchObject({ done: 0, answer: 'no' });
   });
@@ -51,7 +51,7 @@ it('a lesson does not tick a statement before it comes true', () => {
 });
 
 describe('Raft as in the paper', () => {
-  it('begins without votes', () => {
+  it('starts with votedFor unset on every member', () => {
     expect(
       labAt('paper;3;1;0')
         .view()

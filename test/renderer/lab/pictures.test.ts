@@ -32,7 +32,7 @@ function member(terms: readonly number[], changes: Partial<MemberView> = {}): Me
   };
 }
 
-describe('the dial', () => {
+describe('the tally in the ring', () => {
   it('counts the old and new voters of a joint configuration separately', () => {
     const group = { voters: [0, 1, 2, 3, 4], votersOutgoing: [0, 1, 2], learners: [] };
     const members = [
@@ -50,7 +50,7 @@ describe('the dial', () => {
     });
   });
 
-  it('shows an election of a later term beside an old leader, but no pre-vote', () => {
+  it("shows a later term's election even while an old leader remains, but ignores pre-votes", () => {
     const beside = (role: MemberView['role']) =>
       tallyOf([member([1], { role: 'leader' }), member([1], { role, term: 2, votes: [1] }), member([1])])?.type;
     expect([beside('candidate'), beside('pre-candidate')]).toEqual(['votes', 'committed']);
@@ -58,7 +58,7 @@ describe('the dial', () => {
 });
 
 describe('the logs', () => {
-  it('mark an index only if members have committed different entries there', () => {
+  it('flag an index only if members have committed different entries there', () => {
     const members = [member([1, 2, 2], { commitIndex: 3 }), member([1, 3, 3], { commitIndex: 2 })];
     expect([...contradictions(members)]).toEqual([2]);
   });
@@ -68,7 +68,7 @@ describe('the logs', () => {
     expect(cellWidthFor(40, 330, true)).toBeGreaterThan(40);
   });
 
-  it('give a class one row for the leader, and one for each different log', () => {
+  it('collapse a large group into one row for the leader and one per distinct log', () => {
     const members = range(40).map((number) =>
       member(number === 7 ? [1] : [1, 2], number === 5 ? { role: 'leader' } : {}),
     );

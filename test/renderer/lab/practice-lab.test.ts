@@ -28,7 +28,7 @@ function runTo(session: LabSession, atMs: number): LabFrame {
 }
 
 describe("a window's practice lab", () => {
-  it('gets the complete state from frames that contain only changes', () => {
+  it('rebuilds the complete state from incremental frames', () => {
     const session = new LabSession(cores);
     let view: LabView | null = null;
     const handle = (request: LabRequest): LabFrame => {
@@ -55,7 +55,7 @@ describe("a window's practice lab", () => {
     expect(runTo(session, endMs + 1_000).task).toMatchObject({ done: 3 });
   });
 
-  it('shares the exact moment after each step', () => {
+  it('can share a link that reproduces the exact state after each step', () => {
     const session = new LabSession(cores);
     let view = updatedView(null, session.handle({ type: 'begin', from: 'leader-crash' }));
     for (let step = 0; step < 10; step += 1) {
@@ -65,7 +65,7 @@ describe("a window's practice lab", () => {
     }
   });
 
-  it.each([0, 14, 28, 42])('waits for a slow person who splits a vote by hand after %i ms', (delayMs) => {
+  it.each([0, 14, 28, 42])('waits for a slow user who splits a vote manually after %i ms', (delayMs) => {
     const session = new LabSession(cores);
     let frame = session.handle({ type: 'begin', from: 'split-vote' });
     const wait = (ms: number): void => {
@@ -86,7 +86,7 @@ describe("a window's practice lab", () => {
     expect(frame.task).toMatchObject({ task: 1, done: 1 });
   });
 
-  it('stops saying that a member was refused once the member hears the leader again', () => {
+  it('stops reporting a failed pre-vote once the member hears from the leader again', () => {
     const lab = new Lab(core, decodeMoment('5;2;300;time-out,0@0;cut,0,3@300')!);
     while (lab.view().event?.type !== 'pre-vote-failed') lab.advance(lab.nowMs + 1);
     const { event } = lab.view();
@@ -128,7 +128,7 @@ describe('a lesson', () => {
     );
   }
 
-  it.each(lessons)('$id can be finished by hand, whatever a person did before each task', ({ id, tasks }) => {
+  it.each(lessons)('$id can be finished manually, whatever the user did before each task', ({ id, tasks }) => {
     for (const seed of [0, 1, 2]) {
       const random = new Random(seed);
       const session = new LabSession(cores);
@@ -167,18 +167,18 @@ describe('a lesson', () => {
     expect(firstPage(lesson.tasks[0].solution!(view))).toContain(action);
   });
 
-  it('pauses at each statement', () => {
+  it('pauses each time one of its statements comes true', () => {
     const dones = [1, 2, 3].map(
       (times) => play('leader-crash', solve, ...Array<LabRequest>(times).fill(show(5_000))).task!.done,
     );
     expect(dones).toEqual([1, 2, 3]);
   });
 
-  it('says so if it resets the laptops for a task', () => {
+  it('tells the user if it resets the laptops for a task', () => {
     expect(play('partition', solve, 100, heal, 300, next).task).toMatchObject({ task: 1, done: 0, wasReset: true });
   });
 
-  it('says so if its button has to restart the task, until the person returns to the old run', () => {
+  it('reports that solving had to restart the task, until the user returns to the old run', () => {
     const stopMajority = act(...[0, 2, 3].map((member) => ({ type: 'stop', member }) as const));
     expect(play('same-order', stopMajority, solve).task?.wasReset).toBe(true);
     expect(play('same-order', stopMajority, solve, { type: 'return' }).task?.wasReset).toBe(false);
@@ -214,30 +214,30 @@ describe('a lesson', () => {
     }
   });
 
-  it('is solved by the button after a person made the task impossible', () => {
+  it('can still be solved automatically after the user has made the task impossible', () => {
     expect(play('leader-crash', cutAnaOff, wait, solve, wait).task).toMatchObject({ task: 0, done: 3 });
     expect(play('partition', heal, wait, solve, wait).task).toMatchObject({ task: 0, done: 1 });
   });
 
-  it('is solved by the button after a person made the task impossible before it began', () => {
+  it('can still be solved automatically if the user made the task impossible before it began', () => {
     expect(play('partition', solve, wait, heal, wait, next, solve, wait).task).toMatchObject({ task: 1, done: 3 });
   });
 
-  it('solves the shown task while the slider is in an earlier one', () => {
+  it('solves the current task even if the timeline is rewound to an earlier one', () => {
     expect(play('leader-crash', solve, wait, next, show(460), solve, wait).task).toMatchObject({ task: 1, done: 2 });
   });
 
-  it('reports that it is paused until the button makes the missing choice', () => {
+  it('reports that it is waiting for a choice, until the automatic solution makes it', () => {
     const steps = [act({ type: 'stop', member: 0 }), wait];
     expect(play('split-vote', ...steps).task).toMatchObject({ isWaiting: true });
     expect(play('split-vote', ...steps, solve, wait).task).toMatchObject({ isWaiting: false, done: 2 });
   });
 
-  it('offers the button again if a person disturbs the solution', () => {
+  it('offers the automatic solution again if the user interrupts it', () => {
     expect(play('leader-crash', solve, act({ type: 'start', member: 0 })).task).toMatchObject({ isSolving: false });
   });
 
-  it.each([0, 500])('returns to the first task if a person continues from %i ms, before the crash', (atMs) => {
+  it.each([0, 500])('returns to the first task if the user resumes from %i ms, before the crash', (atMs) => {
     const steps = [100, solve, wait, next, 100, show(atMs), fork, wait];
     expect(play('leader-crash', ...steps).task).toMatchObject({ task: 0, done: 0 });
     expect(play('leader-crash', ...steps, solve, wait).task).toMatchObject({ task: 0, done: 3 });

@@ -20,7 +20,7 @@ describe('the number of voters that may fail', () => {
   });
 });
 
-test('writes are blocked by an unknown or unreachable leader, or otherwise by full disks', () => {
+test('blocked writes are blamed on an unknown or unreachable leader first, and on full disks otherwise', () => {
   const members = [
     { member: 'ana', self: true, connected: false },
     { member: 'bo', self: false, connected: true },

@@ -72,11 +72,11 @@ it('the offline stories give the same results across a recovery', async () => {
   expect(await differingFromOffline('recovered')).toEqual([]);
 });
 
-it.each(directions)('they give the same results after a purge on both sides, when %s', async (direction) => {
+it.each(directions)('the offline stories give the same results after a purge on both sides, when %s', async (direction) => {
   expect(await differingFromOffline('compacted', direction)).toEqual([]);
 });
 
-it('without a merge base, they give the same results or become recovered text', async () => {
+it('without a merge base, the offline stories give the same results or become recovered text', async () => {
   // A text that equals the group's is not offered, so equal additions count once.
   const equalSides = stories
     .filter(({ base, a, b }) => textAfter(base, a) === textAfter(base, b))

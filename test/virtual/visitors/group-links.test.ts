@@ -5,7 +5,7 @@ import { readWhole } from '../../../src/storage/files/file-layer.ts';
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
 import { sharedWork } from './scene.ts';
 
-describe('a colleague', () => {
+describe("a colleague of a link's host", () => {
   it('sees the link with its host and visitors, but not its secret', async () => {
     const { ana, bo, offer, visit, call } = await sharedWork();
     const [own] = (await call(ana, 'visits.list', {})).visits;

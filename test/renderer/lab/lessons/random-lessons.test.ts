@@ -72,7 +72,7 @@ function otherAction(random: Random, view: LabView): LabAction {
   return { type: random.pick(['time-out', 'time-out', 'stop', 'start']), member: random.below(view.members.length) };
 }
 
-it.each(lessons)('the lesson $id ticks and answers only what the screen shows, whatever a student does', (lesson) => {
+it.each(lessons)('the ticks and answers in lesson $id always match the screen, whatever the student does', (lesson) => {
   for (const seed of seeds(runs)) {
     const random = new Random(seed * 100 + lessons.indexOf(lesson));
     const student = new Student(lesson);

@@ -60,7 +60,7 @@ describe('The number of laptops that have a note', () => {
   });
   afterEach(() => void vi.useRealTimers());
 
-  it('includes a neighbour that had the draft only while a step could still be in flight to it', () => {
+  it('keeps counting a neighbour that had the draft only while an edit could still be in flight to it', () => {
     let count = 0;
     const draft = new DraftDelivery((holders) => (count = holders));
     const countWith = (...holders: string[]): number => (draft.update(header.members, holders), count);
@@ -79,7 +79,7 @@ describe('The number of laptops that have a note', () => {
     expect(header.delivery.isHeldUp).toBe(false);
   });
 
-  it('includes a laptop that has left only until the first keystroke', () => {
+  it('includes a disconnected laptop only until the next keystroke', () => {
     header.chen.connected = false;
     expect(header.look()).toBe(3);
     expect(header.type(10_000, header.bo)).toEqual([2]);
@@ -115,7 +115,7 @@ describe('The number of laptops that have a note', () => {
     expect(header.look()).toBe(1);
   });
 
-  it('is one from when commits stall until the last pending edit commits', () => {
+  it('stays at one from when commits stall until the last pending edit is committed', () => {
     header.note.waiting = true;
     header.look();
     vi.advanceTimersByTime(deliveryMs);

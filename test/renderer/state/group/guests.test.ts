@@ -16,7 +16,7 @@ function cluster(fields: Partial<ClusterStatus>, outdated: readonly string[] = [
 }
 
 describe('The offer to remove absent guests', () => {
-  it('names all of them in a full group, and those that hold back an update', () => {
+  it('lists all of them if the group is full, and otherwise those that block an update', () => {
     expect(guestsInTheWay(cluster({ full: true }))).toEqual({ reason: 'full', members: ['gone'] });
     expect(guestsInTheWay(cluster({}, ['colleague', 'here', 'gone']))).toEqual({
       reason: 'outdated',

@@ -36,7 +36,7 @@ it.each<[string, (step: number) => Partial<NoteLine>]>([
     'on two laptops whose clocks differ',
     (step) => ({ changedIndex: step, changedAtMs: midnightMs + step + (step % 2) * 5_000 }),
   ],
-])('typing %s reads no other note after the first keystroke', (_name, fieldsAt) => {
+])('typing %s does not access other notes in the list after the first keystroke', (_name, fieldsAt) => {
   let reads = 0;
   const counted: ProxyHandler<NoteLine> = {
     get(line, field: keyof NoteLine) {

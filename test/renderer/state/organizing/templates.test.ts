@@ -23,7 +23,7 @@ it('a note created from a template has its variables filled in, and is not itsel
 });
 
 it.each(['Q1: plans', 'a, b', '#1 "best"', "Bo's \\ [x]", '- a', '@home', '*', 'null', '{a}', 'a # b', '会议：预算'])(
-  'the title %j stays one value in each kind of property',
+  'the title %j remains a single YAML value wherever it is substituted into the properties',
   (title) => {
     const yaml = `a: {{title}}\nb: "{{title}}"\nc: '{{title}}'\nd: [x, {{title}}]\ne:\n  - On {{date}} {{title}}\nf: |-\n  {{title}}`;
     const text = textFromTemplate(`---\n${yaml}\ntags: [template, a]\n---`, { ...values, title }, null);
@@ -49,7 +49,7 @@ it('a note created from a template gets the current tag, unless that is the temp
   expect(textFromTemplate('Text\n\n#template\n', values, 'template')).toBe('Text\n');
 });
 
-it('a title gets the date unless it has its own', () => {
+it("the date is appended to a template's title unless the title has a date variable", () => {
   expect(['Minutes', 'Week {{date:W}}'].map((title) => titleFromTemplate(title, values))).toEqual([
     'Minutes 2027-01-02',
     'Week 53',
@@ -88,7 +88,7 @@ it('the tags of imported template folders are treated like #template', () => {
 });
 
 it.each(['**Date:** today\n**Present:** ‸\n\n- ', '---\nauthor: \n---\n## Tasks\n- [ ] ‸'])(
-  'the cursor starts in the gap in %j',
+  'the cursor starts at the first blank in the template %j',
   (text) => {
     expect(firstGapIn(text.replace('‸', ''))).toBe(text.indexOf('‸'));
   },

@@ -4,7 +4,7 @@ import { synchronization } from '../../../../renderer/editor/synchronization.ts'
 import { carryOver, notHeld, textAfter } from '../../../../renderer/state/sync/carry-over.ts';
 import { SyncedText } from '../../../../renderer/state/sync/synced-text.ts';
 
-it('the cursor stays after the last typed character when the note is reopened, even next to the same character from someone else', () => {
+it('reopening a note keeps the cursor after the last typed character, even if someone else typed the same one there', () => {
   const synced = Text.of(['# Camp ']);
   const local = { synced, unconfirmed: [], reversals: [], held: 0, endOfOwnText: 7 };
   const cursorAfter = (end: number): number => carryOver(local, Text.of(['# Camp  ']), end).difference.mapPos(7, -1);
@@ -12,7 +12,7 @@ it('the cursor stays after the last typed character when the note is reopened, e
 });
 
 it.each(['', 'Shop: '])(
-  'an in-flight keystroke stays with an older word that ends like the newest one (others add %j)',
+  'an in-flight keystroke stays with its word, even if a more recently typed word has the same ending (others add %j)',
   (added) => {
     const synced = Text.of(['tea and soda']);
     const keystroke = { changes: ChangeSet.of({ from: 3, insert: 's' }, synced.length), continues: true };
