@@ -44,7 +44,7 @@ const edit: fc.Arbitrary<TagEdit> = fc.oneof(
   fc.record({ type: fc.constantFrom('move', 'rename'), tag: name, to: fc.oneof(name, fc.constant('home')) }),
 );
 
-/** Ignores the properties, tag-only lines, and each tag's `#`. */
+/** Returns the visible words, ignoring the properties, tag-only lines and each tag's `#`. */
 function wordsOf(text: string): string[] {
   const body = text.replace(/^---\n[^]*?\n---(?:\n|$)/, '').replace(/^#[^\s,.]+(?:,? #[^\s,.]+)*$(?!\n===)/gm, '');
   return new ShownText(ParsedNote.of(body)).text.replaceAll('#', '').match(/\S+/g) ?? [];

@@ -77,7 +77,7 @@ async function openNewNote(above: string): Promise<string> {
   return note;
 }
 
-/** Each event resolves when a majority has it. */
+/** Remote changes that must not disturb the user. Each resolves once it is committed. */
 const outsideEvents: Readonly<Record<string, (note: string) => Promise<unknown>>> = {
   async 'a colleague types, above and in the same line'(note) {
     for (const behind of ['Bo writes', 'Ana pa']) {

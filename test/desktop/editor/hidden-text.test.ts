@@ -19,7 +19,7 @@ async function nextCard(app: DesktopApp): Promise<Locator | null> {
   return (await app.get('comment-thread').or(app.get('comment-bubble')).count()) > 0 ? card : null;
 }
 
-/** The commands that take the focus away from the text. */
+/** Commands that move focus out of the editor. */
 const dialogues: Readonly<Record<string, (app: DesktopApp) => Promise<void>>> = {
   async link({ page }) {
     await page.keyboard.press('ControlOrMeta+Shift+K');

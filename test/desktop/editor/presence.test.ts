@@ -55,7 +55,7 @@ describe('two people in one note', () => {
     for (let i = 0; i < position; i += 1) await app.page.keyboard.press('ArrowRight');
   };
 
-  /** Text that was shown only for a moment still counts as new. */
+  /** Waits until Bo's app has recorded the note as seen. Text that was shown only briefly still counts as new. */
   const untilBoHasSeenAll = async (): Promise<void> => {
     const note = await bo.page.evaluate<string>('JSON.parse(localStorage.note)');
     const member = await bo.connectToMember();

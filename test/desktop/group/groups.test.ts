@@ -130,7 +130,7 @@ describe('a laptop in two groups', () => {
     { tags: 'linux' },
     async () => {
       const { app, team, lecture } = await studentOfTwo(true);
-      // Both laptops of the team must store this note.
+      // The team has two voters, so this only commits if the app's background member stores it.
       await writeNote(team, 'Minutes', 'Written while hidden');
       await app.type(' and mine');
       await app.page.evaluate(`document.execCommand('insertText', false, '!');

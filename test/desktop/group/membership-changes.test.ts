@@ -9,7 +9,7 @@ import { setUpDesktop } from '../support/set-up.ts';
 
 const laptopNames = { ana: 'Ana’s laptop', bo: 'Bo’s ThinkPad', chen: 'Chen’s Air', dana: 'Dana’s Framework' };
 const typed = 'Typed by Chen during all changes.';
-/** Faster than a window on a busy machine can render individual edits. */
+/** Short enough that a window on a busy machine cannot render each edit separately. */
 const betweenWordsMs = 40;
 
 /** Four apps change the membership and the leader while a client writes through each of them. */

@@ -38,7 +38,7 @@ it('the packaged app imports a Word file, although its worker is inside the arch
 it("the packaged app's main process and member start from their code caches", async () => {
   const app = await desktop.start('Caches', '--no-mdns');
   const log = (): Promise<string> => readFile(join(app.dataFolder, 'logs', 'raftpad.log'), 'utf8');
-  // Each process reports a problem with its cache before the member runs.
+  // Any problem with a code cache is logged before the member reports that it is running.
   await expect.poll(log).toMatch(/member \S+ is running/);
   expect((await log()).match(/.*code cache.*/g)).toBeNull();
 });

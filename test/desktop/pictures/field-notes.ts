@@ -76,7 +76,7 @@ const notes: readonly PastNote[] = [
   trip,
 ];
 
-/** Yields the commands with which one member wrote all these notes over the past days. */
+/** Yields backdated commands, as if one member had written these notes over the past few days. */
 export function* pastWriting(): Generator<Command> {
   const timeOf = ({ hoursAgo }: PastEdit): number => Date.now() - Math.round(hoursAgo * hourMs);
   for (const { note, title, edits } of notes) {

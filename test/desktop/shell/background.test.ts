@@ -125,7 +125,7 @@ describe('the app', () => {
     await stepWith('posix', 'gives up its vote while the laptop sleeps', async () => {
       await everyoneVotes([boris], 3);
       const pid = app.memberPid()!;
-      // The system freezes all processes as soon as the listeners return.
+      // Simulate suspend: the OS freezes all processes as soon as the listeners return.
       await app.electron.evaluate(({ powerMonitor }, member) => {
         powerMonitor.emit('suspend');
         process.kill(member, 'SIGSTOP');
@@ -155,7 +155,7 @@ describe('the app', () => {
         expect(text).toContain(part);
       const { group, laptops, typed, received } = written;
       const words = [group, ...laptops, ...Object.values(typed), ...Object.values(received)].join(' ').split(/[ ,]+/);
-      // Short words can be part of a random ID.
+      // Strip the peer IDs, which could contain a short word by chance.
       const searched = text.replace(/12D3[\w…]+/g, '').toLowerCase();
       expect([...words, link.slice(-20)].filter((word) => searched.includes(word.toLowerCase()))).toEqual([]);
     });

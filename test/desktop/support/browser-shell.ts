@@ -1,6 +1,7 @@
 /**
- * Runs the interface in a plain browser, which is usually newer than the Chromium of the tests' Electron. This file stands in for
- * the main process and the preload script. The files of the page, its content security policy and the member are real.
+ * Runs the interface in a plain browser, which is usually newer than the Chromium in the tests' Electron. This file
+ * stands in for the main process and the preload script. The page's assets, its content security policy and the member
+ * are real.
  */
 import { EventEmitter, once } from 'node:events';
 import { writeFileSync } from 'node:fs';
@@ -120,7 +121,7 @@ export class BrowserShell {
     page.once('close', () => socket.destroy());
     const send = (request: object): void => void socket.write(`${JSON.stringify(request)}\n`);
     await page.exposeFunction('sendToMember', send);
-    // The control socket takes an attachment only as a file.
+    // The control socket only accepts attachments by file path.
     await page.exposeFunction('addFile', (id: number, method: string, base64: string, fileName?: string) => {
       const path = join(this.member.dataDirectory, '..', `image-${id}`);
       writeFileSync(path, base64, 'base64');

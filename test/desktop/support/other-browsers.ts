@@ -6,12 +6,12 @@ import { expect } from 'vitest';
 import { WebSocket } from 'ws';
 import { killTree } from '../../support/processes.ts';
 
-/** The common part of WebDriver and WebDriver BiDi. Always `stop` it. */
+/** A common interface over WebDriver and WebDriver BiDi. Always `stop` it. */
 export interface DrivenBrowser {
   open(url: string): Promise<unknown>;
   /** The result must be JSON-serialisable. */
   evaluate(expression: string): Promise<unknown>;
-  /** Performs the actions of one input device. Both protocols have the same ones. */
+  /** Performs one input device's action sequence, which has the same format in both protocols. */
   perform(device: object): Promise<unknown>;
   /** Returns a PNG in base64. */
   screenshot(): Promise<string>;

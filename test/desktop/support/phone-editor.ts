@@ -71,7 +71,7 @@ export class EditorOnPhone implements EditorUnderTest {
 
   async press(key: string): Promise<void> {
     const button = barButtons[key];
-    // The editor may have nothing to undo.
+    // Force the tap, because the editor may have nothing to undo.
     if (button !== undefined) await this.#phone.get(`bar-${button}`).tap({ force: true });
     else if (key.startsWith('"')) await this.#type(key.slice(1, -1));
     // A phone keyboard sends the line break without a preceding key event.
@@ -100,7 +100,7 @@ export class EditorOnPhone implements EditorUnderTest {
     return this.colleagueReplaces(at, at, insert);
   }
 
-  /** Waits until the phone shows the change. */
+  /** Replaces a range as the colleague, and waits until the phone shows the change. */
   async colleagueReplaces(from: number, to: number, insert: string): Promise<void> {
     const text = await this.#phone.text();
     await expect.poll(() => this.textOfHost(), { interval: 10 }).toBe(text);

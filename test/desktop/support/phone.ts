@@ -4,8 +4,8 @@ import { pathWithSystemPrograms, requireOwnNetwork } from '../../support/namespa
 import { patienceMs } from './desktop.ts';
 
 /**
- * Browsers treat `localhost` as a secure context. A real phone's page has no `crypto.subtle` and similar APIs, so tests
- * must not have them either.
+ * Used instead of `localhost`, which browsers treat as a secure context. A real phone's page lacks `crypto.subtle` and
+ * similar APIs, so tests must not have them either.
  */
 export const lanAddress = '192.168.77.1';
 
@@ -16,7 +16,7 @@ export function addLanAddress(): void {
   execFileSync('ip', ['address', 'replace', `${lanAddress}/32`, 'dev', 'lo'], { env });
 }
 
-/** CodeMirror's `EditorView`. `EditorView.findFromDOM` reads the same property. */
+/** A page expression for CodeMirror's `EditorView`. It reads the same property as `EditorView.findFromDOM`. */
 export const editorView = `document.querySelector('[data-testid=editor]')?.cmTile.root.view`;
 
 const android =
@@ -37,7 +37,7 @@ export class Phone {
     const screen = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
     const context = await browser.newContext({ ...screen, locale, userAgent: android, reducedMotion: 'reduce' });
     context.setDefaultTimeout(patienceMs);
-    // Safari lacks the first, and before version 17.4 the second.
+    // Match Safari, which has no `requestIdleCallback`, and had no `Promise.withResolvers` before 17.4.
     await context.addInitScript('delete window.requestIdleCallback; delete Promise.withResolvers;');
     const phone = new Phone(context);
     context.on('weberror', (error) => phone.errors.push(String(error.error().stack)));

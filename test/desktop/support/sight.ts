@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import type { Sight } from '../../renderer/editor/support/hidden-text-faults.ts';
 import { editorView } from './phone.ts';
 
-/** A heading and its folded text are one block. */
+/** Reads the editor's text, selection and folds. CodeMirror lays out a heading and its folded text as one block. */
 export function sightOf(page: Page): Promise<Sight> {
   return page.evaluate<Sight>(`(() => {
     const view = ${editorView};

@@ -49,7 +49,7 @@ async function middleOf(element: Locator): Promise<[x: number, y: number]> {
   return [x + width / 2, y + height / 2];
 }
 
-/** A menu at the cursor, in which the person has moved to `choice`. */
+/** An open completion menu with `choice` highlighted. */
 const suggestions = (typed: string, choice: RegExp, result: string): UnfinishedState => ({
   async begin({ app, press, type }) {
     await type(typed);
@@ -63,7 +63,7 @@ const suggestions = (typed: string, choice: RegExp, result: string): UnfinishedS
   finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, result)),
 });
 
-/** A menu in which the person has moved past the first item. */
+/** An open menu in which the user has moved past the first item. */
 const menu = (open: (scene: Scene) => Promise<unknown>, text?: string): UnfinishedState => ({
   ...(text !== undefined && { text }),
   async begin(scene) {
@@ -74,7 +74,7 @@ const menu = (open: (scene: Scene) => Promise<unknown>, text?: string): Unfinish
 });
 const menuOf = (testId: string, text?: string): UnfinishedState => menu(({ app }) => app.get(testId).click(), text);
 
-/** A field with half a word, in which the cursor has moved back. */
+/** A field containing a half-typed word, with the cursor moved back into it. */
 const field = (open: (scene: Scene) => Promise<unknown>, text?: string): UnfinishedState => ({
   ...(text !== undefined && { text }),
   async begin(scene) {
@@ -85,7 +85,7 @@ const field = (open: (scene: Scene) => Promise<unknown>, text?: string): Unfinis
   },
 });
 
-/** A dialog in which the person has moved to the next control. */
+/** An open dialog with its last matching control focused. */
 const dialog = (open: (scene: Scene) => Promise<unknown>, control = 'button'): UnfinishedState => ({
   async begin(scene) {
     await open(scene);
@@ -98,7 +98,7 @@ const click =
   async ({ app }: Scene): Promise<void> => {
     for (const testId of testIds) await app.get(testId).first().click();
   };
-/** The ring appears after the list of laptops. */
+/** Opens the Laptops page, and waits for the ring diagram, which renders after the list. */
 const onLaptops =
   (...testIds: readonly string[]) =>
   async (scene: Scene): Promise<void> => {
@@ -111,7 +111,7 @@ const keys =
   ({ press }: Scene): Promise<void> =>
     press(...names);
 
-/** The last control of a kind has the focus, on the screen that `open` shows. */
+/** The screen that `open` shows, with the last control matching `selector` focused. */
 const focused = (open: (scene: Scene) => Promise<unknown>, selector: string, text?: string): UnfinishedState => ({
   ...(text !== undefined && { text }),
   begin: (scene) => open(scene).then(() => scene.app.page.locator(selector).last().focus()),
@@ -400,7 +400,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   'a task in "For me"': focused(({ app }) => app.showOtherTasks(), '[data-testid=task] input'),
   'a mention in "For me"': {
     ...focused(click('nav-for-me'), '[data-testid=mention] [data-testid=open-line]'),
-    // The page asks for its lists after a pause.
+    // The page refreshes its lists after a short delay.
     async finish({ app }) {
       await app.get('mention').filter({ hasText: 'please' }).first().waitFor();
       await app.page.locator('[data-testid=mention] :focus', { hasText: 'Is this enough' }).waitFor();

@@ -10,7 +10,7 @@ import { checkPhone, screenshot, setUpPhones, share } from '../support/visits.ts
 
 const table = '| What | Who |\n| --- | --- |\n| Tent | Ana ‸ |';
 
-/** Mia's word begins at `‸`. The colleague replaces the first text by the second. */
+/** Mia composes a word at `‸` while the colleague replaces `old` with `next`. */
 const changesAroundWord: readonly (readonly [name: string, picture: string, old: string, next: string])[] = [
   ['writes below', 'Monday ‸\n\nNext', 'Next', 'Next point'],
   ['writes before it', 'On Monday ‸ at nine', 'On', 'On a'],
@@ -132,7 +132,7 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
 
   it('neither drops nor duplicates a keystroke if the editor updates before the next frame', story, async () => {
     const { mia, editor, open } = await visit();
-    // The parser and the suggestions update the editor from timers.
+    // Simulate the parser and autocompletion, which update the editor from timers.
     await mia.page.evaluate(`addEventListener('input', () => ${editorView}.dispatch({}))`);
 
     await step('Enter', async () => {

@@ -1,4 +1,4 @@
-/** Uses Node's assertions, because `expect` would dominate the running time. */
+/** This file uses Node's assertions, because `expect` would dominate the running time. */
 import assert from 'node:assert/strict';
 import { ChangeSet } from '@codemirror/state';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -19,7 +19,7 @@ const members = ['ann', 'ben', 'eve'];
 const imagesIn = (text: string): string[] => text.match(/attachments\/[0-9a-f]{64}\.png/g) ?? [];
 
 const usualLimits = [limits, rulesOf(1), rulesOf(2), rulesOf(3)].map((each) => [each, { ...each }] as const);
-// A few dozen commands reach these limits.
+// Lower the limits so that a few dozen commands reach them.
 beforeAll(() => {
   Object.assign(limits, { revisionBytes: 600, binBytes: 700, historyLength: 8, historySize: 600 });
   Object.assign(rulesOf(1), { noteRevisionBytes: 350 });
@@ -52,7 +52,7 @@ interface Entry extends ApplyContext {
   readonly command: Command;
 }
 
-/** A member whose log begins after its snapshot. */
+/** A member's state, with its latest snapshot and the log entries since then. */
 class Replica {
   state = new NotesState();
   /** Encoded lazily, so that the test notices if later commands mutate the capture. */
@@ -99,7 +99,10 @@ interface ModelNote {
   pinned: boolean;
 }
 
-/** The leader never restarts, so its state does not depend on the format of snapshots. */
+/**
+ * One random run. The leader serves as the reference: it never restarts, so its state does not depend on the snapshot
+ * format.
+ */
 class Run {
   readonly #random: Random;
   readonly #leader = new Replica();

@@ -85,7 +85,7 @@ class Weeks {
       expect(changeBetween(drafts[0]!, merged).apply(drafts[0]!.text).eq(merged.text)).toBe(true);
       return this.#share(room, merged);
     }
-    // Some laptops merge first. All send before they hear of each other.
+    // Some laptops merge with the log first. Each proposes its draft before seeing the others'.
     const sent = room.map((laptop, i) =>
       this.#log.bringing(this.#random.chance(0.5) ? laptop.merge(this.#log.committed, drafts[i]!) : drafts[i]!),
     );

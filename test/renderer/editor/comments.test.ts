@@ -26,7 +26,7 @@ import { fixedSeed } from '../../support/seeded-random.ts';
 stopTheClock();
 const seed = fixedSeed(28);
 
-/** In these tests, `⟦` is the start of a passage, and `⟧` its end with a comment. */
+/** In these tests, `⟦` stands for the start of a commented passage, and `⟧` for its end and the comment. */
 const tail = `==}{>>Ana · ${time} · k3f9x2: Why?<<}`;
 const editorWith = (text: string): Keyboard => Keyboard.at(text.replaceAll('⟦', '{==').replaceAll('⟧', tail));
 const short = (text: string): string =>

@@ -14,7 +14,7 @@ stopTheClock();
 
 type Case = readonly [claim: string, before: string, keys: string, after: string];
 
-/** The keys are separated by spaces. */
+/** Defines a test for each case. A case's keys are separated by spaces. */
 function check(cases: readonly Case[]): void {
   it.each(cases)('%s', (_claim, before, keys, after) => {
     expect(Keyboard.at(before).press(...keys.match(/"[^"]*"|\S+/g)!).text).toBe(after);

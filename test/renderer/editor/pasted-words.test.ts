@@ -21,7 +21,7 @@ const wrappers = [
   ['<a href="https://example.org/a_(b)">', '</a>'],
 ];
 
-/** Writes random HTML, and remembers what a browser would show. */
+/** Generates random HTML, and records the words that a browser would show. */
 class Page {
   readonly words: string[] = [];
   /** The column header for each value in a table. */

@@ -53,7 +53,7 @@ it('a keystroke changes the visible text only at the cursor, exposes no marks, a
       if (/^[\s>]*(?:-|\d+\.) +\n[\s>]* \S/m.test(after.doc.toString())) break;
       // A bare `#` left over from a tag is also how people start a heading.
       if (bareHashes(after) > bareHashes(before)) break;
-      // A reference needs its definition.
+      // Stop if the definitions are gone, because references no longer work without them.
       if (endOf(before) < before.doc.length && endOf(after) === after.doc.length) break;
 
       const [pasted, from, to] = [clipboard, text, keyboard.text].map((each) => JSON.stringify(each));
@@ -73,7 +73,10 @@ function faultOf(before: EditorState, after: EditorState, key: string, clipboard
   return doc.eq(before.doc) ? null : `undo gives ${doc.toString()}`;
 }
 
-/** True where people edit the raw source, and where text is deliberately inserted elsewhere. */
+/**
+ * Whether the property does not apply here, because the user is editing raw source or the text is deliberately inserted
+ * elsewhere.
+ */
 function isException(state: EditorState, key: string, clipboard: string): boolean {
   const { from, to } = state.selection.main;
   const frame = frameAt(state, from);
@@ -143,7 +146,10 @@ function lettersOf(state: EditorState): Letter[] {
   });
 }
 
-/** The mouse can reach both sides of each character and both ends of each line, but not a table's delimiter row. */
+/**
+ * Returns the positions that a click can reach: both sides of each character and both ends of each line, except in a
+ * table's delimiter row.
+ */
 function placesOf(state: EditorState): number[] {
   const lines = linesBetween(state, 0, state.doc.length).filter((line) => {
     const frame = frameAt(state, line.from);

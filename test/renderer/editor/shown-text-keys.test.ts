@@ -13,7 +13,7 @@ const comment = '{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: Which 20?<<}';
 const after = (text: string, keys: string): Keyboard =>
   Keyboard.at(text).press(...keys.match(/(?:\w+:)?"[^"]*"|\S+/g)!);
 
-/** The text with the folded parts in `⟦` and `⟧`. */
+/** Returns the text with each folded range wrapped in `⟦` and `⟧`. */
 function withFolds({ state }: Keyboard): string {
   let [text, position] = ['', 0];
   foldedRanges(state).between(0, state.doc.length, (from, to) => {

@@ -11,7 +11,7 @@ import type { LabCores } from '../../../src/simulation/lab/bugs.ts';
 const cores = { correct: correctCore, 'old-commit': await coreWithBug('old-commit') } as LabCores;
 const labAt = (moment: string): Lab => new Lab(correctCore, decodeMoment(moment)!);
 
-/** Lets a second pass after each action. */
+/** Performs the actions in a lesson, one second apart, and returns the task's state. */
 function taskAfter(lesson: string, ...actions: readonly LabAction[]): TaskState {
   const session = new LabSession(cores);
   let frame = session.handle({ type: 'begin', from: lesson });

@@ -36,7 +36,10 @@ function randomRun(seed: number): Lab {
 const numbersIn = (sentence: string): number[] => (sentence.replace(/“.*?”/g, '').match(/\d+/g) ?? []).map(Number);
 const votersOf = ({ group }: MemberView): number => new Set([...group.voters, ...group.votersOutgoing]).size;
 
-/** The state between two messages that arrive at the same time is not recorded. */
+/**
+ * Counts the messages that reach a member at this instant. If there are several, the state between them is not
+ * recorded.
+ */
 function arrivalsAt(lab: Lab, member: number, atMs: number): number {
   return lab.messagesBetween(atMs - justBeforeMs, atMs).filter(({ to, end }) => to === member && end !== null).length;
 }
@@ -137,11 +140,11 @@ function isTrue(event: LabEvent, lab: Lab): boolean | null {
   }
 }
 
-/** Compares the reason that the receiver gave with the fields of the message and the receiver's state. */
+/** Checks the receiver's reason for rejecting a message against the message's fields and the receiver's state. */
 function hasTrueOutcome({ end, rpc, term, from, to }: PastMessage, lab: Lab): boolean | null {
   if (end === null || !isRefusal(end.outcome)) return null;
   const receiver = lab.view(end.atMs - justBeforeMs).members[to]!;
-  // A sleeping laptop decides later.
+  // A sleeping laptop does not handle the message until later.
   if (receiver.power !== 'on' || Number.isInteger(end.atMs) || arrivalsAt(lab, to, end.atMs) > 1) return null;
   const field = (name: string): number => (rpc!.fields.find((each) => each.name === name) as { value: number }).value;
   const last = receiver.log.at(-1)?.term ?? receiver.snapshot?.lastTerm ?? 0;
@@ -160,7 +163,7 @@ function hasTrueOutcome({ end, rpc, term, from, to }: PastMessage, lab: Lab): bo
   return claims[end.outcome]?.() ?? null;
 }
 
-/** A laptop is “crashed” only after a person has switched it off, and has the role of its core otherwise. */
+/** Checks a laptop's label: “crashed” only if the user switched it off, and otherwise its Raft role. */
 function hasTrueLabel(number: number, { members }: LabView, actions: readonly LabAction[]): boolean {
   const member = members[number]!;
   const did = (type: LabAction['type']): boolean =>

@@ -119,7 +119,7 @@ describe('a lesson', () => {
   const heal = act({ type: 'heal-all' });
   const wait = 2_000;
 
-  /** Returns the last frame. A number lets this many milliseconds pass. */
+  /** Plays these steps in a lesson, and returns the last frame. A numeric step waits that many milliseconds. */
   function play(lesson: string, ...steps: readonly (LabRequest | number)[]): LabFrame {
     const session = new LabSession(cores);
     return steps.reduce<LabFrame>(

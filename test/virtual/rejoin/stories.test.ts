@@ -77,7 +77,7 @@ it.each(directions)('the offline stories give the same results after a purge on 
 });
 
 it('without a merge base, the offline stories give the same results or become recovered text', async () => {
-  // A text that equals the group's is not offered, so equal additions count once.
+  // Text identical to the group's is not offered as recovered text, so identical additions appear only once.
   const equalSides = stories
     .filter(({ base, a, b }) => textAfter(base, a) === textAfter(base, b))
     .map(({ name }) => name);

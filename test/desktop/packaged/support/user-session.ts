@@ -87,7 +87,10 @@ export class UserSession extends DesktopApp {
     return this.run(...tools.paste);
   }
 
-  /** Asks the window manager, so a window that never appears on the screen does not count. */
+  /**
+   * Returns the focused window's title from the window manager, so a window that never appears on screen does not
+   * count.
+   */
   focusedTitle(): Promise<string> {
     return this.run(...tools.focusedTitle);
   }

@@ -26,7 +26,7 @@ export function write(keys: Keyboard, key: string, text: string): void {
   keys.dispatch(editDraft(cardOf(keys, key), { draft: text }));
 }
 
-/** Changes the words of a comment in its field. */
+/** Types new text into a comment's edit field, without saving it. */
 export function rewrite(keys: Keyboard, key: string, words: string, text: string): void {
   keys.dispatch(editDraft(cardOf(keys, key), { edit: { comment: commentOf(keys, key, words), text } }));
 }

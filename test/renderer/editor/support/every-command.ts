@@ -32,7 +32,7 @@ export class FullKeyboard extends Keyboard {
     super(doc, 0, 0, moreKeys);
   }
 
-  /** Each picture is 200 pixels wide, in a line of 600. */
+  /** A fake DOM in which each image is 200 pixels wide, on a 600-pixel line. */
   readonly contentDOM = {
     querySelectorAll: (): object[] =>
       [...this.state.doc.toString().matchAll(/!\[/g)].map(({ index }) => ({
@@ -62,7 +62,7 @@ const onComment =
     if (card !== undefined && words !== undefined) act(keyboard, card.key, words);
   };
 
-/** Types a text, and takes the last suggestion for it. */
+/** Types some text, and accepts the last completion offered for it. */
 const suggest =
   (typed: string, source: CompletionSource): KeyboardCommand =>
   async (keyboard) => {
@@ -73,7 +73,7 @@ const suggest =
     if (result !== null && typeof option?.apply === 'function') option.apply(view, option, result.from, head);
   };
 
-/** The buttons are in the line that names the author of the second version. */
+/** Resolves a conflict. Its buttons are on the line that names the second version's author. */
 const keepVersion =
   (choice: VersionChoice): KeyboardCommand =>
   ({ state, view, lineBlockAt }) => {
@@ -81,7 +81,10 @@ const keepVersion =
     if (at >= 0 && lineBlockAt(at).from === at) keepVersionAt(view, at, choice);
   };
 
-/** The others open a dialog or a field first. `link` and `drop` below are their second halves. */
+/**
+ * Skip the formats that first open a dialog or field. The `link` and `drop` commands below cover what happens after
+ * that.
+ */
 const formats = formatsOf(formattingEn).filter(({ id }) => !['image', 'file', 'link'].includes(id));
 const tableCommands = [
   'addRowAbove',

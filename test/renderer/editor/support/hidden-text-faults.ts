@@ -37,11 +37,11 @@ export function hiddenTextsOf(text: string): HiddenPiece[] {
 /** Ignores list numbers and checkboxes, which follow their item. */
 const lettersOf = (text: string): string => text.replace(/^[\s>]*\d+[.)] |\[x\]|[^\p{L}\p{N}]/gmu, '');
 
-/** The rule must never refuse a typed letter. */
+/** The rule that protects hidden text must never reject a typed letter. */
 const faultOfLetter = (action: string, after: Sight): string | null =>
   action === '"ж"' && !after.text.slice(0, after.selection.to).endsWith('ж') ? 'the letter is not at the cursor' : null;
 
-/** These keys open, find or copy something. */
+/** Keys that only open, find or copy something, and so must not change the text. */
 const readingKeys =
   /^(?:(?:Shift-)?(?:Alt-Enter|F3)|Mod-(?:f|g|Shift-[gk]|Shift-Enter|Alt-Enter)|Alt-F10|Copy|nextComment)$/;
 const sizeKeys = /^(?:Mod-Alt-[jk]|resetPictureSize)$/;
@@ -83,7 +83,7 @@ function faultOfFolds(action: string, before: Sight, after: Sight): string | nul
     if (action.startsWith('Alt-Arrow') && isOnlyLine && !letters.includes(withHeading))
       return 'a fold has lost its heading';
   }
-  // Replace counts the hits in folds, and a card shows its comment. Both open the folds that they change.
+  // Replace and comment cards can reach text inside folds, but must open any fold that they change.
   const lettersBefore = lettersOf(before.text);
   const changed = after.folds.find((fold) => !lettersBefore.includes(lettersOf(after.text.slice(fold.from, fold.to))));
   return changed === undefined ? null : 'text has changed in a closed fold';

@@ -40,7 +40,7 @@ export class Keyboard {
     this.changes = this.state.changes();
   }
 
-  /** In `text`, `‸` is the cursor, or two of them are the ends of a selection. */
+  /** Creates an editor from text in which one `‸` marks the cursor, or two mark a selection. */
   static at(text: string, more: Extension = []): Keyboard {
     const [before = '', selected = '', after] = text.split('‸');
     return new Keyboard(
@@ -57,7 +57,7 @@ export class Keyboard {
     return `${this.state.sliceDoc(0, from)}‸${empty ? '' : `${this.state.sliceDoc(from, to)}‸`}${this.state.sliceDoc(to)}`;
   }
 
-  /** This class implements the only parts of a view that the commands use. */
+  /** This object posing as a view. It implements only the parts that the commands use. */
   get view(): EditorView {
     return this as unknown as EditorView;
   }
@@ -130,7 +130,7 @@ export class Keyboard {
     } else throw new Error(`There is no action ${action}.`);
   }
 
-  /** An input method shows Latin letters first, and then replaces them by its word. */
+  /** Simulates an IME, which shows Latin letters first and then replaces them with the chosen word. */
   #compose(word: string): void {
     beginComposition(this.view);
     let { from, to } = this.state.selection.main;

@@ -1,5 +1,6 @@
 /**
- * A person folds, selects, presses keys, composes words and replaces text in a random note, while a colleague writes.
+ * Simulates a user who folds, selects, presses keys, composes words and replaces text in a random note, while a
+ * colleague edits it.
  */
 import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
 import { ShownText } from '../../../../src/markdown/shown-text.ts';
@@ -42,7 +43,7 @@ export const commonKeys: readonly string[] = [
   ...['Home', 'End', 'Shift-Home', 'Shift-End', 'ArrowLeft', 'ArrowRight', 'Shift-ArrowLeft', 'Shift-ArrowRight'],
 ];
 
-/** Returns the first fault of a run, or null. */
+/** Edits at random, and returns the first violation found, or null. */
 export async function editAtRandom(editor: EditorUnderTest, seed: number, steps: number): Promise<string | null> {
   const person = new Person(editor, seed);
   await person.begin();
@@ -55,7 +56,7 @@ export async function editAtRandom(editor: EditorUnderTest, seed: number, steps:
 
 const links = /!?\[[^[\]\n]*\](?:\([^)\n]*\)|\[\w*\])/g;
 
-/** These keys would hardly ever hit their target by chance. */
+/** The constructs to aim certain keys at, since a random cursor would hardly ever land on them. */
 const targets: readonly (readonly [keys: RegExp, target: RegExp])[] = [
   [/^(?:Mod-Alt-[jk]|Mod-Shift-Enter|resetPictureSize)$/, /!\[[^[\]\n]*\]\(attachments[^)\n]*\)/g],
   [/^(?:link|Mod-Shift-k|(?:Shift-|Mod-)?Alt-Enter)$/, links],
@@ -133,7 +134,7 @@ class Person {
       await this.#editor.colleagueInserts(this.#notes.pick(ends), this.#notes.pick([' 20', '\n1. tea']));
   }
 
-  /** Most selections are at the edge of something hidden. */
+  /** Makes a random selection, usually at the edge of some hidden text. */
   async #select(target: RegExp | undefined): Promise<void> {
     const sight = await this.#editor.look();
     const places = placesOf(sight);
@@ -198,7 +199,10 @@ class Person {
 
 const lastLine = '\n\n# End\n\nzzzz';
 
-/** Each address, file and comment is unique, and contains what the person replaces. */
+/**
+ * Generates a note in which every URL, file and comment is unique, and contains text that the Replace actions search
+ * for.
+ */
 function noteWithHiddenText(notes: NotesToEdit): string {
   let count = 0;
   const id = (): string => `20a${String((count += 1)).padStart(3, '0')}`;
@@ -223,13 +227,16 @@ function noteWithHiddenText(notes: NotesToEdit): string {
   );
 }
 
-/** Leaves out the matches in folds. */
+/** Returns the ranges that match the pattern, except those inside folds. */
 const rangesOf = (pattern: RegExp, { text, folds }: Sight): SourceRange[] =>
   [...text.matchAll(pattern)]
     .map(({ 0: found, index }) => ({ from: index, to: index + found.length }))
     .filter((range) => folds.every(({ from, to }) => range.to <= from || range.from > to));
 
-/** The mouse can reach both sides of each visible character and both ends of each line, except inside folds. */
+/**
+ * Returns the positions that a click can reach: both sides of each visible character and both ends of each line, except
+ * inside folds.
+ */
 function placesOf({ text, folds }: Sight): number[] {
   const shown = new ShownText(ParsedNote.of(text));
   const letters = [...shown.text.matchAll(/\S/g)].map(({ index }) => shown.sourceOf(index, index + 1));

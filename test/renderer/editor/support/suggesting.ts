@@ -29,13 +29,13 @@ const asMia = suggester.of({
   onUnpublished: () => undefined,
 });
 
-/** Mia's editor in suggesting mode, and the text that her member has. */
+/** Mia's editor in suggesting mode, together with her member's copy of the text. */
 export class SuggestingEditor {
   readonly keys: Keyboard;
   shared: Text;
   /** The number of sent edits that a reviewer's host would refuse, because they do more than change Mia's comments. */
   refusedEdits = 0;
-  /** The number of sent edits that changed the text itself. */
+  /** The number of sent edits that changed the note's text directly, rather than suggesting a change. */
   leaks = 0;
 
   constructor(marked: string, more: Extension = []) {
@@ -76,7 +76,7 @@ export class SuggestingEditor {
     return this.deliver();
   }
 
-  /** Publishes the typed text, and delivers it. */
+  /** Simulates a pause in typing, which publishes the pending suggestion and delivers it to the member. */
   pause(): this {
     publish(this.keys);
     return this.deliver();

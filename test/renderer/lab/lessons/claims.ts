@@ -7,7 +7,7 @@ import type { LabEvent, LabView, MemberView, PastMessage } from '../../../../src
 
 const [ana, bo, chen, dee, eli, fay, gus] = [0, 1, 2, 3, 4, 5, 6];
 
-/** The screen during a task. */
+/** What the student sees during a task. */
 export class Screen {
   readonly view: LabView;
   readonly members: readonly MemberView[];
@@ -27,7 +27,7 @@ export class Screen {
     return leaderIn(this.view);
   }
 
-  /** The middle of the ring, such as `3/5 votes`. */
+  /** The tally shown in the middle of the ring, such as `3/5 votes`. */
   get dial(): string {
     const { share, old, type } = tallyOf(this.members)!;
     return `${old === null ? '' : `old ${old.voters}, `}${share.count}/${share.voters} ${type}`;
@@ -235,7 +235,7 @@ export const claims: Claims = {
   },
 };
 
-/** For each question that a run can answer both ways: true if the screen shows the answer yes. */
+/** For each question whose answer depends on the run, whether the screen shows that the answer is yes. */
 export const saysYes: Readonly<Record<string, Claim>> = {
   'leader-crash restart-old-leader': (s) => s.told('elected', ana).length > 0,
   'quick-return wake-leader': (s) => s.told('elected').length === 0,

@@ -66,7 +66,7 @@ class Student {
   }
 }
 
-/** Prefers crashes and timeouts, which change a run most. */
+/** Returns a random action, with extra weight on crashes and timeouts because they affect a run most. */
 function otherAction(random: Random, view: LabView): LabAction {
   if (random.chance(0.6)) return drawAction(random, view);
   return { type: random.pick(['time-out', 'time-out', 'stop', 'start']), member: random.below(view.members.length) };

@@ -10,7 +10,7 @@ import {
 
 const keystrokeMs = 250;
 
-/** Ana's window, in a group of three that has saved a note. */
+/** Models the note header in Ana's window, in a group of three that all have the note. */
 class Header {
   readonly members = ['Ana', 'Bo', 'Chen'].map((member) => ({
     member,
@@ -25,7 +25,7 @@ class Header {
   delivery = noDelivery;
   readonly #watch = new DeliveryWatch((delivery) => (this.delivery = delivery));
 
-  /** Takes a status, and returns the number that the header shows. */
+  /** Processes a status update, and returns the laptop count that the header shows. */
   look(): number {
     const { changedIndex: index, waiting } = this.note;
     const members = structuredClone(this.members);
@@ -37,7 +37,10 @@ class Header {
     return countHolders(this.members, this.note, this.delivery);
   }
 
-  /** Types for a while, and returns each new number. The status shows `receivers` one keystroke behind. */
+  /**
+   * Types for a while, and returns the sequence of counts shown. In each status update, `receivers` lag by one
+   * keystroke.
+   */
   type(durationMs: number, ...receivers: { matchIndex: number | null }[]): number[] {
     const shown: number[] = [];
     for (let ms = 0; ms < durationMs; ms += keystrokeMs) {

@@ -87,7 +87,7 @@ async function newBackupPath({ laptop, step }: Turn): Promise<string> {
   return `${backupFolder}/${step.id}.raftpad`;
 }
 
-/** Returns storage with one file, which no fault affects. */
+/** Returns separate storage that contains one file, and is unaffected by injected faults. */
 async function otherComputer({ world }: Turn, path: string, content: Uint8Array) {
   const files = await diskFrom(new Map([[path, content]]), () => 0);
   return { files, compression: synchronousCompression, clock: new ProcessClock(world.time, 0) };

@@ -61,7 +61,7 @@ export const leaving = {
   async leaveOrRemove(turn) {
     const { world, ledger } = turn;
     const founders = world.laptops.slice(0, world.settings.laptops).filter((laptop) => !ledger.departures.has(laptop));
-    // Two sides of a recovery that exclude each other cannot rejoin, so only one laptop goes in each round.
+    // Two sides of a recovery that exclude each other cannot rejoin, so at most one laptop leaves per round.
     if ([...ledger.departures.values()].includes(ledger.round)) throw new Skip();
     turn.passTo((laptop) => founders.includes(laptop) && canManage(laptop));
     const hasRecovered = (laptop: Laptop): boolean =>
@@ -141,7 +141,7 @@ async function removeUnnoticed(turn: Turn, leaver: Laptop): Promise<void> {
   await leftovers.decideRecoveredText(turn);
 }
 
-/** Also passes the step to a member that can admit the newcomer. */
+/** Picks a laptop outside the group, and hands the step to a member that can admit it. */
 function chooseNewcomer(turn: Turn): Laptop {
   turn.passTo(canManage);
   return turn.chooseLaptop(

@@ -29,12 +29,12 @@ function checkFields(world: World, note: string, { list, recovered }: Outcome): 
   );
   if (line === undefined) return expectPermitted('exists', false);
   expectPermitted('title', line.title);
-  // If two people delete a note, each may have missed the other's last change, which then keeps it.
+  // If two people delete a note, each may have missed the other's last change, in which case the note survives.
   if (deleters.size < 2) expectPermitted('exists', true);
   if (deleters.size === 0) expectPermitted('pinned', line.pinned);
 }
 
-/** A link still opens the note that its writer meant, however that note was renamed. */
+/** Checks that each link still opens the note its author meant, however that note was renamed. */
 function checkLinks(world: World, { notes, targets, recovered }: Outcome): void {
   const { ledger } = world;
   for (const [link, word, title] of notes.flatMap(({ text }) => [
@@ -52,7 +52,7 @@ function checkLinks(world: World, { notes, targets, recovered }: Outcome): void 
 function checkCounter(world: World, { counter }: Outcome): void {
   const { increments, recoveries } = world.ledger;
   const count = Buffer.byteLength(counter ?? '', 'base64');
-  // A rejoin does not carry registers.
+  // Registers are not carried over by a rejoin.
   const least = recoveries.length > 0 ? 0 : increments.filter(({ isAcknowledged }) => isAcknowledged).length;
   if (count < least || count > increments.length)
     world.fail('wrong counter', `${count}, not ${least} to ${increments.length}`);

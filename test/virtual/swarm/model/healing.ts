@@ -1,4 +1,4 @@
-/** Ends a round: all faults stop, people answer the app's questions, and the group must come to rest. */
+/** Ends a round: all faults stop, people respond to the app's prompts, and the group must settle. */
 import type { Method, Params } from '../../../../src/api/contract.ts';
 import { quorumOf } from '../../../../src/raft/configuration.ts';
 import type { Laptop } from '../../support/laptop.ts';
@@ -9,7 +9,7 @@ const limitSeconds = 120;
 const patienceSeconds = 40;
 const restSeconds = 2;
 
-/** Returns false, and records a problem, if the group does not come to rest. */
+/** Heals the group. Returns false, and records a problem, if it does not settle. */
 export async function heal(world: World): Promise<boolean> {
   world.office.arrange(world.laptops.map(({ name }) => name.charAt(0)).join(''));
   for (let second = 1, rested = 0; rested < restSeconds; second++) {

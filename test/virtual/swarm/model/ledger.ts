@@ -3,11 +3,11 @@ import type { Laptop } from '../../support/laptop.ts';
 import type { Writer } from '../../visitors/writer.ts';
 import { fragmentsIn, isComment, itemsIn, wordsIn } from './words.ts';
 
-/** One attempt to change something. The attempt permits its outcome, and an acknowledgement requires it. */
+/** One attempt to change something. Its effect may appear once attempted, and must appear once acknowledged. */
 export interface Attempt {
   readonly by: Laptop;
   readonly note: string;
-  /** The number of times that the group had healed. The person has seen everything from earlier rounds. */
+  /** How many times the group had healed before this attempt. The person has seen everything from earlier rounds. */
   readonly round: number;
   readonly atMs: number;
   isAcknowledged: boolean;
@@ -17,7 +17,7 @@ export interface Attempt {
 export interface Item {
   readonly key: string;
   readonly written: Attempt;
-  /** For a comment, these attempts closed its thread. */
+  /** The attempts that deleted the word, or closed the comment's thread. */
   readonly erasures: Attempt[];
   /** The attempts that brought the item back, for example by restoring a version. */
   readonly revivals: Attempt[];
@@ -25,7 +25,7 @@ export interface Item {
   readonly touchedBy: Map<Laptop, number>;
   readonly isOnNewLine: boolean;
   isTypedByKey?: true;
-  /** Someone who saw the item gave it up. Closing a thread does not count, because closed threads stay readable. */
+  /** Set if someone knowingly discarded the item. Closing a thread does not count, because closed threads stay readable. */
   mayBeGone?: true;
   /** Someone who saw the item deleted its note. */
   mayBeBinned?: true;
@@ -87,7 +87,10 @@ export class Ledger {
   readonly #originals = new Map<string, string>();
   readonly #events = new Set<string>();
 
-  /** A laptop's unsent work stays behind when it leaves, so the group does not owe it. */
+  /**
+   * Whether the group must preserve this attempt. A laptop that leaves takes its unsent work with it, so that work is
+   * exempt.
+   */
   isBinding(attempt: Attempt): boolean {
     return attempt.isAcknowledged && attempt.round < (this.departures.get(attempt.by) ?? Infinity);
   }
@@ -168,7 +171,7 @@ export class Ledger {
     return this.assignments.filter((each) => each.attempt.note === note && each.field === field);
   }
 
-  /** True if someone chose this value, and nobody who must have known that has replaced it. */
+  /** Whether the field may have this value: someone set it, and nobody who must have seen it has overwritten it. */
   permits(note: string, field: Field, value: string | boolean): boolean {
     const all = this.assignmentsTo(note, field);
     if (!all.some(({ attempt }) => this.bindsNote(attempt))) return true;

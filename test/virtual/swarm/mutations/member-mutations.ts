@@ -3,7 +3,7 @@ import type { Mutation } from '../../../../src/simulation/mutations/mutation.ts'
 import type { Fault, Feature } from '../actions/features.ts';
 
 export interface MemberMutation extends Omit<Mutation, 'votes'> {
-  /** A file in `src`. */
+  /** The file to mutate, relative to `src`. */
   readonly file: string;
   /** The features that every seed needs to reach the bug, or a test's file and part of its title if the swarm rarely reaches it. */
   readonly foundBy:
