@@ -26,9 +26,9 @@ function* longLists(): Generator<Command> {
     yield { type: 'edit-note', note: idOf(1), base, sequence: base + 1, changes, atMs: (atMs += hourMs) };
   }
   for (let number = 2; number <= 2 * length; number += 1) {
-    const [note, text] = [idOf(number), `See [[Handbook]] #topic${number}\n\n- [ ] Job ${number} @Ana`];
+    const [note, lines] = [idOf(number), [`See [[Handbook]] #topic${number}`, `- [ ] Job ${number} @Ana`]];
     yield { type: 'create-note', note, title: `Day ${number}`, atMs: (atMs += hourMs) };
-    yield { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, text]], atMs };
+    yield { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, ...lines]], atMs };
     if (number > length) yield { type: 'delete-note', note, base: 1, sequence: 2, atMs };
   }
 }
