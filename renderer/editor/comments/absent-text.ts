@@ -90,10 +90,15 @@ class AbsentWidget extends WidgetType {
     const line =
       marker === ''
         ? element('div', heading > 0 ? `cm-heading cm-h${heading}` : '', [words])
-        : element('div', 'cm-item', [element('span', 'cm-marker', [marker]), words]);
+        : element('div', 'cm-item', [element('span', 'cm-marker', [this.#marker(marker)]), words]);
     line.classList.add('cm-nested');
     line.style.cssText = `--indent: ${depth * 26}px; --hanging: ${marker === '' ? 0 : -26}px`;
     return line;
+  }
+
+  /** A deleted item's number has passed to the next item, so it is struck through as well. */
+  #marker(marker: string): Node | string {
+    return this.#content.tag === 'del' && /^\d/.test(marker) ? element('del', 'cm-struck', [marker]) : marker;
   }
 
   #row(cells: AbsentLine['cells']): HTMLElement {

@@ -1,6 +1,6 @@
 /** Highlights passages and open questions, and notifies their cards of editor updates. */
-import { Prec, type EditorState, type Extension, type Range } from '@codemirror/state';
-import { Decoration, EditorView, type ViewUpdate } from '@codemirror/view';
+import { Prec, StateField, type EditorState, type Extension, type Range } from '@codemirror/state';
+import { Decoration, EditorView, type DecorationSet, type ViewUpdate } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import { suggestionOf } from '../../../src/notes/text/suggestions.ts';
@@ -8,9 +8,11 @@ import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
 import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { within } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import { shiftedNumbers } from '../preview/preview.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
 import { doubtsField } from './doubts.ts';
 import { questionsOf } from './questions.ts';
+import { SuggestedNumbers } from './suggested-numbers.ts';
 import { heldChanges, spansLines, suggestedChanges } from './suggestion-look.ts';
 import { activate, activeField, draftsField, isSuggestion, threadsField, threadsIn } from './threads.ts';
 import { versionsField } from './two-versions.ts';
@@ -81,15 +83,32 @@ const suggestions = EditorView.decorations.of((view) => {
 });
 
 /** CodeMirror only accepts decorations that add lines if they don't depend on the viewport. */
-const suggestedLines = EditorView.decorations.compute([threadsField], (state) => {
+const suggestedLines = StateField.define<SuggestedLines>({
+  create: suggestedLinesOf,
+  update: (lines, { startState, state }) =>
+    startState.field(threadsField) === state.field(threadsField) ? lines : suggestedLinesOf(state),
+  provide: (field) => [
+    EditorView.decorations.from(field, ({ decorations }) => decorations),
+    shiftedNumbers.from(field, ({ numbers }) => numbers),
+  ],
+});
+
+interface SuggestedLines {
+  readonly decorations: DecorationSet;
+  readonly numbers: ReadonlyMap<number, number>;
+}
+
+function suggestedLinesOf(state: EditorState): SuggestedLines {
+  const numbers = new SuggestedNumbers(state);
   const marks = threadsIn(state).flatMap((thread) => {
     if (thread.comments[0]?.text.includes('\n') !== true || isHeld(state, thread)) return [];
     const suggestion = suggestionOf(thread, parsedNoteOf(state));
-    return suggestion !== null && spansLines(suggestion) ? suggestedChanges(state, suggestion) : [];
+    return suggestion !== null && spansLines(suggestion) ? suggestedChanges(state, suggestion, numbers) : [];
   });
   const held = heldTextOf(state);
-  return Decoration.set(held === null ? marks : [...marks, ...heldChanges(state, held)], true);
-});
+  const decorations = Decoration.set(held === null ? marks : [...marks, ...heldChanges(state, held)], true);
+  return { decorations, numbers: numbers.shifted };
+}
 
 /** Suggested lines have no place for the cursor, so clicking them activates their thread directly. */
 const suggestedLineClicks = EditorView.domEventHandlers({

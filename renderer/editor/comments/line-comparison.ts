@@ -2,7 +2,7 @@
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { ReadableLine, ReadableText, StyledRun } from './readable-text.ts';
 
-export interface AbsentLine extends Pick<ReadableLine, 'marker' | 'depth' | 'heading'> {
+export interface AbsentLine extends Pick<ReadableLine, 'marker' | 'column' | 'depth' | 'heading'> {
   readonly runs: readonly StyledRun[];
   readonly cells: readonly (readonly StyledRun[])[];
 }
@@ -38,8 +38,8 @@ export function absentTexts(other: ReadableText, { from: start, to: end }: Sourc
 
 /** Returns null for a line that has only syntax, such as a code fence. */
 function absentLine(text: ReadableText, line: ReadableLine): AbsentLine | null {
-  const { marker, depth, heading, textFrom, to } = line;
+  const { marker, column, depth, heading, textFrom, to } = line;
   const runs = text.runsOf({ from: textFrom, to });
   if (runs.length === 0 && textFrom < to && line.cells.length === 0) return null;
-  return { marker, depth, heading, runs, cells: line.cells.map((cell) => text.runsOf(cell)) };
+  return { marker, column, depth, heading, runs, cells: line.cells.map((cell) => text.runsOf(cell)) };
 }

@@ -15,6 +15,8 @@ export interface ReadableLine extends SourceRange {
   readonly textFrom: number;
   /** A bullet, number or box, or empty. */
   readonly marker: string;
+  /** The column of the marker, or else of the text. */
+  readonly column: number;
   /** The number of lists and quotes around the text. */
   readonly depth: number;
   /** The heading level, or 0. */
@@ -95,6 +97,7 @@ export class ReadableText {
       to,
       textFrom,
       marker,
+      column: quotes.length + indent.length,
       depth,
       heading: hashes.length,
       cells: isRow ? this.#readCells(rest, textFrom) : [],

@@ -14,6 +14,7 @@ import type { HeldText } from '../suggesting/held-text.ts';
 import { drawAbsent } from './absent-text.ts';
 import { absentTexts, type AbsentText } from './line-comparison.ts';
 import { ReadableText } from './readable-text.ts';
+import { SuggestedNumbers } from './suggested-numbers.ts';
 
 const struck = Decoration.mark({ tagName: 'del', class: 'cm-struck' });
 const inserted = Decoration.mark({ tagName: 'ins', class: 'cm-held' });
@@ -22,7 +23,11 @@ const inserted = Decoration.mark({ tagName: 'ins', class: 'cm-held' });
 export const spansLines = ({ after }: Pick<Suggestion, 'after'>): boolean => after.includes('\n');
 
 /** Decorates a suggestion whose old words are in the document. */
-export function suggestedChanges(state: EditorState, suggestion: Suggestion): Range<Decoration>[] {
+export function suggestedChanges(
+  state: EditorState,
+  suggestion: Suggestion,
+  numbers = new SuggestedNumbers(state),
+): Range<Decoration>[] {
   return suggestion.changes.flatMap(({ passage }) => {
     const isInTable = tableOf(state, state.doc.lineAt(passage.from)) !== null;
     const { from: start, to: end } = spansLines(suggestion) ? linesAround(state, passage) : passage;
@@ -40,7 +45,7 @@ export function suggestedChanges(state: EditorState, suggestion: Suggestion): Ra
     return differences.flatMap(({ fromA, toA, absent }) => {
       const from = start + bare.sourceOf(fromA);
       const to = toA === 0 ? from : start + bare.sourceOf(toA - 1) + 1;
-      const drawn = absent.map((text) => drawAbsent(state, to, text, 'ins', suggestion.thread.key));
+      const drawn = absent.map((text) => drawAbsent(state, to, numbers.add(to, text), 'ins', suggestion.thread.key));
       return [...marked(state, struck, { from, to }), ...drawn];
     });
   });

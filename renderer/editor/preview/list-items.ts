@@ -30,9 +30,10 @@ export function decorateListItem(item: SyntaxNode, preview: Preview, nesting: Ne
     preview.hide(replacesBullet ? mark.from : box.from, box.to, Decoration.replace({ widget }));
   }
   if (replacesBullet) return;
-  if (preview.isTouched(listMark.from, listMark.to) || mark.shown === note.textOf(mark))
+  const shown = mark.shown.replace(/^\d+/, (number) => String(preview.shiftedNumbers.get(item.from) ?? number));
+  if (preview.isTouched(listMark.from, listMark.to) || shown === note.textOf(mark))
     preview.add(marker, mark.from, mark.to);
-  else preview.hide(mark.from, mark.to, isNumbered ? textInPlace(mark.shown, 'cm-marker') : bullet);
+  else preview.hide(mark.from, mark.to, isNumbered ? textInPlace(shown, 'cm-marker') : bullet);
 }
 
 class TaskBox extends WidgetType {

@@ -15,7 +15,7 @@ import { isAmong, referenceNodes } from '../../../src/markdown/node-kinds.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { decorate } from './decorations.ts';
 import { Nesting } from './nesting.ts';
-import { Preview, refreshPreview, type BlockDecorations } from './preview.ts';
+import { Preview, refreshPreview, shiftedNumbers, type BlockDecorations } from './preview.ts';
 
 /** Cached decorations, keyed by subtree. The parser reuses a block's subtree until its text changes. */
 type KnownBlocks = WeakMap<Tree, BlockDecorations>;
@@ -64,6 +64,7 @@ class LivePreview {
       this.#isOutdated = true;
       this.#known = new WeakMap();
     }
+    this.#isOutdated ||= startState.facet(shiftedNumbers) !== state.facet(shiftedNumbers);
     const mustShowText = docChanged || viewportChanged || syntaxTree(startState) !== syntaxTree(state);
     this.#isOutdated = !mustShowText && (selectionSet || this.#isOutdated);
     // Other updates, such as the cursors of other people, do not change the formatting.
@@ -128,11 +129,12 @@ export function previewOf(
 }
 
 /**
- * Reuses a block's decorations unless it contains the cursor or depends on definitions, so each keystroke redecorates
- * only a few blocks.
+ * Reuses a block's decorations unless it contains the cursor or depends on definitions or suggestions, so each keystroke
+ * redecorates only a few blocks.
  */
 function decorateBlock({ node, tree, from, to }: SyntaxNodeRef, preview: Preview, known: KnownBlocks): false {
-  let key = preview.isTouched(preview.doc.lineAt(from).from, preview.doc.lineAt(to).to) ? null : tree;
+  const isRenumbered = [...preview.shiftedNumbers.keys()].some((item) => from <= item && item < to);
+  let key = isRenumbered || preview.isTouched(preview.doc.lineAt(from).from, preview.doc.lineAt(to).to) ? null : tree;
   const before = key === null ? undefined : known.get(key);
   if (before !== undefined) {
     preview.replay(from, before);

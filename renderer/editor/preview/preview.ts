@@ -1,4 +1,4 @@
-import { RangeSet, StateEffect } from '@codemirror/state';
+import { Facet, RangeSet, StateEffect } from '@codemirror/state';
 import type { Line, Range, RangeValue, SelectionRange, Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet } from '@codemirror/view';
@@ -13,6 +13,14 @@ const hidden = Decoration.replace({});
 const directionOfText = Decoration.line({ class: 'cm-own-direction', attributes: { dir: 'auto' } });
 
 export const refreshPreview = StateEffect.define();
+
+type ItemNumbers = ReadonlyMap<number, number>;
+
+/** The numbers to show for list items that follow a suggested item, keyed by the item's position. */
+export const shiftedNumbers = Facet.define<ItemNumbers, ItemNumbers>({
+  combine: ([numbers]) => numbers ?? new Map(),
+  compare: (a, b) => a.size === b.size && [...a].every(([position, number]) => b.get(position) === number),
+});
 
 /** The decorations of one block. `start` was its position when they were made. */
 export interface BlockDecorations {
@@ -44,6 +52,10 @@ export class Preview {
     this.doc = view.state.doc;
     this.note = parsedNoteOf(view.state);
     this.isEditable = view.state.facet(EditorView.editable);
+  }
+
+  get shiftedNumbers(): ItemNumbers {
+    return this.#view.state.facet(shiftedNumbers);
   }
 
   get isReadOnly(): boolean {
