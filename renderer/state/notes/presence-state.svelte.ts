@@ -23,14 +23,15 @@ export class PresenceState {
   #followed = $state<string | null>(null);
   #lines: readonly PersonLine[] = [];
   #shownNote: string | null = null;
-  #hasLeader = false;
+  /** True from startup or the loss of a majority until a leader is known. Nobody misses edits during a mere election. */
+  #isCutOff = true;
   #reunitedAtMs = -Infinity;
   #listeners: readonly (() => void)[] = [];
 
   constructor(options: PresenceOptions) {
     this.#options = options;
     options.connection.on('presence', (event) => this.#take(event));
-    options.connection.on('status', ({ cluster }) => this.#takeLeader(cluster?.leader ?? null));
+    options.connection.on('status', ({ cluster }) => this.#takeStatus(cluster));
     options.connection.onDisconnected(() => this.#take({ people: [] }));
   }
 
@@ -116,10 +117,10 @@ export class PresenceState {
     return () => (this.#listeners = this.#listeners.filter((each) => each !== listener));
   }
 
-  #takeLeader(leader: string | null): void {
-    const isReunited = leader !== null && !this.#hasLeader;
-    this.#hasLeader = leader !== null;
-    if (!isReunited) return;
+  #takeStatus(cluster: Events['status']['cluster']): void {
+    this.#isCutOff ||= cluster?.lostMajority !== null;
+    if (!this.#isCutOff || (cluster?.leader ?? null) === null) return;
+    this.#isCutOff = false;
     this.#reunitedAtMs = performance.now();
     this.#tell();
   }

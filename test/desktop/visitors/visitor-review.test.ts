@@ -106,6 +106,34 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await ana.get('version-text').getByText('sold').waitFor();
       expect(await ana.get('version-text').innerText()).not.toContain('dear');
     });
+
+    await step('new text counts as seen in a visible window without focus, but not in a hidden one', async () => {
+      const prepend = async (insert: string): Promise<void> => {
+        await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }] });
+        await expect.poll(() => ana.text()).toContain(insert);
+      };
+      // In the first seconds after a note opens, all new text counts as missed.
+      const skipAMinute = () =>
+        ana.page.evaluate(
+          '{ const now = performance.now.bind(performance); void (performance.now = () => now() + 60_000) }',
+        );
+      await ana.get('back-to-note').click();
+      await ana.get('dismiss-since-seen').click();
+      await skipAMinute();
+      await ana.page.evaluate('void (document.hasFocus = () => false)');
+      await prepend('Watched. ');
+      await ana.page.evaluate("void Object.defineProperty(document, 'hidden', { value: true })");
+      await bo.call('suggestions.add', { note, from: 0, to: 7, insert: 'Seen' });
+      await ana.get('comment-thread').waitFor();
+      await leaveAndReturn();
+      await skipAMinute();
+      await prepend('Missed. ');
+      await ana.get('since-seen').click();
+      await expect
+        .poll(() => ana.get('version-text').locator('ins').allInnerTexts())
+        .toEqual([expect.stringMatching(/^Missed\. ?$/)]);
+      await ana.reload();
+    });
   });
 
   it("loses neither an offline reviewer's comments nor the replies in a resolved thread", story, async () => {

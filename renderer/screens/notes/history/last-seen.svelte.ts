@@ -32,7 +32,7 @@ class LastSeen {
   #changes: ChangesOfOthers;
   /** The changes since the user last opened the comparison. Until then, the same object as `#changes`. */
   #unread: ChangesOfOthers;
-  /** Whether any unread changes arrived while the user was not looking. */
+  /** Whether any unread changes arrived while the note was closed, its window was hidden or the laptop was offline. */
   #hasMissed: boolean;
   #isUnsaved = false;
   #comparing: ReturnType<typeof setTimeout> | undefined;
@@ -43,21 +43,25 @@ class LastSeen {
     this.#changes = new ChangesOfOthers(sharedTextOf(view.state), app.seenTexts.textOf(note));
     this.#unread = this.#changes;
     this.#hasMissed = !this.#changes.isEmpty;
-    // Closing the window does not destroy the editor, so save explicitly.
-    this.#stops = [app.shell.onClosing(() => this.#save()), on(window, 'focus', () => this.#see())];
-    if (document.hasFocus()) this.#see();
+    // Closing or reloading the window does not destroy the editor, so save explicitly.
+    this.#stops = [
+      app.shell.onClosing(() => this.#save()),
+      on(window, 'beforeunload', () => this.#save()),
+      on(document, 'visibilitychange', () => this.#see()),
+    ];
+    if (!document.hidden) this.#see();
     if (this.#hasMissed) this.#compareSoon();
   }
 
   update(update: ViewUpdate): void {
     const transactions = update.transactions.map(sharedTransactionOf).filter(({ docChanged }) => docChanged);
     if (transactions.length === 0) return;
-    for (const changes of new Set([this.#changes, this.#unread]))
-      for (const transaction of transactions) changes.follow(transaction);
-    if (!transactions.some(isByOthers)) return this.#see();
+    if (this.#unread !== this.#changes) for (const transaction of transactions) this.#unread.follow(transaction);
+    const textEdits = transactions.filter((transaction) => this.#changes.follow(transaction));
+    if (!document.hidden) this.#see();
+    if (!textEdits.some(isByOthers)) return;
     const sinceMs = performance.now() - Math.max(this.#openedAtMs, this.#app.presence.reunitedAtMs);
-    if (document.hasFocus()) this.#see();
-    this.#hasMissed ||= !document.hasFocus() || sinceMs < catchUpMs;
+    this.#hasMissed ||= document.hidden || sinceMs < catchUpMs;
     this.#compareSoon();
   }
 

@@ -50,13 +50,15 @@ export class ChangesOfOthers {
     return { seen: withoutCriticMarks(seen.toString()), present: withoutCriticMarks(this.#doc.toString()) };
   }
 
-  follow(transaction: Transaction): void {
-    if (!transaction.docChanged) return;
+  /** Returns false if the transaction changes nothing but comments. */
+  follow(transaction: Transaction): boolean {
+    if (!transaction.docChanged) return false;
     const splices = bareChanges(transaction, this.#bare);
     // The seen text already has the words that are restored.
     if (isByOthers(transaction) || transaction.isUserEvent(restoreEvent)) this.#keepSeenText(splices);
     else this.#editSeenText(splices, transaction.isUserEvent('undo') || transaction.isUserEvent('redo'));
     this.#doc = transaction.newDoc;
+    return splices.length > 0;
   }
 
   /** Reverts `wanted`, one of the differences in `shown`. Returns null if the passage has changed since. */
