@@ -111,7 +111,7 @@ export const activeField = StateField.define<string | null>({
   update(key, transaction) {
     const chosen = transaction.effects.find((effect) => effect.is(activate));
     if (chosen !== undefined) return chosen.value.key;
-    const isTypingOn = key !== null && transaction.isUserEvent('input');
+    const isTypingOn = key !== null && (transaction.isUserEvent('input') || transaction.isUserEvent('delete'));
     if (!transaction.isUserEvent('select') && !isTypingOn) return key;
     const { head } = transaction.newSelection.main;
     return (threadAt(transaction.state, head) ?? questionAt(transaction.state, { from: head, to: head }))?.key ?? null;

@@ -26,7 +26,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Bubble from './Bubble.svelte';
-  import { layOutCards } from './card-layout.ts';
+  import { cardNearCursor, layOutCards } from './card-layout.ts';
   import { provideCommentHost, type CommentHost } from './comment-host.ts';
   import ModeSwitch from './ModeSwitch.svelte';
   import ReviewMenu from './ReviewMenu.svelte';
@@ -181,7 +181,8 @@
       const isCurrent = card !== undefined && card.to <= view.state.doc.length;
       return isCurrent ? { element, card, height: element.offsetHeight } : [];
     });
-    const tops = layOutCards(view, measured, hasMargin ? active : null);
+    const beingTyped = suggests ? cardNearCursor(view.state, cards) : null;
+    const tops = layOutCards(view, measured, (hasMargin ? active : null) ?? beingTyped);
     return measured.map(({ element }, i) => ({ element, top: tops[i] ?? 0 }));
   }
 

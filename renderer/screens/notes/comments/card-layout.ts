@@ -1,4 +1,5 @@
 /** Lays out comment cards in the margin, beside their passages. */
+import type { EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { MarginCard } from '../../../editor/comments/threads.ts';
 
@@ -8,22 +9,31 @@ export interface MeasuredCard {
   readonly height: number;
 }
 
-/** Returns the distance of each card from the top of the note. The active card stays at its passage, and the others give way. */
-export function layOutCards(view: EditorView, cards: readonly MeasuredCard[], active: string | null): number[] {
+/** Returns the distance of each card from the top of the note. The pinned card stays at its passage, and the others give way. */
+export function layOutCards(view: EditorView, cards: readonly MeasuredCard[], pinned: string | null): number[] {
   const offset = topOfText(view);
   const tops = cards.map(({ card: { from } }) => {
     const letter = view.coordsAtPos(from);
     return offset + (letter === null ? view.lineBlockAt(from).top : letter.top - view.documentTop) - 12;
   });
-  for (let i = cards.findIndex(({ card }) => card.key === active) - 1; i >= 0; i -= 1)
+  for (let i = cards.findIndex(({ card }) => card.key === pinned) - 1; i >= 0; i -= 1)
     tops[i] = Math.min(tops[i] ?? 0, (tops[i + 1] ?? 0) - (cards[i]?.height ?? 0));
-  // The cards above the active one may be pushed past the top of the note. They return when it is no longer active.
-  let free = cards.some(({ card }) => card.key === active) ? -Infinity : 0;
+  // The cards above the pinned one may be pushed past the top of the note. They return when it is no longer pinned.
+  let free = cards.some(({ card }) => card.key === pinned) ? -Infinity : 0;
   return cards.map(({ height }, i) => {
     const top = Math.max(free, tops[i] ?? 0);
     free = top + height;
     return top;
   });
+}
+
+/** Returns the key of the card that is nearest to the cursor, among those of its line. */
+export function cardNearCursor({ doc, selection }: EditorState, cards: readonly MarginCard[]): string | null {
+  const { head } = selection.main;
+  const line = doc.lineAt(head);
+  const distanceTo = ({ from, to }: MarginCard): number => Math.max(from - head, head - to, 0);
+  const inLine = cards.filter(({ from, to }) => from <= line.to && line.from <= to);
+  return inLine.sort((a, b) => distanceTo(a) - distanceTo(b))[0]?.key ?? null;
 }
 
 function topOfText({ documentTop, scrollDOM }: EditorView): number {
