@@ -9,7 +9,7 @@ import { hasWords, tokensOf, wordsOf } from '../../../src/notes/text/tokens.ts';
 import { contains, isInCode } from '../../../src/markdown/typing/nodes.ts';
 import { passageIn, placeNear } from '../../../src/markdown/typing/passages.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
-import { suggestedPassageIn, wordsAt } from './suggested-passages.ts';
+import { emptyCellsAt, suggestedPassageIn, wordsAt } from './suggested-passages.ts';
 import { blocksAround, changedLines, changedWords, spanOf, withoutBlanks } from './text-changes.ts';
 
 /** Beyond this many differences, one change becomes a single suggestion. */
@@ -30,14 +30,15 @@ export function* passageChoices(state: EditorState, wanted: Text): Generator<rea
   const range = spanOf(changes);
   const lines = { from: doc.lineAt(range.from).from, to: doc.lineAt(range.to).to };
   for (const around of [lines, ...[0, 1, 2].map((reach) => blocksAround(doc, range, reach))]) {
-    const passage = passageIn(state, around);
-    if (passage === null || !state.changes(replacing(passage)).apply(doc).eq(wanted)) continue;
+    const anchors = [passageIn(state, around) ?? [], emptyCellsAt(state, range)].flat();
+    const passage = spanOf(anchors);
+    if (anchors.length === 0 || !state.changes(replacing(passage)).apply(doc).eq(wanted)) continue;
     const whole = replacing(passage);
     const words = contains(passage, range) ? changes : attachBackwards(state, changedWords(doc, [whole]), whole.from);
     if (words.length <= maxParts) yield partsAround(state, joinMoves(doc, words), whole);
     // Some changes only work together, such as the cells of a new column.
     if (words.length > 1) yield partsAround(state, [replacing(spanOf(words))], whole);
-    yield [whole];
+    yield [withoutPadding(state, whole)];
   }
 }
 
@@ -88,13 +89,20 @@ function joinMoves(doc: Text, changes: readonly Splice[]): Splice[] {
 function attachBackwards(state: EditorState, changes: readonly Splice[], start: number): Splice[] {
   return changes.map((change, i) => {
     const { from, to, insert } = change;
-    if (from < to || from === 0) return change;
-    const end = insert.includes('\n') ? placeNear(state, from - 1) : from - Number(insert.endsWith(' '));
+    if (from < to || from === 0 || emptyCellsAt(state, change).length > 0) return change;
+    const end = insert.includes('\n') ? endOfPassageNear(state, from - 1) : from - Number(insert.endsWith(' '));
     if (end === null || end >= from || end < (changes[i - 1]?.to ?? start)) return change;
     const gap = state.sliceDoc(end, from);
     const moved = gap + insert;
     return moved.endsWith(gap) ? { from: end, to: end, insert: moved.slice(0, insert.length) } : change;
   });
+}
+
+/** Like `placeNear`, except that a row may end with an empty cell. */
+function endOfPassageNear(state: EditorState, position: number): number | null {
+  const end = placeNear(state, position);
+  const cell = emptyCellsAt(state, state.doc.lineAt(position)).at(-1);
+  return cell === undefined ? end : Math.max(cell.to, end ?? 0);
 }
 
 /** Changes whose passages overlap form one part. */
@@ -112,8 +120,15 @@ function partsAround(state: EditorState, changes: readonly Splice[], selection: 
   }
   return groups.map(({ from, to, members }) => {
     const edit = state.changes(members);
-    return { from, to, insert: edit.apply(state.doc).sliceString(from, to + edit.newLength - edit.length) };
+    const insert = edit.apply(state.doc).sliceString(from, to + edit.newLength - edit.length);
+    return withoutPadding(state, { from, to, insert });
   });
+}
+
+/** Leaves out an empty cell's first space if it has more, because release 0.7 would repeat that space on accepting. */
+function withoutPadding(state: EditorState, { from, to, insert }: Splice): Splice {
+  const padding = Number(state.sliceDoc(from, to).startsWith('  ') && insert.startsWith(' '));
+  return { from: from + padding, to, insert: insert.slice(padding) };
 }
 
 /**
@@ -126,6 +141,8 @@ function passageAround(
   selection: SourceRange,
   edges: readonly number[],
 ): SourceRange {
+  const cells = emptyCellsAt(state, change);
+  if (cells.length > 0 && contains(spanOf(cells), change)) return spanOf(cells);
   let { from, to } = change;
   for (;;) {
     const passage = hasWords(state.sliceDoc(from, to)) ? suggestedPassageIn(state, { from, to }) : null;

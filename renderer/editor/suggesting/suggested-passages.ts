@@ -2,9 +2,11 @@
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
+import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, within } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAt, textOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
 import { passageIn } from '../../../src/markdown/typing/passages.ts';
+import { cellsOf } from '../../../src/markdown/typing/table-cells.ts';
 
 export const wordsAt = (state: EditorState, { from, to }: SourceRange): string =>
   withoutCriticMarks(state.sliceDoc(from, to));
@@ -17,6 +19,14 @@ export function suggestedPassageIn(state: EditorState, range: SourceRange): Sour
   const whole = passageIn(state, range);
   const passage = whole && pairsAt(state, whole).reduce(fitToPair, whole);
   return passage === null || wordsAt(state, passage).trim() === '' ? null : passage;
+}
+
+/** Returns the spaces in each empty table cell that a range touches. They serve as the passage of a suggestion for that cell. */
+export function emptyCellsAt(state: EditorState, range: SourceRange): SourceRange[] {
+  return linesBetween(state, range.from, range.to)
+    .flatMap((line) => cellsOf(state, line))
+    .flatMap(({ from, to, between }) => (from === to ? between : []))
+    .filter(({ from, to }) => from < to && from <= range.to && range.from <= to);
 }
 
 function fitToPair(passage: SourceRange, pair: Pair): SourceRange {

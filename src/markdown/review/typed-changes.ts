@@ -42,7 +42,7 @@ class Typist {
   make(change: SuggestedChange): void {
     const start = this.#start;
     const verbatim = start.update({ changes: change });
-    if (replacesPlainWords(start, change)) return this.#apply(verbatim);
+    if (replacesPlainWords(start, change) || fillsNarrowCell(start, change)) return this.#apply(verbatim);
     const rows = addedRows(start, widened(start, change, change.passage));
     if (rows !== null) this.#addRows(rows);
     else if (!spellsOutMarks(start, change)) this.#type(withWholeRow(start, withWholePairs(start, change)));
@@ -117,6 +117,11 @@ function replacesPlainWords(state: EditorState, change: SuggestedChange): boolea
   return [change, widened(state, change, change.passage)].some(
     ({ from, to, insert }) => plainWords.test(state.sliceDoc(from, to)) && plainWords.test(insert),
   );
+}
+
+/** Typing into `| |` only inserts, and an insertion would be duplicated if two people accept at the same time. */
+function fillsNarrowCell(state: EditorState, { from, to, insert }: Splice): boolean {
+  return from > 0 && state.sliceDoc(from - 1, to + 1) === '| |' && !/\n|(?<!\\)\||\\$/.test(insert);
 }
 
 /**
