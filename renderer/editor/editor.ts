@@ -35,6 +35,7 @@ import { propertyHint } from './preview/property-hint.ts';
 import { showHeldText, showSharedText } from './suggesting/mode-commands.ts';
 import { sharedChangesOf, suggester, type Suggester } from './suggesting/mode-state.ts';
 import { publisher } from './suggesting/publisher.ts';
+import { rememberMode } from './suggesting/remembered-mode.ts';
 import { suggesting } from './suggesting/suggesting.ts';
 import { noteLanguage } from './syntax/markdown-language.ts';
 import { mentionCompletion } from './commands/mention-completion.ts';
@@ -116,6 +117,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       editing,
       comments,
       suggesting,
+      rememberMode(options.note),
       publisher,
       commentDecorations,
       formattedText((address) => options.openLink(address)),
@@ -170,8 +172,7 @@ function extensionsOf(visit: EditorVisit): Extension {
     formats: formatChoice(formatting, formats),
   };
   return [
-    // Filters with a higher precedence run later, so this one sees the final change.
-    Prec.highest(textLimit(() => visit.onTooLong())),
+    textLimit(() => visit.onTooLong()),
     droppedFiles({ ...words.droppedFiles, failures: words.failures, notify: (message) => visit.notify(message) }),
     pastedContent(words.paste, (message) => visit.notify(message)),
     insertMenu([

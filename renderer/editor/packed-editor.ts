@@ -7,6 +7,7 @@ import { foldState } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
 import type { Extension, StateField } from '@codemirror/state';
 import { findField } from './find/find-commands.ts';
+import { closedByOthers } from './suggesting/decided-threads.ts';
 import { modeField } from './suggesting/mode-state.ts';
 import { remoteInsertions } from './undo-once.ts';
 
@@ -16,7 +17,7 @@ export interface PackedEditor {
   readonly fields: Extension;
 }
 
-const keptFields: readonly StateField<unknown>[] = [foldState, findField, remoteInsertions, modeField];
+const keptFields: readonly StateField<unknown>[] = [foldState, findField, remoteInsertions, closedByOthers, modeField];
 
 export function packEditor(state: EditorState): PackedEditor {
   const { history } = state.toJSON({ history: historyField }) as { history?: unknown };

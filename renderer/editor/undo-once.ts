@@ -3,6 +3,7 @@ import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 import { StateField, Transaction, type StateCommand } from '@codemirror/state';
 import { insertionsIn, isSameRestoredText, mapInsertions, secondCopy } from '../../src/notes/text/restored-text.ts';
 import type { TrackedInsertion, RestoredRange } from '../../src/notes/text/restored-text.ts';
+import { withoutClosedThreads } from './suggesting/decided-threads.ts';
 import { acrossHistories } from './suggesting/mode-commands.ts';
 
 const maxInsertions = 100;
@@ -31,8 +32,8 @@ const undoWithoutCopies: StateCommand = ({ state, dispatch }) =>
     },
   });
 
-export const undoOnce = acrossHistories(undoWithoutCopies, undoDepth);
-export const redoOnce = acrossHistories(redo, redoDepth);
+export const undoOnce = acrossHistories(withoutClosedThreads(undoWithoutCopies), undoDepth);
+export const redoOnce = acrossHistories(withoutClosedThreads(redo), redoDepth);
 
 function surplusOf(own: TrackedInsertion, { state }: Transaction): RestoredRange | null {
   for (const other of state.field(remoteInsertions, false) ?? []) {

@@ -2,6 +2,7 @@
 import { redo, undoDepth } from '@codemirror/commands';
 import { ChangeSet, EditorSelection, Transaction, type EditorState, type StateCommand } from '@codemirror/state';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
+import { exceededLimit } from '../text-limit.ts';
 import { afterPublishing, changesFromShared, holdText, type HeldText, type Publication } from './held-text.ts';
 import {
   heldTextOf,
@@ -109,15 +110,18 @@ export function publish(editor: LiveEditor): void {
   editor.dispatch(state.update({ annotations: holdUpdate.of({ hold, sharedChanges: publication.marks }) }));
 }
 
+/** Returns null if the typed text can't be suggested, or its suggestions would be too large. */
 function publicationIn(state: EditorState): Publication | null {
   const [held, person] = [heldTextOf(state), state.facet(suggester)?.author];
   if (held === null || person === undefined) return null;
   const time = new Date().toISOString().replace(/\.\d+/, '');
   let author: ReturnType<typeof person.sign> | undefined;
-  return publicationOf(held, state.doc, {
+  const publication = publicationOf(held, state.doc, {
     sign: () => ({ ...(author ??= person.sign(time)), thread: newThreadId(Math.random) }),
     isOwn: (signature) => person.isOwn(signature),
   });
+  if (publication === null) return null;
+  return exceededLimit(state, publication.marks, held.shared.doc) === undefined ? publication : null;
 }
 
 /** The last resort for changes that couldn't be refused as they were typed, such as IME input. */
@@ -165,5 +169,5 @@ export function canStep(state: EditorState, depthOf: typeof undoDepth): boolean 
   const hold = holdOf(state);
   if (hold === null) return depthOf(state) > 0;
   if (!hold.canUndoKeys) return depthOf(hold.history.steps) > 0;
-  return depthOf(state) > 0 || (undoDepth(state) === 0 && depthOf(hold.history.earlierSteps) > 0);
+  return depthOf(state) > 0 || (undoDepth(state) === 0 && depthOf(withoutPublicationSteps(hold.history)) > 0);
 }

@@ -3,17 +3,17 @@
  * later undo can send it. In this history, each suggestion is one step.
  */
 import { history, historyField, isolateHistory, undo, undoDepth } from '@codemirror/commands';
-import { ChangeSet, Compartment, EditorState, Prec, Transaction } from '@codemirror/state';
-import type { Extension, StateEffect, TransactionSpec } from '@codemirror/state';
+import { Compartment, EditorState, Prec, Transaction } from '@codemirror/state';
+import type { ChangeSet, Extension, StateEffect, TransactionSpec } from '@codemirror/state';
 import type { Publication } from './held-text.ts';
 
 export interface SharedHistory {
   /** An editor with nothing but the shared text and its history. */
   readonly steps: EditorState;
-  /** The same, without steps for the publications. It takes over if the user undoes all of their typing. */
+  /** The same, as if nothing had been published. It takes over if the user undoes all of their typing. */
   readonly earlierSteps: EditorState;
-  /** The publications that `earlierSteps` hasn't been mapped over yet. */
-  readonly unmapped: ChangeSet;
+  /** The changes from the text of `steps` to that of `earlierSteps`. */
+  readonly withdrawal: ChangeSet;
   /** The threads of the last publication. */
   readonly threads: readonly string[];
 }
@@ -35,16 +35,16 @@ function historyOf(state: EditorState): Extension {
 export function setHistoryAside(state: EditorState): SharedHistory {
   const extensions = [historyOf(state), history({ minDepth: undoDepth(state) + 1_000 })];
   const steps = EditorState.create({ doc: state.doc, extensions });
-  return { steps, earlierSteps: steps, unmapped: steps.changes(), threads: [] };
+  return { steps, earlierSteps: steps, withdrawal: steps.changes(), threads: [] };
 }
 
 export function withIncoming(aside: SharedHistory, changes: ChangeSet, isUndoable: boolean): SharedHistory {
-  const apply = (state: EditorState): EditorState =>
-    isUndoable ? withStep(state, changes) : state.update(untracked(changes)).state;
+  const apply = (state: EditorState, edit: ChangeSet): EditorState =>
+    isUndoable ? withStep(state, edit) : state.update(untracked(edit)).state;
   return {
-    steps: apply(aside.steps),
-    earlierSteps: apply(withoutPublicationSteps(aside)),
-    unmapped: ChangeSet.empty(changes.newLength),
+    steps: apply(aside.steps, changes),
+    earlierSteps: apply(aside.earlierSteps, changes.map(aside.withdrawal)),
+    withdrawal: aside.withdrawal.map(changes, true),
     threads: isUndoable ? [] : aside.threads,
   };
 }
@@ -58,16 +58,14 @@ export function withPublication(aside: SharedHistory, { marks, threads }: Public
       ? aside.steps.update({ changes: marks, userEvent: 'input.type.compose' }).state
       : withStep(aside.steps, marks),
     earlierSteps: aside.earlierSteps,
-    unmapped: aside.unmapped.compose(marks),
+    withdrawal: marks.invert(aside.steps.doc).compose(aside.withdrawal),
     threads,
   };
 }
 
-/** Publications that cancel out are skipped, because mapping over a replaced comment would detach it from the step that added it. */
-export function withoutPublicationSteps({ steps, earlierSteps, unmapped }: SharedHistory): EditorState {
-  return unmapped.empty || earlierSteps.doc.eq(steps.doc)
-    ? earlierSteps
-    : earlierSteps.update(untracked(unmapped)).state;
+/** Drops the steps of the publications, but only if they cancel out. Otherwise no step would remove their marks. */
+export function withoutPublicationSteps({ steps, earlierSteps }: SharedHistory): EditorState {
+  return earlierSteps.doc.eq(steps.doc) ? earlierSteps : steps;
 }
 
 /** Returns the same text, with `changes` as the next step to redo. */

@@ -7,19 +7,23 @@
  */
 import { EditorState, Prec, type Extension, type Transaction } from '@codemirror/state';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
-import { afterTyping, type HeldText } from './held-text.ts';
+import { exceededLimit, refuse } from '../text-limit.ts';
+import { closedByOthers } from './decided-threads.ts';
+import { afterTyping, type HeldText, type Publication } from './held-text.ts';
 import { heldTextOf, holdField, modeField, notice, suggester } from './mode-state.ts';
 import { publicationOf } from './publication.ts';
 import { replaceableHistory } from './shared-history.ts';
 
-/** Refuses a change that no suggestion can express, before it puts the rest of the typed text at risk. */
+/** Refuses a change that no suggestion can express or that makes one too large, before it puts the rest of the typed text at risk. */
 const refuseImpossible = EditorState.transactionFilter.of((transaction) => {
   const held = transaction.docChanged ? heldTextOf(transaction.startState) : null;
   // An input method would lose track of its word.
   if (held === null || transaction.isUserEvent('input.type.compose')) return transaction;
-  return continuesWord(held, transaction) || canSuggest(held, transaction)
-    ? transaction
-    : { effects: notice.of('refused') };
+  if (continuesWord(held, transaction)) return transaction;
+  const publication = trialPublication(held, transaction);
+  if (publication === null) return { effects: notice.of('refused') };
+  const limit = exceededLimit(transaction.startState, publication.marks, held.shared.doc);
+  return limit === undefined ? transaction : refuse(transaction.startState, limit);
 });
 
 /** Adding a letter to one that has just passed the check needs no check of its own. */
@@ -34,15 +38,20 @@ function continuesWord({ typed }: HeldText, { changes, startState }: Transaction
   return continues;
 }
 
-function canSuggest(held: HeldText, { changes, newDoc, startState }: Transaction): boolean {
+function trialPublication(held: HeldText, { changes, newDoc, startState }: Transaction): Publication | null {
   const trial = { name: '', time: '2000-01-01T00:00:00Z' };
-  const publication = publicationOf(afterTyping(held, changes), newDoc, {
+  return publicationOf(afterTyping(held, changes), newDoc, {
     sign: () => ({ ...trial, thread: newThreadId(Math.random) }),
     isOwn: (signature) =>
       signature.time === trial.time || startState.facet(suggester)?.author.isOwn(signature) === true,
   });
-  return publication !== null;
 }
 
 /** Needs a `suggester`. Filters with a higher precedence run later, so this one sees the final change. */
-export const suggesting: Extension = [modeField, holdField, replaceableHistory, Prec.highest(refuseImpossible)];
+export const suggesting: Extension = [
+  modeField,
+  holdField,
+  closedByOthers,
+  replaceableHistory,
+  Prec.highest(refuseImpossible),
+];

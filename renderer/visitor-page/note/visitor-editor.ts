@@ -1,5 +1,5 @@
 /** Adapts the app's editor for visitors and phones. */
-import { EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
+import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { isReviewer } from '../../editor/comments/commands.ts';
 import { makeEditor, type EditorVisit } from '../../editor/editor.ts';
@@ -8,6 +8,7 @@ import { foldControls } from '../../editor/outline/fold-controls.ts';
 import { folding } from '../../editor/outline/folding.ts';
 import { diagrams } from '../../editor/preview/diagrams.ts';
 import { modeField } from '../../editor/suggesting/mode-state.ts';
+import { sizeLimit } from '../../editor/text-limit.ts';
 import { undoOnce } from '../../editor/undo-once.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { diagramHost } from '../../screens/notes/images/enlarge.ts';
@@ -100,15 +101,10 @@ function writing(visit: VisitState): Extension {
 
 /** Refuses changes that exceed a visitor's call size limit. The inverse must fit too, because undo bypasses filters. */
 function stepLimit(onRefused: () => void): Extension {
-  const filter = EditorState.transactionFilter.of((transaction) => {
-    const { changes, docChanged, startState } = transaction;
-    if (!docChanged || transaction.annotation(Transaction.remote) === true) return transaction;
-    if (Math.max(sizeInBatch(changes), sizeInBatch(changes.invert(startState.doc))) <= batchSize) return transaction;
-    queueMicrotask(onRefused);
-    return [];
+  return sizeLimit({
+    allows: (changes, doc) => Math.max(sizeInBatch(changes), sizeInBatch(changes.invert(doc))) <= batchSize,
+    onRefused,
   });
-  // Runs last, to see the final change.
-  return Prec.highest(filter);
 }
 
 function authorOf(visit: VisitState): Pick<CommentHost, 'sign' | 'isOwn'> {

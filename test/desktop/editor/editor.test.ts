@@ -323,6 +323,38 @@ describe('the editor', () => {
       .toBeLessThan(30);
   });
 
+  it('keeps the card of the suggestion being typed beside it, and stays in suggesting mode after a reload', async () => {
+    const suggestion = (i: number) => `{==old${i}==}{>>Bo · 2026-03-14T09:30:00Z · k3f9x${i}: "old${i}" → "new"<<}`;
+    await write('Typed', `${Array.from({ length: 6 }, (_, i) => suggestion(i)).join(' ')}\n\nThe end`);
+    await app.get('mode-switch').click();
+    await app.untilPersisted('The end');
+    await app.reload();
+    await app.get('editor').getByText('The end').click();
+    await press('End');
+    await app.page.keyboard.type('ing');
+    const [word, card] = [app.page.locator('.cm-held'), app.get('comment-thread').filter({ hasText: 'ending' })];
+    await expect
+      .poll(async () => Math.abs((await card.boundingBox())!.y - (await word.boundingBox())!.y))
+      .toBeLessThan(30);
+    expect(await app.get('since-seen').count()).toBe(0);
+    await app.get('mode-switch').click();
+    await app.reload();
+    await expect.poll(() => app.text()).toContain('"end" → "ending"');
+  });
+
+  it('counts suggested items in a numbered list', async () => {
+    await write('Steps', 'Plan\n\n1. Book\n2. Print\n   1. Maps\n   2. Signs\n3. Call Bo\n4. Go');
+    await app.get('mode-switch').click();
+    for (const after of ['Call', 'Maps', 'Book']) {
+      const anchor = (await app.text()).indexOf(after) + after.length;
+      await app.page.evaluate(`${editorView}.dispatch({ selection: { anchor: ${anchor} } })`);
+      for (const key of ['Enter', 'x']) await press(key);
+    }
+    await app.get('mode-switch').click();
+    const numbers = async () => (await app.get('editor').innerText()).match(/\d/g)!.join(' ');
+    await expect.poll(numbers).toBe('1 2 3 1 2 3 4 5 6');
+  });
+
   it('shows suggested paragraphs, items and rows as such, without Markdown', async () => {
     await write('Blocks', 'Intro\n\n- Tea\n\n| A | B |\n| - | - |\n| 1 | 2 |');
     await app.get('mode-switch').click();

@@ -1,4 +1,5 @@
 /** Sends the same random keys to an editor that edits and to one that suggests. */
+import { undoDepth } from '@codemirror/commands';
 import { expect, it } from 'vitest';
 import { publish } from '../../../renderer/editor/suggesting/mode-commands.ts';
 import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
@@ -21,7 +22,7 @@ const blocks = [
   '- Prices may rise.\n- Two of us retire.\n  - One in spring',
   '1. Book the hall\n2. Print posters\n3. Call Bo',
   '- [ ] Order chairs\n- [x] Pay the rent',
-  '| Item | Amount |\n| --- | --- |\n| Novels | 950 |\n| 活动 | 4000 |',
+  '| Item | Amount |\n| --- | --- |\n| Novels | 950 |\n| Ink |  |\n| 活动 | 4000 |',
   '我们周五出发，预算是三千元。请大家准时到达。',
   '## Next year',
   '> Quiet rooms help {==everyone==}{>>Bo · 2026-03-01T09:00:00Z · k3f9x2: Really?<<} who studies.',
@@ -89,6 +90,9 @@ it.each(runs)('accepting gives what the same keys give when editing, and rejecti
   expect([mia.leaks, mia.refusedEdits]).toEqual([0, 0]);
   expect(mia.switchTo('editing').text).toBe(mia.shared.toString());
   expect(normalised(mia.switchTo('suggesting').text)).toEqual(normalised(text));
+  mia.switchTo('editing');
+  while (undoDepth(mia.keys.state) > 0) mia.press('Mod-z');
+  expect(mia.text, log.join('\n')).toBe(note);
 });
 
 /** Edits the member's text, which may lack Mia's latest publications. Returns the text that was deleted. */
@@ -152,4 +156,6 @@ it.each(runs)('nothing leaks, repeats or silently disappears while a colleague e
   expect(typedWords(accepted), log.join('\n')).toEqual(typedWords(mia.text));
   expect(mia.leaks, log.join('\n')).toBe(0);
   expect(mia.switchTo('editing').text).toBe(mia.shared.toString());
+  while (undoDepth(mia.keys.state) > 0) mia.press('Mod-z');
+  expect(mia.text, log.join('\n')).not.toContain('Mia');
 });

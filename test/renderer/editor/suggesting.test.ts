@@ -1,10 +1,12 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { decide } from '../../../renderer/editor/comments/decisions.ts';
 import { readableComment } from '../../../renderer/editor/comments/readable-text.ts';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import { packEditor, unpackEditor } from '../../../renderer/editor/packed-editor.ts';
 import { publish } from '../../../renderer/editor/suggesting/mode-commands.ts';
 import { hasUnpublished } from '../../../renderer/editor/suggesting/mode-state.ts';
+import { progressOf } from '../../../renderer/editor/synchronization.ts';
+import { sizeLimit, textLimit } from '../../../renderer/editor/text-limit.ts';
 import { replySplices } from '../../../src/notes/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
@@ -72,6 +74,76 @@ describe('typing', () => {
   it('joins two lines with a single suggestion', () => {
     const mia = new SuggestingEditor('- Prices may r‸ise.\n- Two of u‸s retire.\n- One in spring');
     expect(mia.press('Backspace').pause().suggestions).toHaveLength(1);
+  });
+});
+
+describe('an empty table cell', () => {
+  it.each([
+    ['| 3 | ‸ |', ['"4"', '" kg"']],
+    ['| 3 | ‸|\n| 5 | 6 |', ['"4"']],
+    ['| ‸    | 4 |', ['Compose:"会议"']],
+    ['| ‸ |  |', ['"3"', 'Tab', '"4"']],
+    ['| ‸| |', ['"3"', 'Tab', '"4"']],
+    ['| 3 | ‸ |', ['Mod-b', '"a|b"']],
+    ['| 3 | ‸ |\n\nEnd', ['Tab', '"5"', 'Tab', '"6"']],
+    ['| 3 | ‸ |', ['"4"', 'Tab', '"5"', 'Tab', '"6"']],
+  ])('in %j takes %j without quoting the text of its neighbours', (rows, keys) => {
+    const marked = `${table} |\n${rows}`;
+    for (const pauses of [true, false]) {
+      const mia = new SuggestingEditor(marked);
+      for (const key of keys) {
+        mia.press(key);
+        if (pauses) mia.pause();
+      }
+      const typed = Keyboard.at(marked)
+        .press(...keys)
+        .state.doc.toString();
+      expect([mia.textAfter('accept'), mia.textAfter('reject')]).toEqual([typed, marked.replace('‸', '')]);
+      expect(mia.suggestions.map(({ before }) => before).join('')).toMatch(/^[ |]+$/);
+      expect([mia.refusedEdits, mia.notices]).toEqual([0, []]);
+    }
+  });
+
+  it.each(['| 3 | ‸|', '| 3 | ‸ |'])('in %j is filled once if two people accept at the same time', (row) => {
+    const mia = new SuggestingEditor(`${table} |\n${row}`).press('"4"');
+    const { text } = mia;
+    mia.switchTo('editing');
+    decide(mia.keys.view, keyOf(mia), 'accepted');
+    expect(mia.receive(mia.decision('accept')).text).toBe(text);
+  });
+
+  it('can still be filled after the changes to its neighbours have been accepted', () => {
+    const mia = new SuggestingEditor(`${table} |\n| Tea | ‸ |\n| Oil | 6 |`).press('"4"').pause();
+    mia.clickAfter('Tea').press('"s"').clickAfter('Oil').press('"s"').switchTo('editing');
+    mia.receive(mia.decision('accept', mia.suggestions.toSpliced(1, 1)));
+    expect(mia.suggestions).toHaveLength(1);
+    expect(mia.textAfter('accept')).toBe(`${table} |\n| Teas | 4 |\n| Oils | 6 |`);
+  });
+});
+
+describe('a size limit', () => {
+  const upTo100 = (onRefused = (): void => undefined) =>
+    sizeLimit({ allows: ({ length, newLength }) => newLength - length <= 100, onRefused });
+
+  it('counts the comments that the editor hides while suggesting', async () => {
+    const onRefused = vi.fn<() => void>();
+    const mia = new SuggestingEditor(`Tea‸\n\nEnd{>>${'x'.repeat(999_950)}<<}`, textLimit(onRefused));
+    expect(mia.press('"s"').pause().text).toBe('Tea\n\nEnd');
+    await expect.poll(() => onRefused).toHaveBeenCalledOnce();
+  });
+
+  it('applies to the whole suggestion, and keeps the part that fits', async () => {
+    const onRefused = vi.fn<() => void>();
+    const paste = 'Paste:" and a cup of warm milk"';
+    const mia = new SuggestingEditor('Tea‸', upTo100(onRefused)).press(paste, paste);
+    expect(mia.textAfter('accept')).toBe('Tea and a cup of warm milk');
+    await expect.poll(() => onRefused).toHaveBeenCalledOnce();
+  });
+
+  it('turns oversized text from an input method into an unsent comment', () => {
+    const [mia, insert] = [new SuggestingEditor('Tea‸', upTo100()), '茶'.repeat(80)];
+    mia.keys.dispatch({ changes: { from: 3, insert }, userEvent: 'input.type.compose' });
+    expect([mia.pause().shared.toString(), cardsOf(mia.keys.state)[0]!.draft]).toEqual(['Tea', insert]);
   });
 });
 
@@ -189,6 +261,31 @@ describe('undo', () => {
   it('reverts a rewording, and then withdraws the whole suggestion', () => {
     const mia = corrected().switchTo('editing').switchTo('suggesting').press('"ish"').pause();
     expect(mia.press('Mod-z', 'Mod-z').pause().shared.toString()).toBe('At nine today.');
+  });
+
+  it('withdraws a suggestion that was deleted and then restored under a new ID', () => {
+    const mia = new SuggestingEditor('Tea‸').press('"s"').switchTo('editing').switchTo('suggesting');
+    mia.press('Backspace').pause().press('Mod-z').switchTo('editing');
+    expect(mia.press('Mod-z').text).toBe('Tea');
+  });
+
+  it('withdraws a suggestion whose rewording was undone after a colleague typed', () => {
+    const mia = corrected().switchTo('editing').switchTo('suggesting').press('"ish"').pause();
+    mia
+      .receive([{ from: 0, to: 0, insert: 'Go. ' }])
+      .press('Mod-z')
+      .switchTo('editing');
+    expect(mia.press('Mod-z').text).toBe('Go. At nine today.');
+  });
+
+  it.each([
+    ['accept', 'At tenish today.'],
+    ['reject', 'At nine today.'],
+  ] as const)('sends no earlier wording of a suggestion that a colleague chose to %s', (kind, text) => {
+    const mia = corrected().switchTo('editing').switchTo('suggesting').press('"ish"').switchTo('editing');
+    mia.receive(mia.decision(kind));
+    for (const key of ['Mod-z', 'Mod-z', 'Mod-Shift-z', 'Mod-Shift-z']) expect(mia.press(key).text).toBe(text);
+    expect(progressOf(mia.keys.state).unconfirmed).toEqual([]);
   });
 
   it('reverts a decision that was made while suggesting', () => {
