@@ -26,7 +26,10 @@ export function drawAbsent(
   const line = state.doc.lineAt(at);
   if (absent.type === 'words') {
     const widget = new AbsentWidget({ tag, thread, absent, columns: '' });
-    return Decoration.widget({ widget, side: tag === 'del' ? -1 : 1 }).range(inText(state, line, at));
+    const position = inText(state, line, at);
+    // A pipe is drawn as part of the cell after it.
+    const touchesPipe = state.sliceDoc(position, position + 1) === '|';
+    return Decoration.widget({ widget, side: tag === 'del' || touchesPipe ? -1 : 1 }).range(position);
   }
   // Rows after the last one of a table still belong inside it.
   if (absent.side < 0 && line.from > 0 && absent.lines[0]?.cells.length)

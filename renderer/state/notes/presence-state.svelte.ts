@@ -99,8 +99,8 @@ export class PresenceState {
   }
 
   /**
-   * The `performance.now()` time at which this laptop regained a leader, after which it receives the text that it
-   * missed.
+   * The `performance.now()` time at which this laptop found a leader after being cut off. It then receives the text
+   * that it missed.
    */
   get reunitedAtMs(): number {
     return this.#reunitedAtMs;

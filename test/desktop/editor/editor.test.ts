@@ -342,6 +342,16 @@ describe('the editor', () => {
     await expect.poll(() => app.text()).toContain('"end" → "ending"');
   });
 
+  it('shows a suggestion for an empty cell in that cell, in both modes', async () => {
+    const suggestion = (i: number) => `{== ==}{>>Bo · 2026-03-14T09:30:00Z · k3f9x${i}: " " → " ${i}"<<}`;
+    await write('Cells', `| A | B | C |\n| - | - | - |\n|${suggestion(1)}| |${suggestion(3)}|\n\nEnd`);
+    const cells = async () => (await app.get('editor').getByRole('cell').allTextContents()).map((text) => text.trim());
+    await expect.poll(cells).toEqual(['1', '', '3']);
+    await app.get('mode-switch').click();
+    await expect.poll(() => app.text()).toContain('| | | |');
+    expect(await cells()).toEqual(['1', '', '3']);
+  });
+
   it('counts suggested items in a numbered list', async () => {
     await write('Steps', 'Plan\n\n1. Book\n2. Print\n   1. Maps\n   2. Signs\n3. Call Bo\n4. Go');
     await app.get('mode-switch').click();

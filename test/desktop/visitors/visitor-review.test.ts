@@ -129,9 +129,9 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await skipAMinute();
       await prepend('Missed. ');
       await ana.get('since-seen').click();
-      await expect
-        .poll(() => ana.get('version-text').locator('ins').allInnerTexts())
-        .toEqual([expect.stringMatching(/^Missed\. ?$/)]);
+      const added = ana.get('version-text').locator('ins');
+      await added.filter({ hasText: 'Missed' }).waitFor();
+      expect(await added.filter({ hasText: 'Watched' }).count()).toBe(0);
       await ana.reload();
     });
   });

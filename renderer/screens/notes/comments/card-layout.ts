@@ -12,19 +12,18 @@ export interface MeasuredCard {
 /** Returns the distance of each card from the top of the note. The pinned card stays at its passage, and the others give way. */
 export function layOutCards(view: EditorView, cards: readonly MeasuredCard[], pinned: string | null): number[] {
   const offset = topOfText(view);
-  const tops = cards.map(({ card: { from } }) => {
+  let free = 0;
+  const tops = cards.map(({ card: { key, from }, height }) => {
     const letter = view.coordsAtPos(from);
-    return offset + (letter === null ? view.lineBlockAt(from).top : letter.top - view.documentTop) - 12;
-  });
-  for (let i = cards.findIndex(({ card }) => card.key === pinned) - 1; i >= 0; i -= 1)
-    tops[i] = Math.min(tops[i] ?? 0, (tops[i + 1] ?? 0) - (cards[i]?.height ?? 0));
-  // The cards above the pinned one may be pushed past the top of the note. They return when it is no longer pinned.
-  let free = cards.some(({ card }) => card.key === pinned) ? -Infinity : 0;
-  return cards.map(({ height }, i) => {
-    const top = Math.max(free, tops[i] ?? 0);
+    const beside = offset + (letter === null ? view.lineBlockAt(from).top : letter.top - view.documentTop) - 12;
+    const top = key === pinned ? beside : Math.max(free, beside);
     free = top + height;
     return top;
   });
+  // The cards above the pinned one may be pushed past the top of the note. They return when it is no longer pinned.
+  for (let i = cards.findIndex(({ card }) => card.key === pinned) - 1; i >= 0; i -= 1)
+    tops[i] = Math.min(tops[i] ?? 0, (tops[i + 1] ?? 0) - (cards[i]?.height ?? 0));
+  return tops;
 }
 
 /** Returns the key of the card that is nearest to the cursor, among those of its line. */
