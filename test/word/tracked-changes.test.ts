@@ -41,6 +41,7 @@ describe('a suggestion in a Word file', () => {
     ['⟦Gone.¦⟧', '[-Gone.-]'],
     ['# ⟦Old¦New⟧\n\n- ⟦Milk¦Tea⟧\n- [ ] ⟦Call¦⟧', '[-Old-][+New+]¶[-Milk-][+Tea+]¶\t[-Call-]'],
     ['| ⟦a¦b⟧ | ⟦c¦⟧ |\n| - | - |', '[-a-][+b+]¶[-c-]¶'],
+    ['| a | ⟦ ¦b ⟧|⟦ ¦ c⟧|\n| - | - | - |', 'a¶[+b+]¶[+c+]¶'],
     ['我们⟦九点¦十点⟧出发', '我们[-九-][+十+]点出发'],
     ['⟦**a b** c¦**a** d⟧', 'a[- b c-][+ d+]'],
     ['> ⟦one\n> two¦three⟧', '[-one\ntwo-][+three+]'],
