@@ -62,6 +62,18 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     expect(note.text.toString()).toBe(withThreads('- tents\n- «»soup'));
   });
 
+  it.each([
+    ['| Tea | « »| 5 |', 'Tea', 'Green teas'],
+    ['| Tea |« »| 5 |', '5', '66'],
+    ['| Tea | 5 | « »|', '5', '66'],
+    ['|« »| Tea | 5 |', 'Tea', 'Oil'],
+  ])('stays in the empty cell of %j when %j becomes %j', (row, old, insert) => {
+    const marked = `| a | b | c |\n| - | - | - |\n${row}`;
+    const [base, from] = [committed(marked.replace(/[«»]/g, '')), marked.indexOf('«')];
+    const { note } = merge(commented(base, from, from + 1, writer), edited(base, 'Bo', [`{${old}>${insert}}`]));
+    expect(note.text.toString()).toBe(withThreads(marked.replace(old, insert)));
+  });
+
   it('does not duplicate an item that both sides added', () => {
     const base = committed('- tents');
     const ana = commentedOn(edited(base, 'Ana', ['tents{>\n- rope}'], writer), 'rope', writer);

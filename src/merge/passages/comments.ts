@@ -99,7 +99,9 @@ function positionsIn(after: string, before: string, budget: DiffBudget): (mark: 
 function afterMarker(text: string, position: number): number {
   const start = position === 0 ? 0 : text.lastIndexOf('\n', position - 1) + 1;
   const { marker, body } = splitMarker(text.slice(start));
-  return Math.max(position, start + marker.join('').length + (/^\| ?/.exec(body)?.[0].length ?? 0));
+  // The only space in an empty cell may be the passage of a suggestion.
+  const [rowStart = ''] = /^\|(?: (?!\|))?/.exec(body) ?? [];
+  return Math.max(position, start + marker.join('').length + rowStart.length);
 }
 
 /** Groups each thread's comments after its end mark: existing ones first, then new ones in chronological order. */
