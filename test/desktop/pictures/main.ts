@@ -137,10 +137,12 @@ async function showSuggestions({ ana, bo, chen }: Team): Promise<void> {
   await suggest(bo, 'Bo', 'in the spring', 'in April', 'r8s2t5');
   await suggest(chen, 'Chen', 'a lot', 'by a fifth', 'm4p7q1');
   await ana.openNote(report.title);
+  await ana.get('mode-switch').click();
   await ana.get('review-button').click();
   await ana.get('next-suggestion').click();
   await ana.get('accept-all').first().waitFor();
   await takeGuidePictures(ana, 'suggestions', 430);
+  await ana.get('mode-switch').click();
 }
 
 async function showInbox({ ana }: Team): Promise<void> {
