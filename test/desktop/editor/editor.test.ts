@@ -138,7 +138,7 @@ describe('the editor', () => {
     await expect.poll(() => markdownOf('Typed table')).toContain('| Tents \\| two | 1200 |\n| 35 |  |');
   });
 
-  it('shows the cursor in its cell', async () => {
+  it('draws the cursor inside the current table cell', async () => {
     await write('Cursor', '| A | B | C |\n| - | - | - |\n|x|y|z|\n\nEnd');
     for (const name of ['B', 'y', 'z']) {
       const cell = app.page.locator('.cm-cell', { hasText: name });
@@ -151,7 +151,7 @@ describe('the editor', () => {
     }
   });
 
-  it('keeps a cell intact while its text is highlighted, and changes rows and columns with the buttons', async () => {
+  it('keeps a table cell intact around a search match, and edits rows and columns with the table buttons', async () => {
     await write('Marked', '| A | B | C |\n| - | - | - |\n|x|y|z|\n\nEnd');
     await press('ControlOrMeta+Home');
     await press('ControlOrMeta+f');
@@ -280,7 +280,7 @@ describe('the editor', () => {
     }
   });
 
-  it('stops before a link that begins a wrapped row', async () => {
+  it('moves the cursor before a link when Home is pressed on a wrapped line that starts with one', async () => {
     await write('Rows', `${'[[Planning]] '.repeat(14)}end`);
     await press('Home', 'x');
     expect(await app.text()).toMatch(/\]\] ?x ?\[\[/);
@@ -365,7 +365,7 @@ describe('the editor', () => {
     await expect.poll(numbers).toBe('1 2 3 1 2 3 4 5 6');
   });
 
-  it('shows suggested paragraphs, items and rows as such, without Markdown', async () => {
+  it('renders suggested paragraphs, list items and table rows without showing their Markdown', async () => {
     await write('Blocks', 'Intro\n\n- Tea\n\n| A | B |\n| - | - |\n| 1 | 2 |');
     await app.get('mode-switch').click();
     for (const [after, keys] of [
@@ -385,7 +385,7 @@ describe('the editor', () => {
     await expectAccessible(app, 'suggested-blocks');
   });
 
-  it('makes a link with the toolbar, whose field asks for the address', async () => {
+  it('makes a link with the toolbar, prompting for the URL', async () => {
     await write('Links', 'the shop');
     const button = app.page.getByRole('button', { name: 'Link', exact: true });
     const field = app.page.getByRole('textbox', { name: 'Paste or type a URL' });

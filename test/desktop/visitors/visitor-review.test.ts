@@ -19,7 +19,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
     await ana.join(bo, 'Ana');
   });
 
-  it("brings suggestions from a phone and a colleague to the note's author, who loses no text", story, async () => {
+  it("delivers suggestions from a phone and a colleague to the note's author, without losing text", story, async () => {
     await ana.createNote('Report');
     await ana.insert('Paper is dear. We sold 950 copies.');
     await ana.untilCommitted('Paper is dear.');
@@ -73,7 +73,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await ana.openNote('Report');
     };
 
-    await step('the sentence that Bo has cut comes back, even after Ana has looked elsewhere', async () => {
+    await step('Ana can restore a sentence that Bo deleted, even after leaving the note and returning', async () => {
       await ana.get('since-seen').waitFor();
       await leaveAndReturn();
       await ana.get('since-seen').click();
@@ -149,7 +149,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
     await mia.scan(url, 'Mia');
     await mia.line('Delivery').waitFor();
 
-    await step('one comment no longer applies, and the others still arrive from the next tab', async () => {
+    await step('offline comments are delivered from a new tab, except one that no longer applies', async () => {
       await mia.context.setOffline(true);
       await mia.get('away').waitFor();
       for (const [words, text] of [

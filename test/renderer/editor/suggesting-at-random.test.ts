@@ -67,7 +67,7 @@ const normalised = (text: string): string[] =>
     .map((line) => line.replace(/ +/g, ' ').trim())
     .filter((line) => !/^(?:[ >#-]|\d+\.|\[[ x]\])*$/.test(line));
 
-it.each(runs)('accepting gives what the same keys give when editing, and rejecting the original (seed %i)', (seed) => {
+it.each(runs)('accepting all suggestions matches direct editing, and rejecting them restores the original (seed %i)', (seed) => {
   const random = new Random(seed);
   const note = randomNote(random);
   const [mia, twin] = [new SuggestingEditor(note), new Keyboard(withoutCriticMarks(note))];
@@ -116,7 +116,7 @@ function actAsColleague(random: Random, mia: SuggestingEditor, newWord: string):
   return action === 'delete' ? word : '';
 }
 
-it.each(runs)('nothing leaks, repeats or silently disappears while a colleague edits and decides (seed %i)', (seed) => {
+it.each(runs)('suggested text is never applied directly, duplicated or silently lost while a colleague edits and reviews (seed %i)', (seed) => {
   const random = new Random(seed);
   const note = randomNote(random);
   const mia = new SuggestingEditor(note);

@@ -20,7 +20,7 @@ const corrected = (): SuggestingEditor => new SuggestingEditor('At ‸nine‸ to
 const keyOf = ({ suggestions }: SuggestingEditor): string => suggestions[0]!.thread.key;
 const table = '| a | b |\n| - | - |\n| 1 | 2';
 
-describe('typing', () => {
+describe('typing in suggesting mode', () => {
   it.each([
     ['It cost 14,000‸ euros.', [...Array<string>(6).fill('Backspace'), '"12,500"'], 'It cost 12,500 euros.'],
     ['The families‸, liked it.', ['Delete'], 'The families liked it.'],
@@ -183,13 +183,13 @@ describe('a colleague', () => {
     ]);
   });
 
-  it('can accept one wording while the next is on its way', () => {
+  it('can accept a suggestion while an update to it is in flight', () => {
     const mia = corrected();
     publish(mia.press('" sharp"').keys);
     expect(mia.receive(mia.decision('accept')).pause().wordings).toEqual([['ten', 'ten sharp']]);
   });
 
-  it('can accept a wording whose successor has a different passage', () => {
+  it('can accept a suggestion while an update that changes its passage is in flight', () => {
     const mia = new SuggestingEditor('- Prices rise.\n- T‸wo of us retire.\n  - One in spring')
       .press('"ea first"', 'Enter')
       .pause();
@@ -198,7 +198,7 @@ describe('a colleague', () => {
     expect(mia.receive(mia.decision('accept')).textAfter('accept')).toBe(text);
   });
 
-  it('can accept a wording from before a reload, without its words being suggested again', () => {
+  it('can accept a suggestion made before a reload, without its text being suggested again', () => {
     const reworded = new SuggestingEditor('- Tea‸\n\nEnd').press('Enter', '"Milk too"').pause().shared.toString();
     const mia = new SuggestingEditor(reworded);
     // The reworded comment survives the acceptance, and reconnecting places the accepted item on the next line.
@@ -218,7 +218,7 @@ describe('a colleague', () => {
     expect([mia.wordings, mia.notices]).toEqual([[['end.', 'end.\nMore text']], []]);
   });
 
-  it.each(['Mia', 'Bo'])('still finds a reply by %s after the suggestion is reworded', (name) => {
+  it.each(['Mia', 'Bo'])('still sees a reply by %s after the suggestion is reworded', (name) => {
     const mia = corrected();
     mia.receive(replySplices(mia.suggestions[0]!.thread, writeComment({ name, time, thread: keyOf(mia) }, 'Why?')));
     mia.press('" sharp"').pause();
@@ -233,14 +233,14 @@ describe('undo', () => {
     expect(mia.press('Mod-Shift-z').pause().wordings).toEqual([['nine', 'ten']]);
   });
 
-  it('withdraws suggestions one by one after the mode has ended, even in a packed editor', () => {
+  it('withdraws suggestions one by one after leaving suggesting mode, even if the editor was saved and restored', () => {
     const mia = corrected().press('"ish"').pause().clickAfter('today').press('"!"').switchTo('editing');
     const keys = new Keyboard(mia.text, 0, 0, unpackEditor(packEditor(mia.keys.state)));
     expect(cardTexts(keys.press('Mod-z'))).toEqual([['nine', '"nine" → "tenish"']]);
     expect(keys.press('Mod-z').state.doc.toString()).toBe('At nine today.');
   });
 
-  it.each(['accept', 'reject'] as const)('repeats no words after a colleague chose to %s', (kind) => {
+  it.each(['accept', 'reject'] as const)('does not duplicate text after a colleague has chosen to %s the suggestion', (kind) => {
     const mia = corrected();
     expect([mia.receive(mia.decision(kind)).press('Mod-z').textAfter('accept'), mia.leaks]).toEqual([
       'At nine today.',
@@ -248,7 +248,7 @@ describe('undo', () => {
     ]);
   });
 
-  it('reaches a comment that was written while suggesting, and redo restores the typing after it', () => {
+  it('removes a comment that was written while suggesting, and redo restores the typing after it', () => {
     const mia = corrected().clickAfter('tod');
     say(mia.keys, begin(mia.keys)!, 'Sure?', 'Mia');
     mia.clickAfter('At').press('" about"').pause();
@@ -288,7 +288,7 @@ describe('undo', () => {
     expect(progressOf(mia.keys.state).unconfirmed).toEqual([]);
   });
 
-  it('reverts a decision that was made while suggesting', () => {
+  it('reverts accepting a suggestion in suggesting mode', () => {
     const mia = corrected();
     decide(mia.keys.view, keyOf(mia), 'accepted');
     expect(mia.pause().shared.toString()).toBe('At ten today.');
