@@ -401,7 +401,7 @@ describe('the editor', () => {
     await app.page.keyboard.type('example.com');
     await press('Enter');
     await expect.poll(() => markdownOf('Links')).toBe('the [shop](https://example.com)');
-    // The marks would move the text under the mouse.
+    // The link's markup stays hidden, because revealing it would shift the text under the mouse.
     expect(await app.shownText()).toBe('the shop');
     await press('ArrowRight', 'ControlOrMeta+End', 'Enter');
     await expect.poll(() => markdownOf('Links')).toBe('the [shop](https://example.com)\n');
@@ -480,7 +480,7 @@ describe('the editor', () => {
     await dropFiles(app, '.cm-line:last-child', files);
     await expect.poll(() => markdownOf('Dropped')).toBe('one\n会议记录\nKäse');
     await app.page.getByRole('alert').filter({ hasText: '“Trip” could not be read' }).waitFor();
-    // Outside the text, nothing happens.
+    // Dropping files outside the editor does nothing.
     await dropFiles(app, '[data-testid=note-title]', files);
     expect(await app.text()).toBe('one\n会议记录\nKäse');
   });

@@ -54,7 +54,8 @@ async function gather(): Promise<Team> {
   await founder.end('SIGTERM');
   await fill(founder, pastWriting());
   const [ana, bo, chen] = await Promise.all([
-    // The welcome screen should be looking for groups, but this script has a private network only on Linux.
+    // The welcome screen should be shown searching for groups, but mDNS is only enabled on Linux, where this script has
+    // a private network.
     desktop.start('Ana', ...(process.platform === 'linux' ? [] : ['--no-mdns'])),
     desktop.members.restart(founder),
     desktop.members.start({ name: 'Chen' }),
@@ -85,7 +86,7 @@ async function showNote({ ana, bo, chen }: Team): Promise<void> {
   await insertBehind(bo, question, comment('Bo', 'The boat is free from eight.'));
   await appendText(chen, meeting.note, '\n\n@Ana, the new sieves are in the cold room.');
   await ana.untilPersisted('cold room.');
-  // The text makes room for cards only if the note has comments when it opens.
+  // Reload, because the editor only makes room for cards if the note has comments when it opens.
   await ana.reload();
   await ana.get('new-count').first().waitFor();
   await ana.get('tag-item').filter({ hasText: 'trips' }).press('ArrowRight');
@@ -219,7 +220,7 @@ async function showMerge({ ana, chen }: Team): Promise<void> {
   await replace(chen, lodging.note, '80', '95');
   await ana.openNote(lodging.title);
   await ana.get('editor').getByText('Saturday').waitFor();
-  // The text makes room for cards only if the conflict is already there when the note opens.
+  // Reload, because the editor only makes room for cards if the conflict exists when the note opens.
   await ana.reload();
   await ana.get('two-versions').waitFor();
   await takeGuidePictures(ana, 'apart', 700);

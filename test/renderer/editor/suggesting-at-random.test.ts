@@ -1,4 +1,4 @@
-/** Sends the same random keys to an editor that edits and to one that suggests. */
+/** Sends the same random keys to two editors, one in editing mode and one in suggesting mode. */
 import { undoDepth } from '@codemirror/commands';
 import { expect, it } from 'vitest';
 import { publish } from '../../../renderer/editor/suggesting/mode-commands.ts';
@@ -95,7 +95,7 @@ it.each(runs)('accepting all suggestions matches direct editing, and rejecting t
   expect(mia.text, log.join('\n')).toBe(note);
 });
 
-/** Edits the member's text, which may lack Mia's latest publications. Returns the text that was deleted. */
+/** Edits the member's text, which may lack Mia's latest suggestions. Returns the text that was deleted. */
 function actAsColleague(random: Random, mia: SuggestingEditor, newWord: string): string {
   const action = random.pick(['type', 'delete', 'accept', 'accept', 'reject'] as const);
   if (action === 'accept' || action === 'reject') {
@@ -150,7 +150,7 @@ it.each(runs)('suggested text is never applied directly, duplicated or silently 
   }
   const accepted = mia.textAfter('accept');
   const words = [...(accepted.match(/(?:mia|bo)\d\dx/g) ?? []), ...(note.match(/[a-z]{5,}/gi) ?? [])];
-  // Splitting a link repeats its address.
+  // Ignore URLs, because splitting a link duplicates its URL.
   const repeated = words.filter((word) => accepted.replace(/\(https.*?\)/g, '').split(word).length > 2);
   expect(repeated, log.join('\n')).toEqual([]);
   expect(typedWords(accepted), log.join('\n')).toEqual(typedWords(mia.text));
