@@ -10,7 +10,6 @@ import { delays } from './stories/delays.ts';
 import { playStory } from './stories/play-story.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
-import { commitUnconfirmed } from './support/unconfirmed-change.ts';
 
 interface Scene {
   readonly office: Office;
@@ -197,16 +196,15 @@ describe('a known issue of merge warnings', () => {
 });
 
 knownIssue(
-  'a line stays deleted although its author missed that it was committed',
-  { base: '- tents' },
-  async ({ office, note, ana, bo }) => {
-    const { time } = office;
-    await commitUnconfirmed(office, 'AC', { author: bo, witness: ana, note, text: '- ropes', kind: 'edit' });
-    await time.pass(15_000);
-    bo.crash();
-    await time.finish(bo.start());
-    const { text } = await time.finish(ana.call('notes.read', { note }));
-    await time.finish(ana.call('notes.edit', { note, splices: [{ from: 7, to: text.length, insert: '' }] }));
+  'letters that are still in the editor stay with a word that a colleague deletes',
+  { base: 'long rope' },
+  async ({ office: { time }, note, ana, bo }) => {
+    const window = await time.finish(bo.open(note));
+    // The window sends this keystroke only after it has received the deletion.
+    window.update([window.state.update({ changes: { from: 9, insert: 's' } })]);
+    await time.finish(ana.call('notes.edit', { note, splices: [{ from: 4, to: 9, insert: '' }] }));
+    await time.pass(1_000);
+    window.session.send();
   },
-  (text) => expect(text).toBe('- tents'),
+  (text) => expect(text).not.toContain('longs'),
 );
