@@ -9,7 +9,6 @@
  */
 import type { Stamp } from '../notes/stamps/version-vector.ts';
 import type { EditName } from '../notes/stamps/lines.ts';
-import { mergeVersions } from '../notes/stamps/merge.ts';
 import { joinRepeated } from '../notes/stamps/repeated-edits.ts';
 import type { StampedNote } from '../notes/stamps/stamped-note.ts';
 import { mergeChecked, needsRules, type CheckedMerge } from './gate/gate.ts';
@@ -31,11 +30,13 @@ export interface MergeContext {
 
 export function mergeNotes(theirs: StampedNote, own: StampedNote, context: MergeContext): CheckedMerge {
   const { nextStamp, sign, wasDeleted, arrived } = context;
-  if (!needsRules(theirs, own)) return { note: mergeVersions(theirs, own, nextStamp), findings: [], isMended: false };
-  const sides = [withSupersededEdits(theirs, own, arrived), withSupersededEdits(own, theirs, [])] as const;
-  const merged = mergeIgnoringComments(...sides, nextStamp, (a, b, stamp) => {
+  const merge = (a: StampedNote, b: StampedNote, stamp: () => Stamp): CheckedMerge => {
     const merger = positionMerger(a, b, arrived) ?? ruleBasedMerger(sign, wasDeleted, arrived);
     return mergeChecked(a, b, stamp, sign, merger);
-  });
+  };
+  if (!needsRules(theirs, own)) return merge(theirs, own, nextStamp);
+  const sides = [withSupersededEdits(theirs, own, arrived), withSupersededEdits(own, theirs, [])] as const;
+  const merged = mergeIgnoringComments(...sides, nextStamp, merge);
+  // The superseded edits only matter to this merge.
   return { ...merged, note: { ...merged.note, repeated: joinRepeated(theirs.repeated, own.repeated) } };
 }
