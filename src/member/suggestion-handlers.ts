@@ -28,7 +28,7 @@ const attempts = 5;
 
 /** Implements the methods of `src/api/notes/suggestions.ts`, and the import of reviews. */
 export function suggestionHandlers(
-  soundParts: () => ClusterParts,
+  soundParts: () => Pick<ClusterParts, 'agenda' | 'clock' | 'commitProgress' | 'documents'>,
   member: Pick<Member, 'newNoteId' | 'folders'>,
 ): Pick<Handlers, keyof SuggestionResults | keyof ReviewResults> {
   const sourceOf = (note: NoteId): string => soundParts().documents.use(note).text.toString();

@@ -3,12 +3,12 @@ import type { ColourTest } from './cluster/catalog/note-index.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { ApiError } from './errors.ts';
 import type { Client, Handlers } from './server/rpc.ts';
-import { previewStep } from './visitors/links/sharing-preview.ts';
+import { previewStep, type SharingPreviewParts } from './visitors/links/sharing-preview.ts';
 import type { Visits } from './visitors/visits.ts';
 
 /** Implements the methods of `src/api/notes/tags.ts`. */
 export function tagHandlers(
-  parts: () => ClusterParts,
+  parts: () => Pick<ClusterParts, 'noteIndex' | 'sharing' | 'tagEditor'> & SharingPreviewParts,
   visits: Pick<Visits, 'previewRename'>,
 ): Pick<Handlers, keyof TagResults> {
   /** A colour that a link shares always counts as a tag, so that users can see what visitors get. */

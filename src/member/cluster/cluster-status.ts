@@ -8,8 +8,31 @@ import type { ClusterParts } from './cluster-parts.ts';
 import { memberLimit } from './membership/joining/member-limit.ts';
 import { appVersions } from './nearby-status.ts';
 
+type StatusParts = Pick<
+  ClusterParts,
+  | 'absences'
+  | 'admissions'
+  | 'clock'
+  | 'connected'
+  | 'consensus'
+  | 'directory'
+  | 'disk'
+  | 'diskQuorum'
+  | 'divergence'
+  | 'documents'
+  | 'identity'
+  | 'network'
+  | 'newcomers'
+  | 'notes'
+  | 'progress'
+  | 'purge'
+  | 'recovery'
+  | 'self'
+  | 'snapshots'
+>;
+
 /** Describes the cluster as far as this member knows it. */
-export function clusterStatus(parts: ClusterParts): ClusterStatus {
+export function clusterStatus(parts: StatusParts): ClusterStatus {
   const { identity, directory, consensus, snapshots, divergence, disk, diskQuorum, recovery, connected } = parts;
   const raft = consensus.status();
   const versionOf = appVersions(parts.network.nearby());
@@ -47,7 +70,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
   };
 }
 
-function newcomerLines({ self, newcomers, connected }: ClusterParts): ClusterStatus['newcomers'] {
+function newcomerLines({ self, newcomers, connected }: StatusParts): ClusterStatus['newcomers'] {
   return newcomers
     .all()
     .filter(({ member }) => member !== self)
@@ -60,7 +83,7 @@ function newcomerLines({ self, newcomers, connected }: ClusterParts): ClusterSta
     }));
 }
 
-function featureLevel({ self, notes, directory, admissions }: ClusterParts): ClusterStatus['featureLevel'] {
+function featureLevel({ self, notes, directory, admissions }: StatusParts): ClusterStatus['featureLevel'] {
   const current = notes.featureLevel;
   const outdated =
     current < supportedFeatureLevel
@@ -86,7 +109,7 @@ function ownRole({ self, role, configuration }: RaftStatus): ClusterStatus['role
 }
 
 function memberLine(
-  parts: ClusterParts,
+  parts: StatusParts,
   raft: RaftStatus,
   versionOf: (member: string) => string | null,
   member: MemberId,

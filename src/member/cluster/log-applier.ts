@@ -23,16 +23,49 @@ import { diskAdvice } from '../disk/disk.ts';
 import { checkLeader, type ClusterParts } from './cluster-parts.ts';
 import { heldNoteId } from './sharing/held-notes.ts';
 
+type LogApplierParts = Pick<
+  ClusterParts,
+  | 'absences'
+  | 'admissions'
+  | 'commitProgress'
+  | 'connected'
+  | 'consensus'
+  | 'directory'
+  | 'disk'
+  | 'divergence'
+  | 'documents'
+  | 'events'
+  | 'guestDeletions'
+  | 'identity'
+  | 'images'
+  | 'invitations'
+  | 'logChanges'
+  | 'mentionWatch'
+  | 'metrics'
+  | 'network'
+  | 'noteLinks'
+  | 'noteListChanges'
+  | 'notes'
+  | 'presence'
+  | 'progress'
+  | 'purge'
+  | 'self'
+  | 'sharing'
+  | 'snapshots'
+  | 'streams'
+  | 'withheld'
+>;
+
 /** Applies committed entries to the notes and notifies the rest of the member. A malformed entry can never crash it. */
 export class LogApplier implements Replica {
-  readonly #parts: ClusterParts;
+  readonly #parts: LogApplierParts;
   /** True while replaying the entries that were committed before startup. */
   #isReplaying = true;
   #isRaisingLevel = false;
   /** The Raft core's status after the previous step. */
   #previous: RaftStatus | null = null;
 
-  constructor(parts: ClusterParts) {
+  constructor(parts: LogApplierParts) {
     this.#parts = parts;
   }
 

@@ -4,6 +4,35 @@ import type { MemberId, Message } from '../../raft/types.ts';
 import { Emitter } from '../shared/emitter.ts';
 import { checkLeader, conditionFrame, type ClusterParts } from './cluster-parts.ts';
 
+type PeerProtocolParts = Pick<
+  ClusterParts,
+  | 'absences'
+  | 'admissions'
+  | 'clock'
+  | 'connected'
+  | 'consensus'
+  | 'disk'
+  | 'diskQuorum'
+  | 'documents'
+  | 'draftLinks'
+  | 'events'
+  | 'images'
+  | 'inviteAges'
+  | 'mergeBaseTransfers'
+  | 'network'
+  | 'newcomers'
+  | 'presence'
+  | 'progress'
+  | 'quarantine'
+  | 'recovery'
+  | 'self'
+  | 'sharing'
+  | 'snapshots'
+  | 'starts'
+  | 'streams'
+  | 'trusted'
+>;
+
 /** Evidence of a stale data directory: another member has seen a later session of this laptop. */
 export interface RestoredDirectory {
   /** The later session number. */
@@ -26,11 +55,11 @@ const claimsToLead: ReadonlySet<Message['type']> = new Set([
 export class PeerProtocol {
   /** Emitted if the data directory turns out to be a restored, older copy, which the cluster must stop using. */
   readonly restored = new Emitter<RestoredDirectory>();
-  readonly #parts: ClusterParts;
+  readonly #parts: PeerProtocolParts;
   /** True while the other members believe that this laptop cannot vote. */
   #hasReportedNoVote = false;
 
-  constructor(parts: ClusterParts) {
+  constructor(parts: PeerProtocolParts) {
     this.#parts = parts;
     parts.events.statusChanged.listen(() => {
       if (this.#hasReportedNoVote && parts.consensus.status().hasJoined) this.#reportVote();

@@ -83,7 +83,7 @@ export class LastSeen {
     for (const sighting of Object.values(this.#sightings)) sighting.atMs = Math.min(sighting.atMs + skippedMs, nowMs);
   }
 
-  #look({ self, consensus, connected }: ClusterParts): void {
+  #look({ self, consensus, connected }: Pick<ClusterParts, 'self' | 'consensus' | 'connected'>): void {
     this.#followDate();
     const nowMs = this.#clock.dateMs();
     const sequences = new Map(consensus.snapshotMetadata()?.sessions);

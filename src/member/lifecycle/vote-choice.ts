@@ -5,6 +5,8 @@ import { ApiError } from '../errors.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import type { CurrentCluster } from './current-cluster.ts';
 
+type VoteChoiceParts = Pick<ClusterParts, 'consensus' | 'directory' | 'notes' | 'self' | 'trusted'>;
+
 const choiceTimeoutMs = 10_000;
 
 /**
@@ -12,7 +14,7 @@ const choiceTimeoutMs = 10_000;
  *
  * @throws ApiError
  */
-export async function setVotes(parts: ClusterParts, votes: VoteRule, timeoutMs: number): Promise<void> {
+export async function setVotes(parts: VoteChoiceParts, votes: VoteRule, timeoutMs: number): Promise<void> {
   const { self, notes, directory, consensus } = parts;
   if (!rulesOf(notes.featureLevel).hasVoteRule) {
     const names = notes.membersBelow(firstLevelWith('hasVoteRule')).map((member) => directory.nameOf(member));
@@ -25,7 +27,7 @@ export async function setVotes(parts: ClusterParts, votes: VoteRule, timeoutMs: 
 /** Applies this policy to any cluster that has none yet, as soon as all its members support it. */
 export function chooseVotesOnce(current: CurrentCluster, events: MemberEvents, votes: VoteRule): void {
   let isChoosing = false;
-  const choose = async (parts: ClusterParts): Promise<void> => {
+  const choose = async (parts: VoteChoiceParts): Promise<void> => {
     // Catch up first, because another laptop may already have chosen one.
     await parts.consensus.read(choiceTimeoutMs);
     if (isUndecided(parts)) await setVotes(parts, votes, choiceTimeoutMs);
@@ -43,7 +45,7 @@ export function chooseVotesOnce(current: CurrentCluster, events: MemberEvents, v
   });
 }
 
-function isUndecided({ self, notes, consensus, trusted }: ClusterParts): boolean {
+function isUndecided({ self, notes, consensus, trusted }: VoteChoiceParts): boolean {
   const { configuration, leader } = consensus.status();
   const mayChoose = leader !== null && !trusted.isObserver(self);
   return configuration.votes === undefined && mayChoose && rulesOf(notes.featureLevel).hasVoteRule;

@@ -1,11 +1,14 @@
 import type { VisitResults } from '../../api/contract.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import type { Handlers } from '../server/rpc.ts';
-import { previewStep } from './links/sharing-preview.ts';
+import { previewStep, type SharingPreviewParts } from './links/sharing-preview.ts';
 import type { Visits } from './visits.ts';
 
 /** Implements the methods of `src/api/visits/visits.ts`. */
-export function visitHandlers(parts: () => ClusterParts, visits: Visits): Pick<Handlers, keyof VisitResults> {
+export function visitHandlers(
+  parts: () => Pick<ClusterParts, 'sharing'> & SharingPreviewParts,
+  visits: Visits,
+): Pick<Handlers, keyof VisitResults> {
   return {
     'visits.create': ({ scope, access = 'read', duration = 'hour' }) => visits.create(scope, access, duration),
     'visits.list': () => visits.list(),

@@ -44,7 +44,7 @@ type StateReader = (index: number) => Promise<NotesState | null>;
 /** Reads the archived log, snapshots and outbox in `folder`. The surviving cluster must have caught up. */
 export async function readAbandonedEpoch(
   folder: string,
-  surviving: ClusterParts,
+  surviving: Pick<ClusterParts, 'consensus' | 'mergeBases' | 'notes' | 'recovery' | 'snapshotStore'>,
   ports: StoragePorts,
 ): Promise<AbandonedEpoch> {
   const snapshotsPath = join(folder, 'snapshots');
@@ -95,7 +95,7 @@ export async function readAbandonedEpoch(
   };
 }
 
-export function logOf({ consensus, recovery }: ClusterParts): EpochLog {
+export function logOf({ consensus, recovery }: Pick<ClusterParts, 'consensus' | 'recovery'>): EpochLog {
   const { epoch, firstIndex, commitIndex } = consensus.status();
   return {
     epoch,

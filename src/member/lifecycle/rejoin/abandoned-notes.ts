@@ -22,6 +22,8 @@ import { excludedIn } from './carry-revocations.ts';
 import { lastWriting } from './last-writing.ts';
 import { canTranslateStamps, hasDisputedEdits, loggedVersion, translated } from './stamp-translation.ts';
 
+type AbandonedNotesParts = Pick<ClusterParts, 'notes' | 'self'>;
+
 /** A note as this laptop showed it before the rejoin. */
 export interface AbandonedNote {
   readonly note: NoteId;
@@ -42,11 +44,11 @@ export interface AbandonedNote {
 /** Reads the notes of an abandoned epoch, and decides which of them can be merged. Changes nothing. */
 export class AbandonedNotes {
   readonly #abandoned: AbandonedEpoch;
-  readonly #surviving: ClusterParts;
+  readonly #surviving: AbandonedNotesParts;
   /** The laptops that only the surviving side has removed. They may have kept writing in the abandoned epoch. */
   readonly #removed: ReadonlySet<string>;
 
-  constructor(abandoned: AbandonedEpoch, surviving: ClusterParts) {
+  constructor(abandoned: AbandonedEpoch, surviving: AbandonedNotesParts) {
     this.#abandoned = abandoned;
     this.#surviving = surviving;
     const excludedHere = excludedIn(abandoned.notes);

@@ -10,6 +10,11 @@ import { ApiError } from '../../errors.ts';
 import { copyAttachments } from '../found/found-texts.ts';
 import { waitUntil } from './wait-until.ts';
 
+type NoteDeliveryParts = Pick<
+  ClusterParts,
+  'attachments' | 'clock' | 'commitProgress' | 'documents' | 'events' | 'notes' | 'self' | 'trusted'
+>;
+
 /** Everything about a note that a rejoin carries, apart from its deletion. */
 export interface NoteWork {
   readonly drafts: readonly StampedNote[];
@@ -20,12 +25,12 @@ export interface NoteWork {
 
 /** Changes the notes of the surviving epoch on behalf of a rejoin. Every method can be repeated after a crash, and throws ApiError. */
 export class NoteDelivery {
-  readonly #surviving: ClusterParts;
+  readonly #surviving: NoteDeliveryParts;
   readonly #folder: string;
   readonly #attachments: AttachmentStore;
 
   /** @param folder the archive of the abandoned epoch */
-  constructor(surviving: ClusterParts, folder: string, files: FileLayer) {
+  constructor(surviving: NoteDeliveryParts, folder: string, files: FileLayer) {
     this.#surviving = surviving;
     this.#folder = folder;
     this.#attachments = new AttachmentStore(join(folder, 'attachments'), files, surviving.clock);

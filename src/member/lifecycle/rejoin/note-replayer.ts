@@ -10,19 +10,21 @@ import { isPurged, type PermanentDeletions } from './permanent-deletions.ts';
 import { pinsToCarry } from './pins-to-carry.ts';
 import { mayHaveBeenRestored } from './unseen-changes.ts';
 
+type NoteReplayerParts = Pick<ClusterParts, 'consensus' | 'directory' | 'events' | 'notes' | 'recovery' | 'self'>;
+
 /**
  * Replays an abandoned epoch's work in the surviving one, as ordinary changes by this laptop. Text and titles become
  * drafts, so the usual merge applies. Every step is safe to repeat after a crash.
  */
 export class NoteReplayer {
   readonly #abandoned: AbandonedEpoch;
-  readonly #surviving: ClusterParts;
+  readonly #surviving: NoteReplayerParts;
   readonly #delivery: NoteDelivery;
   readonly #permanentDeletions: PermanentDeletions;
 
   constructor(
     abandoned: AbandonedEpoch,
-    surviving: ClusterParts,
+    surviving: NoteReplayerParts,
     delivery: NoteDelivery,
     permanentDeletions: PermanentDeletions,
   ) {

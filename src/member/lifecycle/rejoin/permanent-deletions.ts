@@ -20,16 +20,18 @@ import {
   mayHaveBeenRestored,
 } from './unseen-changes.ts';
 
+type PermanentDeletionsParts = Pick<ClusterParts, 'commitProgress' | 'consensus' | 'events' | 'notes'>;
+
 /**
  * Applies each side's permanent deletions to both. A note that the other side changed or restored without the deleter's
  * knowledge is rescued: it continues as a new note, hidden from visitors. All methods throw ApiError.
  */
 export class PermanentDeletions {
   readonly #abandoned: AbandonedEpoch;
-  readonly #surviving: ClusterParts;
+  readonly #surviving: PermanentDeletionsParts;
   readonly #delivery: NoteDelivery;
 
-  constructor(abandoned: AbandonedEpoch, surviving: ClusterParts, delivery: NoteDelivery) {
+  constructor(abandoned: AbandonedEpoch, surviving: PermanentDeletionsParts, delivery: NoteDelivery) {
     this.#abandoned = abandoned;
     this.#surviving = surviving;
     this.#delivery = delivery;

@@ -13,7 +13,7 @@ import { loggedVersion, translated } from './stamp-translation.ts';
 export async function carryRemovedTags(
   unmerged: readonly Pick<FoundTextRecord, 'note' | 'text' | 'isWhole'>[],
   abandoned: AbandonedEpoch,
-  { notes, tagEditor }: ClusterParts,
+  { notes, tagEditor }: Pick<ClusterParts, 'notes' | 'tagEditor'>,
 ): Promise<void> {
   for (const { note, text } of unmerged.filter(({ isWhole }) => isWhole)) {
     for (const tag of removedTags(note, text, abandoned, notes))

@@ -8,7 +8,10 @@ const checkIntervalMs = 50;
  * Waits indefinitely for a condition, yielding at least once so that heartbeats can run. Throws ApiError if the cluster
  * stops.
  */
-export async function waitUntil({ clock, events }: ClusterParts, holds: () => boolean): Promise<void> {
+export async function waitUntil(
+  { clock, events }: Pick<ClusterParts, 'clock' | 'events'>,
+  holds: () => boolean,
+): Promise<void> {
   await nextTurn(clock);
   while (!events.isOver && !holds()) await backgroundDelay(clock, checkIntervalMs);
   if (events.isOver) throw noClusterError();

@@ -5,7 +5,12 @@ import { asTagLink, type GroupLink } from '../../cluster/sharing/group-links.ts'
 import type { Sharing } from '../../cluster/sharing/sharing.ts';
 
 /** Describes every member's links, including this laptop's, without their secrets. */
-export async function groupLines({ self, sharing, directory, connected }: ClusterParts): Promise<GroupVisitLine[]> {
+export async function groupLines({
+  self,
+  sharing,
+  directory,
+  connected,
+}: Pick<ClusterParts, 'self' | 'sharing' | 'directory' | 'connected'>): Promise<GroupVisitLine[]> {
   const links = sharing.links.all();
   const tagged = await sharing.tagged.withTags(links.flatMap((link) => asTagLink(link)?.tag ?? []));
   return links.map((link) => {

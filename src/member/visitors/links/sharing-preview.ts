@@ -12,6 +12,22 @@ import { notesIn, openBackup } from '../../lifecycle/save-backup.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { groupLines } from './group-lines.ts';
 
+export type SharingPreviewParts = Pick<
+  ClusterParts,
+  | 'clock'
+  | 'connected'
+  | 'directory'
+  | 'documents'
+  | 'noteIndex'
+  | 'noteList'
+  | 'notes'
+  | 'self'
+  | 'sharing'
+  | 'storage'
+  | 'tagEditor'
+  | 'versions'
+>;
+
 /** A note as the step would leave it. */
 interface NoteAfterStep {
   /** Null if the step creates the note. */
@@ -24,7 +40,7 @@ interface NoteAfterStep {
 }
 
 /** A step's `path` must be a real file path, not a ticket. */
-export async function previewStep(parts: ClusterParts, step: SharingStep): Promise<SharingPreview> {
+export async function previewStep(parts: SharingPreviewParts, step: SharingStep): Promise<SharingPreview> {
   if (parts.sharing.links.all().length === 0) return { notes: [], visits: [] };
   const candidates = await notesAfter(parts, step);
   const gains = (await groupLines(parts)).map((link) => ({ link, notes: gainedBy(link, candidates) }));
@@ -43,7 +59,7 @@ function gainedBy({ scope, notes }: GroupVisitLine, candidates: readonly NoteAft
   });
 }
 
-async function notesAfter(parts: ClusterParts, step: SharingStep): Promise<NoteAfterStep[]> {
+async function notesAfter(parts: SharingPreviewParts, step: SharingStep): Promise<NoteAfterStep[]> {
   switch (step.type) {
     case 'add-tag':
       return [...new Set(step.notes)].flatMap((note) => changed(parts, note, [tagKey(step.tag)]));
@@ -69,7 +85,7 @@ async function notesAfter(parts: ClusterParts, step: SharingStep): Promise<NoteA
 }
 
 /** Returns nothing if the note does not exist. */
-function changed({ noteList }: ClusterParts, note: NoteId, tags: readonly string[]): NoteAfterStep[] {
+function changed({ noteList }: SharingPreviewParts, note: NoteId, tags: readonly string[]): NoteAfterStep[] {
   const line = noteList.line(note);
   return line === null ? [] : [{ note, title: line.title, tags, isAdded: false }];
 }
@@ -81,7 +97,7 @@ interface AddedText {
 }
 
 async function added(
-  parts: ClusterParts,
+  parts: SharingPreviewParts,
   texts: Iterable<AddedText> | AsyncIterable<AddedText>,
 ): Promise<NoteAfterStep[]> {
   const notes: NoteAfterStep[] = [];
@@ -91,7 +107,7 @@ async function added(
 }
 
 /** A note only gains the shared tags that one of its renamed tags would fall under. */
-async function afterRenaming(parts: ClusterParts, from: string, to: string): Promise<NoteAfterStep[]> {
+async function afterRenaming(parts: SharingPreviewParts, from: string, to: string): Promise<NoteAfterStep[]> {
   const gained = new Map<NoteId, string[]>();
   for (const { tag } of parts.sharing.links.forTags()) {
     const becomesShared = (name: string): boolean => isWithin(name, from) && isWithin(renamedTag(name, from, to), tag);
@@ -101,7 +117,7 @@ async function afterRenaming(parts: ClusterParts, from: string, to: string): Pro
   return [...gained].flatMap(([note, tags]) => changed(parts, note, tags));
 }
 
-async function afterUndo(parts: ClusterParts, change: string): Promise<NoteAfterStep[]> {
+async function afterUndo(parts: SharingPreviewParts, change: string): Promise<NoteAfterStep[]> {
   const notes: NoteAfterStep[] = [];
   for (const { note, before, after } of parts.tagEditor.previewUndo(change)) {
     const [had, has] = [await tagsOf(parts, before), await tagsOf(parts, after)];
@@ -111,7 +127,7 @@ async function afterUndo(parts: ClusterParts, change: string): Promise<NoteAfter
   return notes;
 }
 
-function fromBin({ notes, documents, noteList }: ClusterParts, wanted: readonly NoteId[]): AddedText[] {
+function fromBin({ notes, documents, noteList }: SharingPreviewParts, wanted: readonly NoteId[]): AddedText[] {
   return wanted.flatMap((note) => {
     // The deletion may not be committed yet.
     const title = documents.local(note)?.title ?? (notes.deletedDocument(note) ?? notes.document(note))?.title;
@@ -119,12 +135,12 @@ function fromBin({ notes, documents, noteList }: ClusterParts, wanted: readonly 
   });
 }
 
-async function* fromBackup({ storage, clock }: ClusterParts, path: string): AsyncGenerator<AddedText> {
+async function* fromBackup({ storage, clock }: SharingPreviewParts, path: string): AsyncGenerator<AddedText> {
   const source = await notesIn((await openBackup(path, storage)).file, clock);
   for (const { note, title } of source.notes()) yield { title, text: source.note(note)?.text ?? '' };
 }
 
-async function tagsOf({ clock }: ClusterParts, text: Text | string): Promise<readonly string[]> {
+async function tagsOf({ clock }: SharingPreviewParts, text: Text | string): Promise<readonly string[]> {
   await nextTurn(clock); // let heartbeats run between notes
   const contents = await runInSlices(clock, tagsAndLinksInSteps(text.toString()), sliceMs, {});
   // Clone the tags, because a substring would keep the whole text in memory.

@@ -22,7 +22,7 @@ export interface EditingVisitor {
   readonly id: string;
   readonly name: string;
   readonly link: VisitLink;
-  readonly parts: ClusterParts;
+  readonly parts: Pick<ClusterParts, 'clock' | 'documents' | 'notes' | 'sharing'>;
   readonly openNotes: ReadonlySet<NoteId>;
   readonly hasEnded: boolean;
   requireShared(note: NoteId): Promise<void>;
