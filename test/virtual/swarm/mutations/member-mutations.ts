@@ -118,8 +118,8 @@ const rejoin: readonly MemberMutation[] = [
   {
     name: 'A rejoin drops deletions',
     file: 'member/lifecycle/rejoin/note-replayer.ts',
-    snippet: 'if (deletes) await',
-    replacement: 'if (false) await',
+    snippet: 'if (deletes)',
+    replacement: 'if (false)',
     foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'a deletion holds' },
   },
   {
