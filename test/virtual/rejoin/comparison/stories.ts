@@ -111,7 +111,7 @@ export const stories: Readonly<Record<string, Story>> = {
   'an unpin by the traveller': { before: [pin(true)], chen: [pin(false)] },
   'an unpin by the team': { before: [pin(true)], ana: [pin(false)], chen: [append('index', 'more')] },
   'a pin versus a purge': { ana: purgeIndex, chen: [pin(true)] },
-  'an undone pin against a purge': { ana: purgeIndex, chen: [pin(true), pin(false)] },
+  'an undone pin versus a purge': { ana: purgeIndex, chen: [pin(true), pin(false)] },
   'an undone typo versus a purge': {
     ana: purgeIndex,
     chen: [replace('index', 'See', 'Seex'), replace('index', 'Seex', 'See')],
