@@ -152,10 +152,18 @@ export function readableWording({ before, after }: SuggestedWording): Record<key
 /** Returns a suggestion as one line without Markdown, and any other comment unchanged. */
 export function readableComment(text: string): string {
   const wording = readRewording({ text });
-  if (wording === null) return text;
+  return wording === null ? text : readableSuggestion(wording);
+}
+
+export function readableSuggestion(wording: SuggestedWording): string {
+  return readableSides(wording)
+    .map((side) => `“${side}”`)
+    .join(' → ');
+}
+
+export function readableSides(wording: SuggestedWording): string[] {
   const readable = readableWording(wording);
-  const sides = (['before', 'after'] as const).map((side) =>
-    readable[side].textOf({ from: 0, to: wording[side].length }),
+  return (['before', 'after'] as const).map((side) =>
+    readable[side].textOf({ from: 0, to: wording[side].length }).replace(/\s+/g, ' '),
   );
-  return sides.map((side) => `“${side.replace(/\s+/g, ' ')}”`).join(' → ');
 }

@@ -1,7 +1,7 @@
 import type { LogLine } from '../../../src/api/contract.ts';
 import type { Messages } from '../../i18n/en/index.ts';
 import type { ShownChange, ShownDeparture } from '../../client/shown-change.ts';
-import { readableSides } from '../../editor/comments/suggestion-line.ts';
+import { readableSides } from '../../editor/comments/readable-text.ts';
 
 /** Describes a log entry in a sentence. */
 export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 'term'>): string {

@@ -3,7 +3,7 @@
   import { onDestroy, untrack } from 'svelte';
   import type { HTMLLiAttributes } from 'svelte/elements';
   import type { DoubtLine, InboxMention, InboxTask, TaskLine, TwoVersionsLine } from '../../../../src/api/contract.ts';
-  import { readableSuggestion } from '../../../editor/comments/suggestion-line.ts';
+  import { readableSuggestion } from '../../../editor/comments/readable-text.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { ForMeState, type ForMeRow, type InGroup } from '../../../state/notes/for-me-state.svelte.ts';
